@@ -65,3 +65,11 @@ test('removes secrets from handler options and task variables, and names what it
     ['task cpu: slack_token'],
   ]);
 });
+
+test("removes a template's secret from the tasks that use the template", () => {
+  const template = { id: 'tpl', type: 'stream', script: `.alerta().token('hunter2')` };
+  const task: TaskDefinition = { ...template, id: 'cpu', 'template-id': 'tpl', dbrps: [], status: 'enabled', vars: {} };
+  const { definitions, removed } = withoutSecrets({ ...none, templates: [template], tasks: [task] });
+  expect(JSON.stringify(definitions)).not.toContain('hunter2');
+  expect(removed).toEqual(['template tpl: token']);
+});

@@ -40,8 +40,10 @@ export function withoutSecrets(definitions: Definitions): CleanDefinitions {
   }));
   const tasks = definitions.tasks.map((task) => {
     const clean = cleaner(`task ${task.id}`);
-    // If the task has a template, the script belongs to that template and is checked there.
-    const script = task['template-id'] === '' ? clean.script(task.script) : task.script;
+    // If the task has a template, the script is a copy of the template's, so its secrets are reported there.
+    const script = (task['template-id'] === '' ? clean : cleaner(`template ${task['template-id']}`)).script(
+      task.script,
+    );
     const vars = Object.entries(task.vars).map(([name, one]) => [
       name,
       { ...one, value: clean.value(name, one['value']) },
@@ -54,6 +56,11 @@ export function withoutSecrets(definitions: Definitions): CleanDefinitions {
     return { ...handler, options };
   });
   return { definitions: { ...definitions, templates, tasks, handlers }, removed: [...new Set(removed)], secrets };
+}
+
+/** Removes the secrets from the value of one option, and calls `onRemoved` for each. */
+export function valueWithoutSecrets(name: string, value: unknown, onRemoved: () => void): unknown {
+  return new Cleaner(onRemoved).value(name, value);
 }
 
 /** For text that leaves the lab. JSON stays valid, because only parts of strings are replaced. */
