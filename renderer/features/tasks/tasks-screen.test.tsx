@@ -65,6 +65,16 @@ test('a template is defined again as a template', async () => {
   );
 });
 
+test('does not claim success when the only chosen member fails', async () => {
+  const lab = await tasks();
+  fireEvent.click(option(/^disk_forecast/));
+  lab.host.crash('kapacitor-1');
+  await lab.pass(100);
+  click('Define on kapacitor-1');
+  await lab.pass(100);
+  expect(screen.getByRole('dialog', { hidden: true }).textContent).toContain('No member accepted the script.');
+});
+
 test('after a failure, only the member that failed is asked again', async () => {
   const lab = await tasks();
   lab.host.crash('kapacitor-3');

@@ -167,7 +167,7 @@ function sentence(outcomes: Outcomes): string {
   if (outcomes.size === 0) return `${local} Choose which members get this one.`;
   const failed = [...outcomes.values()].filter(({ isOk }) => !isOk).length;
   const accepted = outcomes.size - failed;
-  if (accepted === 0) return `${local} ${outcomes.size === 1 ? 'This member' : 'None of them'} accepted the script.`;
+  if (accepted === 0) return `${local} No member accepted the script.`;
   const others = failed === 1 ? 'The other one was not changed.' : 'The others were not changed.';
   return `${local} ${capital(inWords(accepted))} of ${inWords(outcomes.size)} accepted the script. ${others}`;
 }
