@@ -42,6 +42,6 @@ export default defineConfig<object, HostOptions>({
     // Not part of the suite either: measures the window under load.
     ...(process.env['MEASUREMENTS'] === undefined
       ? []
-      : [{ name: 'measurements', testMatch: '**/window/{load,many-members}.ts' }]),
+      : [{ name: 'measurements', testMatch: '**/window/{load,many-members,start-up}.ts' }]),
   ],
 });
