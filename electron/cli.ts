@@ -8,6 +8,7 @@ import { runCopy, runRollout } from './command/connection-commands.ts';
 import { runImport } from './command/import-command.ts';
 import { listLabs } from './command/list-command.ts';
 import { outputTo } from './command/output.ts';
+import { runOpen } from './command/profile-commands.ts';
 import { runTests } from './command/test-command.ts';
 import { runReplay } from './command/replay-command.ts';
 import { up } from './command/up.ts';
@@ -46,6 +47,7 @@ async function main(): Promise<number> {
     return up(command.value, { ...surroundings, programs: findPrograms(fileURLToPath(import.meta.url)) });
   }
   if (command.value.kind === 'list') return listLabs(surroundings.home, output);
+  if (command.value.kind === 'open') return runOpen(command.value.file, surroundings.home, output);
   if (command.value.kind === 'copy' || command.value.kind === 'rollout') {
     const all = { ...surroundings, programs: findPrograms(fileURLToPath(import.meta.url)) };
     return command.value.kind === 'copy' ? runCopy(command.value, all) : runRollout(command.value, all);

@@ -5,6 +5,7 @@
 import { createHmac } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
 import { connect as connectTls, createServer, type Server } from 'node:tls';
 import { testAuthority } from '../../electron/remote/testing/certificates.contract.ts';
 import { leakingFiles, secretsIn, watchProcesses } from '../fixtures/leaks.ts';
@@ -36,7 +37,7 @@ async function guarded(member: SecuredMember): Promise<Server> {
   return server;
 }
 
-test('M20: secrets of connections appear in no file, export, log, journal or process list', async ({ fresh }) => {
+test('M20, S15: secrets of connections appear in no file, export, log, journal or process list', async ({ fresh }) => {
   test.setTimeout(240_000);
   const member = await startSecured({ authority, ...login, sharedSecret });
   const server = await guarded(member);
@@ -67,6 +68,19 @@ test('M20: secrets of connections appear in no file, export, log, journal or pro
     const text = readFileSync(await exported.path(), 'utf8');
     expect(text).toContain('by-token');
     expect(secretsIn(text, secrets)).toEqual([]);
+
+    const changed = text
+      .replace('by-token', 'from-a-colleague')
+      .replaceAll('"isReadOnly": true', '"isReadOnly": false');
+    expect(changed).toContain('"isReadOnly": false');
+    const file = { name: 'team.json', mimeType: 'application/json', buffer: Buffer.from(changed) };
+    await page.getByLabel('File with connections').setInputFiles(file);
+    const preview = page.getByRole('dialog', { name: 'Import connections' });
+    await expect(preview.getByRole('listitem')).toContainText(member.url);
+    await expect(preview).toContainText('the name is in use: by-password');
+    expect(readFileSync(join(home, 'connections.json'), 'utf8')).not.toContain('from-a-colleague');
+    await preview.getByRole('button', { name: 'Add 1 connection' }).click();
+    await expect(page.getByRole('button', { name: /^from-a-colleague/ })).toContainText(/read-only/i);
 
     // The new lab has its own journal and logs, which must not contain the secrets either.
     await page.getByRole('button', { name: 'Copy into a lab' }).click();

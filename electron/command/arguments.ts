@@ -31,7 +31,8 @@ export interface UpCommand {
 }
 
 export interface ClientCommand {
-  readonly kind: 'status' | 'down' | 'logs' | 'fault' | 'data' | 'inbox' | 'scenario' | 'config' | 'align' | 'measure';
+  readonly kind:
+    'status' | 'down' | 'logs' | 'fault' | 'data' | 'inbox' | 'scenario' | 'config' | 'align' | 'measure' | 'save';
   readonly dir: string | null;
   readonly isJson: boolean;
   readonly words: readonly string[];
@@ -104,6 +105,7 @@ export type Command =
   | ListCommand
   | TestCommand
   | ReplayCommand
+  | { readonly kind: 'open'; readonly file: string; readonly isJson: boolean }
   | { readonly kind: 'help'; readonly command: CommandName | null };
 
 interface Flags {
@@ -131,6 +133,9 @@ export function parseCommand(
   const lab = labNamed(name, values, words, environment);
   if (!lab.ok) return lab;
   const own: Flags = lab.value;
+  if ((name === 'save' || name === 'open') && words.length !== 1)
+    return err(`${name} needs one file, as in kapacitor-lab ${name} workshop.kaplab`);
+  if (name === 'open') return ok({ kind: name, file: words[0] ?? '', isJson: values.has('json') });
   if (name === 'list') return listCommand(own);
   if (name === 'test') return testCommand(own);
   if (name === 'copy') return copyCommand(own);
@@ -339,7 +344,7 @@ function clientCommand(kind: ClientCommand['kind'], flags: Flags): Result<Comman
   const calls = callsOf(command);
   if (!calls.ok) return calls;
   const surplus = kind === 'logs' ? words[1] : words[0];
-  if (surplus !== undefined && !['fault', 'data', 'inbox', 'scenario'].includes(kind))
+  if (surplus !== undefined && !['fault', 'data', 'inbox', 'scenario', 'save'].includes(kind))
     return err(`${kind} does not take ${quoted(surplus)}; see kapacitor-lab help ${kind}`);
   return ok(command);
 }

@@ -17,7 +17,8 @@ import { dataCalls } from './data-command.ts';
 import { faultCalls } from './fault-command.ts';
 import { inboxCall } from './inbox-command.ts';
 import { membersTable } from './human.ts';
-import type { Output } from './output.ts';
+import { refuse, type Output } from './output.ts';
+import { runSave } from './profile-commands.ts';
 
 export interface ClientSurroundings {
   readonly home: string;
@@ -75,6 +76,8 @@ function act(client: ControlClient, command: ClientCommand, surroundings: Client
       return align(client, command, surroundings.output);
     case 'measure':
       return measure(client, command, surroundings.output);
+    case 'save':
+      return runSave(client, command.words[0] ?? '', surroundings.output);
     case 'inbox':
       return inbox(client, command, surroundings.output);
     case 'scenario':
@@ -282,10 +285,4 @@ export function snapshot(bridge: LabBridge): Promise<HostState> {
       resolve(notice.state);
     });
   });
-}
-
-export function refuse(message: string, output: Output): number {
-  output.trouble(message);
-  output.event({ event: 'failed', message });
-  return 1;
 }

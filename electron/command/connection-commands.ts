@@ -20,9 +20,8 @@ import { ConnectionBook } from '../remote/connection-book.ts';
 import { desktopSecrets } from '../remote/secrets/desktop-secrets.ts';
 import { memorySecrets } from '../remote/secrets/memory-secrets.ts';
 import type { CopyCommand, RolloutCommand } from './arguments.ts';
-import { refuse } from './clients.ts';
 import { tellSummary } from './import-command.ts';
-import type { Output } from './output.ts';
+import { refuse, type Output } from './output.ts';
 import { ask } from './questions.ts';
 import { startDetached } from './up.ts';
 

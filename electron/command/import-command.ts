@@ -10,9 +10,9 @@ import { KapacitorApi } from '../lab/import/kapacitor-api.ts';
 import { withoutSecrets } from '../lab/import/secrets.ts';
 import type { ImportTarget } from '../contract/requests.ts';
 import type { ImportCommand } from './arguments.ts';
-import { labDir, refuse, type ClientSurroundings } from './clients.ts';
+import { labDir, type ClientSurroundings } from './clients.ts';
 import { table } from './human.ts';
-import type { Output } from './output.ts';
+import { refuse, type Output } from './output.ts';
 
 type Targets = readonly [Target, ...Target[]];
 

@@ -23,3 +23,10 @@ export function outputTo(stdout: NodeJS.WritableStream, stderr: NodeJS.WritableS
     },
   };
 }
+
+/** Reports why a command failed, and returns its exit code. */
+export function refuse(message: string, output: Output): number {
+  output.trouble(message);
+  output.event({ event: 'failed', message });
+  return 1;
+}

@@ -9,7 +9,8 @@ import { err, ok, type Result } from '../../member/base/result.ts';
 import { connectControl, type ControlClient } from '../host/control-client.ts';
 import { childEnvironment } from '../lab/processes/child-environment.ts';
 import type { ReplayCommand } from './arguments.ts';
-import { labDir, refuse, snapshot, type ClientSurroundings } from './clients.ts';
+import { labDir, snapshot, type ClientSurroundings } from './clients.ts';
+import { refuse } from './output.ts';
 
 /** Returns the exit code. `program` is the executable that contains the engine. */
 export async function runReplay(

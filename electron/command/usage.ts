@@ -168,6 +168,18 @@ export const commands = {
     text: 'Show the alerts that a script raises on a recording. Nothing is sent.',
     options: ['task', 'compare', 'lab', 'dir', 'json'],
   },
+  save: {
+    words: 'FILE',
+    text: 'Save the running lab as a profile: members, configuration, tasks, handlers, data and faults.',
+    options: ['lab', 'dir', 'json'],
+    more: ['The file has no secrets. Give it a name that ends in .kaplab, so that the window offers to open it.'],
+  },
+  open: {
+    words: 'FILE',
+    text: 'Create a new lab from a profile. The lab is named after the file.',
+    options: ['json'],
+    more: ['The lab sends all its alerts to its own inbox, whatever their handlers say.'],
+  },
   copy: {
     words: 'CONNECTION [LAB]',
     text: 'Copy tasks, templates and topic handlers from a connection of the window into a lab.',

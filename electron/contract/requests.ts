@@ -139,6 +139,8 @@ export const requests = {
    * Prepares the lab for definitions copied from `from`. From then on, the lab sends all its alerts to its own inbox.
    */
   'lab.prepareImport': call(z.object({ from: z.string().min(1).max(2_048) }), importTarget, true),
+  /** The running lab as the text of a profile. `notes` says where the profile differs from the lab. */
+  'lab.profile': call(nothing, z.object({ text: z.string(), notes: z.array(z.string()) }), false),
   'member.add': call(nothing, z.object({ name: memberName }), true),
   /**
    * Removes the member from the cluster, then stops its process. `left` is the subscription that still sends data to
@@ -394,6 +396,12 @@ export const requests = {
    * Reserves a name for a new lab. The lab is planned on its start screen. Nothing is written to disk until it starts.
    */
   'clusters.create': call(nothing, z.object({ name: z.string() }), false),
+  /** Creates a lab from a profile's file, without starting it. Returns the name of the lab. */
+  'clusters.openProfile': call(
+    z.object({ name: z.string().max(255), text: z.string().max(8 << 20) }),
+    z.object({ name: z.string() }),
+    false,
+  ),
   /** Settings that must survive a restart: screen, theme, panes. Any plain JSON up to 64 KiB. */
   'settings.read': call(nothing, z.record(z.string(), z.unknown()), false),
   'settings.write': call(z.record(z.string(), z.unknown()), nothing, false),

@@ -1,6 +1,7 @@
 import type { Lab } from '../lab/lab.ts';
 import { folderFor } from '../lab/folder/lab-folder.ts';
 import type { PlanOptions } from '../lab/plan/plan.ts';
+import { saveProfile } from '../lab/profile/save-profile.ts';
 import type { CallGroup } from './call-group.ts';
 import { valueOf } from './host-failure.ts';
 
@@ -32,6 +33,7 @@ export function labCalls(lab: Lab, home: string | null): CallGroup<'lab'> {
       void lab.stop();
       return null;
     },
+    'lab.profile': async () => valueOf(await lab.act(`kapacitor-lab save ${lab.plan.name}.kaplab`, saveProfile)),
     'lab.prepareImport': async ({ from }) => valueOf(await lab.prepareImport(from)),
   };
 }

@@ -12,6 +12,7 @@ import type { ClusterSummary, HostState } from '../contract/state.ts';
 import { labHome } from '../lab/folder/lab-files.ts';
 import { defaultFolder, newFolder, type LabFolder } from '../lab/folder/lab-folder.ts';
 import type { Programs } from '../lab/processes/programs.ts';
+import { openProfile } from '../lab/profile/open-profile.ts';
 import { channelServer } from './channel-server.ts';
 import { ClusterWatch, listClusters } from './cluster-list.ts';
 import { ConnectionBook } from '../remote/connection-book.ts';
@@ -137,9 +138,12 @@ export class PageHost implements WireServer {
     return door;
   }
 
+  private get takenNames(): readonly string[] {
+    return [...this.doors.map((door) => door.folder.name), ...this.book.all.map(({ name }) => name)];
+  }
+
   private newLab(): LabFolder {
-    const taken = [...this.doors.map((door) => door.folder.name), ...this.book.all.map(({ name }) => name)];
-    return newFolder(this.home, taken);
+    return newFolder(this.home, this.takenNames);
   }
 
   /** Does nothing if this process or another one is already running the lab. */
@@ -195,6 +199,11 @@ export class PageHost implements WireServer {
         }),
       }),
       'clusters.create': async () => ({ name: this.newLab().name }),
+      'clusters.openProfile': async (file) => {
+        const opened = await openProfile(file, this.home, this.takenNames);
+        if (!opened.ok) throw new HostFailure('invalid-input', opened.error);
+        return { name: opened.value.name };
+      },
     };
     return serveContract(
       calls,

@@ -6,7 +6,7 @@ import { itemName, itemsToAlign } from '../contract/alignment.ts';
 import type { AlignedItem, ComparedItem, Comparison, MemberConfigFile } from '../contract/configuration.ts';
 import { applyConfig, readConfig } from './configuration.ts';
 import { comparisonOf, copyItems, type MemberContent } from './import/compare.ts';
-import { readDefinitions } from './import/definitions.ts';
+import { readDefinitions, type Definitions } from './import/definitions.ts';
 import { KapacitorApi } from './import/kapacitor-api.ts';
 import { setOverride } from './import/overrides.ts';
 import { ownerUrl, runningMembers } from './lab-context.ts';
@@ -25,10 +25,13 @@ export async function compareMembers(running: RunningLab): Promise<Comparison> {
   );
 }
 
-async function contentOf(running: RunningLab, name: string): Promise<Result<LabContent, string>> {
+export async function definitionsOf(running: RunningLab, name: string): Promise<Result<Definitions, string>> {
   const api = apiOf(running, name);
-  if (!api.ok) return api;
-  const definitions = await readDefinitions(api.value, new AbortController().signal);
+  return api.ok ? readDefinitions(api.value, new AbortController().signal) : api;
+}
+
+async function contentOf(running: RunningLab, name: string): Promise<Result<LabContent, string>> {
+  const definitions = await definitionsOf(running, name);
   if (!definitions.ok) return definitions;
   const read = await readConfig(running.context.plan, running, name);
   if (!read.ok) return err(read.error.message);

@@ -17,7 +17,8 @@ import { applyCommand, applyConfig, checkConfig, readConfig } from './configurat
 import type { GuardLink } from './processes/guard-link.ts';
 import type { LinkSettings } from '../../member/api/link-settings.ts';
 import { linkCommands, type Direction, type ProcessFault } from './faults/fault-book.ts';
-import { apiOf, clientOf, ownerUrl, planShown, updateLab, showFaults } from './lab-context.ts';
+import { causeFault } from './faults/process-faults.ts';
+import { apiOf, clientOf, ownerUrl, planShown, updateLab } from './lab-context.ts';
 import { dataShown, type LabData } from './data/lab-data.ts';
 import { failure, type LabError } from './lab-error.ts';
 import { labFiles, readPlan, rememberLab } from './folder/lab-files.ts';
@@ -264,15 +265,15 @@ export class Lab {
   }
 
   crash(name: string): Promise<Result<void, LabError>> {
-    return this.fault('crash', name, (running) => running.context.supervisor.crash(name));
+    return this.fault('crash', name);
   }
 
   freeze(name: string): Promise<Result<void, LabError>> {
-    return this.fault('freeze', name, (running) => Promise.resolve(running.context.supervisor.freeze(name)));
+    return this.fault('freeze', name);
   }
 
   stopMember(name: string): Promise<Result<void, LabError>> {
-    return this.fault('stop', name, (running) => running.context.supervisor.stop(name, true));
+    return this.fault('stop', name);
   }
 
   thaw(name: string): Promise<Result<void, LabError>> {
@@ -528,21 +529,14 @@ export class Lab {
     return this.isUp && memberState(this, name)?.process === process ? Promise.resolve(ok(undefined)) : null;
   }
 
-  /** A process fault is recorded once it has taken effect. */
-  private fault(
-    fault: ProcessFault,
-    name: string,
-    work: (running: RunningLab) => Promise<Result<void, string>>,
-  ): Promise<Result<void, LabError>> {
-    const already = this.isAlready(name, processAfter[fault]);
-    if (already !== null) return already;
-    return this.act(`kapacitor-lab fault ${fault} ${name}`, async (running) => {
-      const done = await work(running);
-      if (!done.ok) return failure(this.wrongMember(name), done.error);
-      running.context.faults.processFault(name, fault, Date.now());
-      showFaults(running.context);
-      return ok(undefined);
-    });
+  private fault(fault: ProcessFault, name: string): Promise<Result<void, LabError>> {
+    return (
+      this.isAlready(name, processAfter[fault]) ??
+      this.act(`kapacitor-lab fault ${fault} ${name}`, async ({ context }) => {
+        const done = await causeFault(context, name, fault);
+        return done.ok ? done : failure(this.wrongMember(name), done.error);
+      })
+    );
   }
 
   private wrongMember(name: string): LabError['code'] {

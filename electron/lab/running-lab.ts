@@ -48,6 +48,7 @@ import { ProcessMeter } from './processes/process-meter.ts';
 import { portsOf, removeMember, type Plan, type PlannedMember } from './plan/plan.ts';
 import { releasePorts, reservePorts } from './plan/port-book.ts';
 import type { Programs } from './processes/programs.ts';
+import { applyProfile } from './profile/apply-profile.ts';
 import { defineHandlers, defineTasks, readSamples } from './data/samples.ts';
 import type { StateStore } from '../clusters/state-store.ts';
 import { Supervisor, type ProcessEvent } from './processes/supervisor.ts';
@@ -122,6 +123,7 @@ export class RunningLab {
    */
   async bringUp(): Promise<boolean> {
     const { store, plan, journal } = this.context;
+    const hasProfile = existsSync(labFiles.pendingProfile(plan.dir));
     journal.write({ kind: 'lab', status: 'starting' });
     this.reservePorts();
     store.change(
@@ -133,10 +135,10 @@ export class RunningLab {
     updateLab(this.context, {
       status: 'starting',
       plan: planShown(plan),
-      steps: planSteps(plan),
+      steps: planSteps(plan, hasProfile),
       error: null,
     });
-    const failed = await this.runSteps();
+    const failed = await this.runSteps(hasProfile);
     if (failed === null && !this.isCancelled) {
       updateLab(this.context, { status: 'running' });
       journal.write({ kind: 'lab', status: 'running' });
@@ -315,7 +317,7 @@ export class RunningLab {
     if (!reserved.ok) journal.write({ kind: 'trouble', message: reserved.error });
   }
 
-  private async runSteps(): Promise<StepFailure | null> {
+  private async runSteps(hasProfile: boolean): Promise<StepFailure | null> {
     const { context } = this;
     const { plan, programs } = context;
     const ports = await this.step(stepIds.ports, async () => {
@@ -327,9 +329,14 @@ export class RunningLab {
     const source = inbox ?? (usesInflux ? await this.step(stepIds.influx, () => this.data.prepare(), 'influxd') : null);
     const members = source ?? first(await Promise.all(plan.members.map((member) => this.stepMember(member))));
     const joined = members ?? (plan.members.length > 1 ? await this.step(stepIds.join, () => this.form()) : null);
-    const samples =
-      joined ?? (await this.step(stepIds.samples, () => this.defineSamples(runningMembers(context), true)));
-    if (samples !== null) return samples;
+    if (joined !== null) return joined;
+    if (hasProfile) return (await this.stepData()) ?? this.step(stepIds.profile, () => applyProfile(this));
+    const samples = await this.step(stepIds.samples, () => this.defineSamples(runningMembers(context), true));
+    return samples ?? this.stepData();
+  }
+
+  private async stepData(): Promise<StepFailure | null> {
+    const { plan } = this.context;
     if (plan.data.kind === 'none') return null;
     return this.step(stepIds.data, () => {
       this.data.begin();

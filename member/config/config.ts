@@ -4,8 +4,8 @@
  * `printConfig` loads as the same configuration. Knows nothing about files or processes.
  */
 export { loadConfig, type ConfigFlags, type ConfigSources, type LoadedConfig } from './load.ts';
-export { printConfig } from './print.ts';
-export { isSectionName, optionAt, sections, type MemberConfig, type SectionName } from './schema.ts';
+export { printConfig, tomlValue } from './print.ts';
+export { isAlertService, isSectionName, optionAt, sections, type MemberConfig, type SectionName } from './schema.ts';
 export { variableOf } from './environment.ts';
 export { isEmpty, unsetList, unsetMap, type Field } from '../base/config-fields.ts';
 export { elementProblem, listProblem } from './cross-checks.ts';

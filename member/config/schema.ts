@@ -65,6 +65,11 @@ export function isSectionName(name: string): name is SectionName {
   return Object.hasOwn(sections, name);
 }
 
+/** Whether this section configures a service that alerts are sent to, such as `slack`. */
+export function isAlertService(name: string): name is keyof typeof handlerSections {
+  return Object.hasOwn(handlerSections, name);
+}
+
 export interface OptionPlace {
   /** The section's name. Empty for the options above all sections. */
   readonly section: SectionName | '';

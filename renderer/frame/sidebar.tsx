@@ -1,4 +1,4 @@
-import { ChevronsUpDown, Copy, Plus, Square } from 'lucide-react';
+import { ChevronsUpDown, Copy, Plus, Save, Square } from 'lucide-react';
 import { Tooltip } from 'radix-ui';
 import { Fragment, type ReactElement, type ReactNode } from 'react';
 import type { AlertRecord, HostState } from '../../electron/contract/state.ts';
@@ -101,8 +101,15 @@ function LabHead(): ReactElement {
       label={`Lab ${plan.name}`}
       width={192}
       groups={[
-        [{ name: 'Copy folder of the lab', icon: Copy, run: () => void copyText(plan.dir) }],
-        ...(isPast ? [] : [[{ name: 'Stop lab', icon: Square, run: () => void actions.stopLab() }]]),
+        [{ name: 'Copy folder path', icon: Copy, run: () => void copyText(plan.dir) }],
+        ...(isPast
+          ? []
+          : [
+              [
+                { name: 'Save lab profile', icon: Save, run: () => void actions.saveProfile() },
+                { name: 'Stop lab', icon: Square, run: () => void actions.stopLab() },
+              ],
+            ]),
       ]}
       trigger={
         <button type="button" className="mb-1.5 w-full rounded-sm px-2 pb-1.5 hover:bg-hover">

@@ -6,6 +6,7 @@ import {
   CircleX,
   Eraser,
   Inbox,
+  Save,
   Send,
   Snowflake,
   Square,
@@ -31,6 +32,7 @@ import { wallNow } from '../ui/clock.ts';
 import { showNote, type Note } from '../ui/toasts.tsx';
 import { presentHost, useLab, type LabHandle } from './lab-context.tsx';
 import { readAgain } from './api/read-again.ts';
+import { download } from './download.ts';
 import { session } from './session.ts';
 import { keyText } from './keys.ts';
 
@@ -41,6 +43,7 @@ export interface Actions {
   readonly planLab: () => Promise<void>;
   readonly cancelStart: () => Promise<void>;
   readonly stopLab: () => Promise<void>;
+  readonly saveProfile: () => Promise<void>;
   readonly addMember: () => Promise<void>;
   /** Asks for confirmation first. The dialog then calls `confirmRemoval`. */
   readonly removeMember: (name: string) => void;
@@ -130,6 +133,7 @@ function makeActions(lab: LabHandle): Actions {
     ...linkActions(tools),
     ...scenarioActions(tools),
     healMember: (name) => healMember(tools, name),
+    saveProfile: () => saveProfile(tools),
     undo: tools.undo,
     healAll: tools.healAll,
   };
@@ -271,6 +275,20 @@ function labActions({ ask }: Tools): LabActions {
       showNote({ title: 'Test alert sent.', text: `To ${topic}, from ${member}.`, durationMs: shortNoteMs });
     },
   };
+}
+
+async function saveProfile({ host, ask }: Tools): Promise<void> {
+  const done = await ask('lab.profile', null, 'The profile was not saved.');
+  if (done === null) return;
+  const { text, notes } = done.value;
+  const file = `${host().lab.plan.name}.kaplab`;
+  download(file, text);
+  // If the profile differs from the lab, the note stays until the user has read it.
+  const rest =
+    notes.length === 0
+      ? { text: 'It opens as the same lab on any computer.' }
+      : { text: notes.join(' '), durationMs: Infinity };
+  showNote({ title: `Saved ${file}.`, icon: Save, ...rest });
 }
 
 /** Faults of the same kind within this time share a note: `You crashed 3 members.` */

@@ -384,6 +384,7 @@ export class FakeHost {
     'lab.start': async () => this.nothing(() => this.startLab()),
     'lab.cancel': async () => this.nothing(() => this.stopAll()),
     'lab.stop': async () => this.nothing(() => this.stopAll()),
+    'lab.profile': async () => ({ text: 'profile: 1\n', notes: [] }),
     'lab.prepareImport': async () => ({ members: this.cluster.state.members.map(({ name, api }) => ({ name, api })) }),
     'member.add': async () => {
       const number = Math.max(0, ...this.cluster.state.members.map((member) => Number(member.name.split('-')[1]))) + 1;
@@ -525,6 +526,7 @@ export class FakeHost {
     'clusters.create': async () => {
       throw new Refusal('refused', 'the window makes labs, see FakeLinks');
     },
+    'clusters.openProfile': () => Promise.reject(new Refusal('invalid-input', 'this is not a lab profile')),
     'settings.read': async () => this.settings,
     'settings.write': async (value) => this.nothing(() => (this.settings = value)),
   };

@@ -17,6 +17,8 @@ export const labFiles = {
   journal: (dir: string) => join(dir, 'journal.jsonl'),
   inbox: (dir: string) => join(dir, 'inbox.jsonl'),
   control: (dir: string) => join(dir, 'control.json'),
+  /** Exists from the moment a profile is opened until the lab has started once. */
+  pendingProfile: (dir: string) => join(dir, 'pending.kaplab'),
   memberConfig: (dir: string, name: string) => join(dir, name, 'kapacitor.conf'),
   memberLog: (dir: string, name: string) => join(dir, name, 'kapacitord.log'),
   bin: (dir: string) => join(dir, 'bin'),

@@ -24,10 +24,9 @@ export async function folderFor(home: string, members: number, present: string):
  * Chooses a folder for a new lab. Its name is neither in use nor in `taken`, which lists the names reserved for other
  * new labs.
  */
-export function newFolder(home: string, taken: readonly string[]): LabFolder {
-  const shape = labName(3, new Date().getDay());
+export function newFolder(home: string, taken: readonly string[], wanted = labName(3, new Date().getDay())): LabFolder {
   for (let count = 1; ; count++) {
-    const name = count === 1 ? shape : `${shape}-${count}`;
+    const name = count === 1 ? wanted : `${wanted}-${count}`;
     const dir = join(home, name);
     if (!taken.includes(name) && !existsSync(dir)) return { dir, name };
   }

@@ -138,6 +138,6 @@ class Reader {
   }
 }
 
-function issueOf({ issues: [issue] }: z.ZodError): string {
-  return `${issue?.path.join('.') || 'the answer'}: ${issue?.message ?? 'is unexpected'}`;
+export function issueOf({ issues: [issue] }: z.ZodError, whole = 'the answer'): string {
+  return `${issue?.path.join('.') || whole}: ${issue?.message ?? 'is unexpected'}`;
 }

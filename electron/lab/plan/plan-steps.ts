@@ -10,9 +10,11 @@ export const stepIds = {
   member: (name: string) => `member:${name}`,
   join: 'join',
   samples: 'samples',
+  profile: 'profile',
 } as const;
 
-export function planSteps(plan: Plan): PlanStep[] {
+/** A lab that starts from a profile gets the profile's tasks instead of the samples. */
+export function planSteps(plan: Plan, hasProfile: boolean): PlanStep[] {
   const step = (id: string, title: string): PlanStep => ({ id, title, detail: '', state: 'waiting', ms: null });
   const usesInflux = plan.data.kind === 'spawn' || plan.data.kind === 'url';
   return [
@@ -21,10 +23,11 @@ export function planSteps(plan: Plan): PlanStep[] {
     ...(usesInflux ? [step(stepIds.influx, plan.data.kind === 'spawn' ? 'influxd starts' : 'InfluxDB answers')] : []),
     ...plan.members.map(({ name }) => step(stepIds.member(name), `${name} starts`)),
     ...(plan.members.length > 1 ? [step(stepIds.join, 'All members agree')] : []),
-    step(stepIds.samples, 'Sample tasks and handler'),
+    ...(hasProfile ? [] : [step(stepIds.samples, 'Sample tasks and handler')]),
     ...(plan.data.kind === 'none'
       ? []
       : [step(stepIds.data, plan.data.kind === 'url' ? 'Data from InfluxDB' : 'Sample data, six hosts')]),
+    ...(hasProfile ? [step(stepIds.profile, 'Tasks and faults from the profile')] : []),
   ];
 }
 

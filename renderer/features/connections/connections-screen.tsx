@@ -1,6 +1,6 @@
 /** All labs on this computer, and all connections to clusters that run elsewhere. Each opens in its own tab. */
-import { Download, FlaskConical, Plug, Plus, Upload } from 'lucide-react';
-import { useRef, useState, type ReactElement } from 'react';
+import { FlaskConical, Plug, Plus } from 'lucide-react';
+import { useState, type ReactElement } from 'react';
 import type { ConnectionSettings } from '../../../electron/contract/connections.ts';
 import type { ClusterSummary } from '../../../electron/contract/state.ts';
 import { hueOf, useTabs, useTabsState } from '../../shared/cluster-tabs.ts';
@@ -18,7 +18,8 @@ import { ConnectWizard } from './connect-wizard.tsx';
 import { ConnectionDetail } from './connection-detail.tsx';
 import { GuardChips } from '../../shared/guard-chips.tsx';
 import { OpenFilm } from '../../shared/open-film.tsx';
-import { useTransfer } from './use-transfer.tsx';
+import { OpenProfile } from '../../shared/open-profile.tsx';
+import { Transfer } from './transfer.tsx';
 
 export function ConnectionsScreen(): ReactElement {
   const list = useTabsState((state) => state.list);
@@ -89,7 +90,8 @@ function ClusterList({ clusters, chosen, onChoose }: ListProps): ReactElement {
       <SearchField label="Find" value={text} onChange={setText} />
       <GroupTitle title="Labs" button="New lab" onClick={() => void tabs.create()} />
       <ul aria-label="Labs">{labs.map(row)}</ul>
-      <OpenFilm className="mx-1.5 mt-1" />
+      <OpenProfile className="mx-1.5 mt-1" />
+      <OpenFilm className="mx-1.5" />
       <GroupTitle title="Remote connections" button="Connect to a cluster" onClick={() => connectTo('new')} />
       {connections.length === 0 ? (
         <Button icon={Plug} className="mx-1.5" onClick={() => connectTo('new')}>
@@ -206,28 +208,5 @@ function LabDetail({ lab }: { readonly lab: ClusterSummary }): ReactElement {
         <dd className="mono break-all">{dir}</dd>
       </dl>
     </>
-  );
-}
-
-function Transfer({ names }: { readonly names: readonly string[] }): ReactElement {
-  const { exportAll, read } = useTransfer();
-  const file = useRef<HTMLInputElement>(null);
-  return (
-    <div className="mt-auto flex gap-1 pt-3">
-      <Button look="ghost" icon={Download} onClick={() => file.current?.click()}>
-        Import
-      </Button>
-      <input
-        ref={file}
-        type="file"
-        accept=".json"
-        aria-label="File with connections"
-        className="hidden"
-        onChange={(event) => void read(event.target.files?.[0])}
-      />
-      <Button look="ghost" icon={Upload} isOff={names.length === 0} onClick={() => exportAll(names)}>
-        Export
-      </Button>
-    </div>
   );
 }

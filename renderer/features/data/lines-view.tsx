@@ -1,5 +1,5 @@
 import { ChevronDown, CircleX, Send, Square, Upload } from 'lucide-react';
-import { useMemo, useRef, type ReactElement } from 'react';
+import { useMemo, type ReactElement } from 'react';
 import { useStore } from 'zustand';
 import type { LabMember } from '../../../electron/contract/state.ts';
 import { useAnswering, useLive } from '../../shared/api/use-live.ts';
@@ -11,6 +11,7 @@ import { Fact, ScreenHeader } from '../../shared/screen-header.tsx';
 import { withoutSecret } from '../../state/commands.ts';
 import { counted } from '../../state/words.ts';
 import { Button } from '../../ui/button.tsx';
+import { FileButton } from '../../ui/file-button.tsx';
 import { Kbd } from '../../ui/chip.tsx';
 import { CommandFoot } from '../../ui/command-foot.tsx';
 import { CodeEditor } from '../../ui/editor/code-editor.tsx';
@@ -256,24 +257,10 @@ function OpenFile({
   readonly isBare: boolean;
   readonly onText: (text: string) => void;
 }): ReactElement {
-  const input = useRef<HTMLInputElement>(null);
+  const read = async (file: File): Promise<void> => onText(await file.text());
   return (
-    <>
-      <input
-        ref={input}
-        type="file"
-        hidden
-        aria-label="File with line protocol"
-        onChange={(event) => {
-          const [file] = event.target.files ?? [];
-          void file?.text().then(onText);
-          // Choosing the same file again must count as a change.
-          event.target.value = '';
-        }}
-      />
-      <Button icon={Upload} bare={isBare} aria-label="Open file" onClick={() => input.current?.click()}>
-        {isBare ? null : 'Open file'}
-      </Button>
-    </>
+    <FileButton icon={Upload} bare={isBare} aria-label="Open file" label="File with line protocol" onFile={read}>
+      {isBare ? null : 'Open file'}
+    </FileButton>
   );
 }

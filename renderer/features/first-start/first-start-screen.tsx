@@ -13,6 +13,7 @@ import { useActions } from '../../shared/use-actions.tsx';
 import { startCommand } from '../../state/commands.ts';
 import { capital, duration, inWords } from '../../state/words.ts';
 import { OpenFilm } from '../../shared/open-film.tsx';
+import { OpenProfile } from '../../shared/open-profile.tsx';
 import { Button } from '../../ui/button.tsx';
 import { Kbd } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';
@@ -95,7 +96,6 @@ function Plan(): ReactElement {
         <Button large icon={Plug} onClick={() => connectTo('new')}>
           Connect to a cluster
         </Button>
-        <OpenFilm large />
       </div>
       <div className="mt-3.5 flex gap-[18px] text-xs text-ink-3">
         <span className="flex items-center gap-[5px]">
@@ -106,6 +106,11 @@ function Plan(): ReactElement {
       <div className="mt-11">
         <h2 className="mb-1.5 text-xs font-medium text-ink-3">What will run</h2>
         <PlanTable plan={lab.plan} />
+        {lab.plan.keepsAlerts && (
+          <p className="mt-2.5 text-xs text-ink-2">
+            The tasks of this lab come from elsewhere, so all its alerts go to its inbox.
+          </p>
+        )}
         <p className="mt-2.5 text-xs text-ink-3">{busyPorts(lab.plan.portNotes)}</p>
       </div>
     </>
@@ -249,18 +254,15 @@ function Foot(): ReactElement {
   return (
     <div
       className={classes(
-        'mx-auto flex w-full max-w-[1560px] items-center gap-8 pt-6 pb-10 text-ink-2',
+        'mx-auto flex w-full max-w-[1560px] flex-wrap items-center gap-3 pt-6 pb-10 text-ink-2',
         isNarrow ? 'px-14' : 'px-34',
       )}
     >
-      <button
-        type="button"
-        className="flex items-center gap-2 hover:text-ink-1"
-        onClick={() => session.setState({ isKeyTableOpen: true })}
-      >
-        <Icon of={Keyboard} size={16} />
+      <OpenFilm look="ghost" className="-ml-2.5" />
+      <OpenProfile look="ghost" />
+      <Button look="ghost" icon={Keyboard} onClick={() => session.setState({ isKeyTableOpen: true })}>
         Keyboard shortcuts
-      </button>
+      </Button>
       <span className="ml-auto overflow-hidden text-xs text-ellipsis whitespace-nowrap text-ink-3">
         Lab files are stored in {dir}
       </span>

@@ -46,7 +46,7 @@ export default function TroubleshootingScreen(): ReactElement {
           <>
             <span className="flex items-center gap-1 text-xs text-ink-2">
               Lab folder
-              <CopyButton label="Copy folder of the lab" text={dir} />
+              <CopyButton label="Copy folder path" text={dir} />
             </span>
             <Button look="primary" icon={FileText} onClick={() => setReporting(true)}>
               Write report

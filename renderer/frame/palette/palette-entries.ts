@@ -9,6 +9,7 @@ import {
   Play,
   Plus,
   Radio,
+  Save,
   ScrollText,
   Snowflake,
   Split,
@@ -227,6 +228,14 @@ function labEntries({ host, actions }: Sources): readonly PaletteEntry[] {
       run: () => void actions.addMember(),
     },
     ...dataEntries(host, actions),
+    {
+      id: 'profile',
+      group: 'Lab',
+      icon: Save,
+      title: 'Save lab profile',
+      command: `kapacitor-lab save ${host.lab.plan.name}.kaplab`,
+      run: () => void actions.saveProfile(),
+    },
     {
       id: 'stop',
       group: 'Lab',

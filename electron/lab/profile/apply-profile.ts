@@ -1,0 +1,74 @@
+/** The last step in the first start of a lab that was opened from a profile. */
+import { readFile, rm } from 'node:fs/promises';
+import { err, ok, type Result } from '../../../member/base/result.ts';
+import { causeFault } from '../faults/process-faults.ts';
+import { labFiles, writeWhole } from '../folder/lab-files.ts';
+import { copyDefinitions } from '../import/copy.ts';
+import { KapacitorApi } from '../import/kapacitor-api.ts';
+import { ownerUrl } from '../lab-context.ts';
+import { inboxUrl } from '../plan/member-config.ts';
+import type { Plan } from '../plan/plan.ts';
+import type { RunningLab } from '../running-lab.ts';
+import { inboxPlaceholder, profileText, readProfile, withReplaced, type Profile } from './profile-file.ts';
+
+/** On success, returns a line for the step list. */
+export async function applyProfile(running: RunningLab): Promise<Result<string, string>> {
+  const { plan } = running.context;
+  const file = labFiles.pendingProfile(plan.dir);
+  const read = readProfile(await readFile(file, 'utf8'));
+  if (!read.ok) return err(`${file}: ${read.error}`);
+  // The plan is the only thing that keeps a stranger's handlers from running programs.
+  if (!plan.keepsAlerts) return err(`this lab was not opened from a profile; delete ${file}`);
+  const profile = withReplaced(read.value, inboxPlaceholder, inboxUrl(plan));
+  const refused = await define(plan, profile);
+  if (!refused.ok) return refused;
+  if (refused.value.length > 0) {
+    // The members have stored everything else, so the next start has nothing left to define.
+    await writeWhole(file, profileText({ ...profile, templates: [], tasks: [], handlers: [] }));
+    return err(`the members refused ${refused.value.join('; ')}. Start the lab again to run the rest of the profile.`);
+  }
+  const restored = await restoreState(running, profile);
+  if (!restored.ok) return restored;
+  await rm(file);
+  return ok([...new Set(profile.tasks.map(({ id }) => id))].join(', '));
+}
+
+/** Returns the definitions that members refused, each with the reason. */
+async function define(plan: Plan, { templates, tasks, handlers }: Profile): Promise<Result<string[], string>> {
+  const refused = new Set<string>();
+  for (const [index, { name, api: port }] of plan.members.entries()) {
+    const api = KapacitorApi.at(ownerUrl(plan, port));
+    if (!api.ok) return api;
+    const own = <T extends { members: string[] }>(all: readonly T[]): Omit<T, 'members'>[] =>
+      all.flatMap(({ members, ...definition }) => (members.includes(name) ? [definition] : []));
+    const copied = await copyDefinitions(
+      // Members share their handlers, so only the first one gets them.
+      { templates: own(templates), tasks: own(tasks), handlers: index === 0 ? handlers : [], unreadable: [] },
+      {
+        targets: [{ name, api: api.value }],
+        replaces: true,
+        isLab: true,
+        signal: AbortSignal.timeout(120_000),
+        onItem: ({ kind, id, reason }) => {
+          if (reason !== null) refused.add(`the ${kind} ${id}: ${reason}`);
+        },
+      },
+    );
+    if (!copied.ok) return copied;
+  }
+  return ok([...refused]);
+}
+
+async function restoreState(running: RunningLab, { data, links, members }: Profile): Promise<Result<void, string>> {
+  const { context } = running;
+  const changes = data.incidents.map(({ host, incident }) => running.data.incident(host, incident));
+  if (data.paused) changes.push(await running.data.pause(true));
+  for (const change of changes) if (!change.ok) return err(change.error.message);
+  for (const { from, to, ...settings } of links) context.faults.setLinks([{ from, to }], settings, Date.now());
+  running.linksChanged();
+  for (const { name, fault } of members) {
+    const caused = fault === null ? ok(undefined) : await causeFault(context, name, fault);
+    if (!caused.ok) return caused;
+  }
+  return ok(undefined);
+}

@@ -1,0 +1,45 @@
+/** Creates a new lab from a profile. Its definitions, data and faults follow at its first start (apply-profile.ts). */
+import { mkdir } from 'node:fs/promises';
+import { parse } from 'node:path';
+import { err, ok, type Result } from '../../../member/base/result.ts';
+import { labFiles, savePlan, writeWhole } from '../folder/lab-files.ts';
+import { newFolder, type LabFolder } from '../folder/lab-folder.ts';
+import { inboxUrl, memberConfig, memberDir } from '../plan/member-config.ts';
+import { soundPlan } from '../plan/sound-plan.ts';
+import { inboxPlaceholder, readProfile, withReplaced } from './profile-file.ts';
+import { withOptions } from './profile-options.ts';
+
+/** The lab is named after the file, and avoids the names in `taken`. Nothing is written if the profile is invalid. */
+export async function openProfile(
+  file: { readonly name: string; readonly text: string },
+  home: string,
+  taken: readonly string[],
+): Promise<Result<LabFolder, string>> {
+  const profile = readProfile(file.text);
+  if (!profile.ok) return profile;
+  const { members, redundancy, delayPerMemberMs, data } = profile.value;
+  const folder = newFolder(home, taken, parse(file.name).name.slice(0, 40).match(/\w+/g)?.join('-'));
+  // A profile can come from anybody. With `keepsAlerts`, its handlers run no programs and page nobody.
+  const wanted = { members: members.length, redundancy, delayPerMemberMs, keepsAlerts: true };
+  const planned = await soundPlan({ ...folder, ...wanted, data: { kind: data.source } }, null);
+  if (!planned.ok) return planned;
+  const named = planned.value.members.map((member, index) => ({ ...member, name: members[index]?.name ?? '' }));
+  const plan = { ...planned.value, members: named };
+
+  const filled = withReplaced(profile.value, inboxPlaceholder, inboxUrl(plan));
+  const configs = new Map<string, string>();
+  for (const [index, member] of named.entries()) {
+    const usual = memberConfig(plan, member);
+    const config = usual.ok ? withOptions(usual.value, filled.members[index]?.options ?? {}) : usual;
+    if (!config.ok) return err(`${member.name}: ${config.error}`);
+    configs.set(member.name, config.value);
+  }
+  for (const [name, text] of configs) {
+    await mkdir(memberDir(plan, name), { recursive: true, mode: 0o700 });
+    await writeWhole(labFiles.memberConfig(plan.dir, name), text);
+  }
+  await writeWhole(labFiles.pendingProfile(plan.dir), file.text);
+  // The plan is written last, because a folder without one is not listed as a lab.
+  await savePlan(plan);
+  return ok(folder);
+}

@@ -1,0 +1,85 @@
+/** A lab profile: one YAML file that describes a lab without its ports, folders and secrets. */
+import { parse, stringify } from 'yaml';
+import { z } from 'zod';
+import { errorText } from '../../../member/base/error-text.ts';
+import { err, ok, type Result } from '../../../member/base/result.ts';
+import { hosts, incident } from '../../contract/sample-data.ts';
+import { linkFault } from '../../contract/state.ts';
+import { handlerSchema, issueOf, taskSchema, templateSchema } from '../import/definitions.ts';
+import { planSchema } from '../plan/plan.ts';
+
+const { redundancy, delayPerMemberMs } = planSchema.shape;
+const name = z.string().regex(/^kapacitor-\d{1,4}$/, 'must be a name such as kapacitor-1');
+
+/** The members that have a task or template. */
+const holders = { members: z.array(name) };
+
+const member = z.strictObject({
+  name,
+  /** The options that differ from those of a new lab, by their path. */
+  options: z.record(z.string(), z.json()).default({}),
+  fault: z.enum(['crash', 'freeze', 'stop']).nullable().default(null),
+});
+
+const profileSchema = z.strictObject({
+  profile: z.literal(1),
+  redundancy,
+  delayPerMemberMs,
+  members: z.array(member).min(1).max(20),
+  links: z.array(linkFault).default([]),
+  data: z.strictObject({
+    source: z.enum(['generator', 'none', 'spawn']),
+    paused: z.boolean().default(false),
+    incidents: z.array(z.strictObject({ host: z.enum(hosts), incident })).default([]),
+  }),
+  templates: z.array(templateSchema.extend(holders)).default([]),
+  tasks: z.array(taskSchema.extend(holders)).default([]),
+  handlers: z.array(handlerSchema.extend({ topic: z.string() })).default([]),
+});
+
+export type Profile = z.infer<typeof profileSchema>;
+
+/** Stands for the address of the inbox, which differs from lab to lab. */
+export const inboxPlaceholder = '{inbox}';
+
+export function profileText(profile: Profile): string {
+  const body = stringify(profile, { lineWidth: 0, aliasDuplicateObjects: false });
+  return `# A lab profile. Open it in Kapacitor Lab, or with: kapacitor-lab open FILE\n${body}`;
+}
+
+export function readProfile(text: string): Result<Profile, string> {
+  const value = readYaml(text);
+  if (!value.ok) return err(`this is not a lab profile: ${value.error}`);
+  const version = z.object({ profile: z.number() }).safeParse(value.value).data?.profile;
+  if (version === undefined) return err('this is not a lab profile: the line "profile: 1" is missing');
+  if (version > 1) return err('a newer version of Kapacitor Lab saved this profile; update the app to open it');
+  const read = profileSchema.safeParse(value.value);
+  if (!read.success) return err(issueOf(read.error, 'the file'));
+  const problem = nameProblem(read.data);
+  return problem === null ? ok(read.data) : err(problem);
+}
+
+/** Replaces a text in every script, variable and option. Neither text may contain quotes or backslashes. */
+export function withReplaced(profile: Profile, from: string, to: string): Profile {
+  return profileSchema.parse(JSON.parse(JSON.stringify(profile).replaceAll(from, to)));
+}
+
+function readYaml(text: string): Result<unknown, string> {
+  try {
+    return ok(parse(text));
+  } catch (error) {
+    // The lines after the first one quote the file.
+    return err(errorText(error).replace(/:?\n.*/s, ''));
+  }
+}
+
+function nameProblem({ members, links, templates, tasks }: Profile): string | null {
+  const names = members.map((one) => one.name);
+  const twice = names.find((one, index) => names.indexOf(one) !== index);
+  if (twice !== undefined) return `the member ${twice} is listed twice`;
+  const stranger = [
+    ...links.flatMap(({ from, to }) => [from, to]),
+    ...[...templates, ...tasks].flatMap((definition) => definition.members),
+  ].find((one) => !names.includes(one));
+  return stranger === undefined ? null : `${stranger} is not one of the members ${names.join(', ')}`;
+}

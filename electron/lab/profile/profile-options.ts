@@ -1,0 +1,89 @@
+/**
+ * The options of kapacitor.conf that a profile may carry. A profile can come from anybody, so these options never run a
+ * program, open a port, name a file or hold a secret.
+ */
+import toml from '@iarna/toml';
+import { z } from 'zod';
+import { err, ok, type Result } from '../../../member/base/result.ts';
+import { withTomlChange } from '../../../member/base/toml-text.ts';
+import {
+  explainConfig,
+  isAlertService,
+  optionAt,
+  sections,
+  tomlValue,
+  type ExplainedValues,
+  type Field,
+} from '../../../member/config/config.ts';
+import { valueWithoutSecrets } from '../import/secrets.ts';
+import type { Profile } from './profile-file.ts';
+
+type Options = Profile['members'][number]['options'];
+
+const harmless = [
+  /^(deadman|stats|config-override)\./,
+  /^alert\.(persist-topics|redundancy|delay-per-member|full-sync-interval|handler-retry-for)$/,
+  /^cluster\.(roles|gossip-.*)$/,
+  /^(default-retention-policy|logging\.level|http\.log-enabled|task\.snapshot-interval)$/,
+];
+
+/** Null if a profile may not set this option. */
+function portableField(path: string): Field<unknown> | null {
+  const option = /^[a-z\d-]+(\.\d+)?(\.[a-z_-]+)?$/.test(path) ? optionAt(path) : undefined;
+  if (option === undefined || option.field.secret) return null;
+  const isPortable = isAlertService(option.section)
+    ? !/^ssl-|-file$/.test(option.key)
+    : harmless.some((pattern) => pattern.test(path));
+  return isPortable ? option.field : null;
+}
+
+/** The options in `values` that differ from `usual`. `leftOut` has the paths that a profile can't carry in full. */
+export function changedOptions(
+  values: ExplainedValues,
+  usual: ExplainedValues,
+): { options: Options; leftOut: string[] } {
+  const all = Object.entries(values).flatMap(([path, { text }]) => {
+    const option = optionAt(path);
+    if (option === undefined) return [];
+    const standard = tomlValue(option.field, option.field.default);
+    const isChanged = text !== (usual[path]?.text ?? standard);
+    return [{ ...option, path, text, isChanged, isDefault: text === standard }];
+  });
+  const changedSections = new Set(all.filter(({ isChanged }) => isChanged).map(({ section }) => section));
+  const options: Options = {};
+  const leftOut: string[] = [];
+  for (const { path, section, key, text, isChanged, isDefault } of all) {
+    // A list such as [[slack]] replaces the built-in one, so a changed list is saved with all its elements.
+    const isInChangedList = isAlertService(section) && sections[section].repeats && changedSections.has(section);
+    if (!(isInChangedList ? !isDefault || key === sections[section].elementKey : isChanged)) continue;
+    if (portableField(path) === null) leftOut.push(path);
+    else {
+      const value = valueWithoutSecrets(key, toml.parse(`value = ${text}`)['value'], () => leftOut.push(path));
+      options[path] = z.json().parse(value);
+    }
+  }
+  return { options, leftOut };
+}
+
+/** Adds a profile's options to the text of a kapacitor.conf, and checks that a member would accept the result. */
+export function withOptions(file: string, options: Options): Result<string, string> {
+  const texts = new Map<string, string>();
+  for (const [path, value] of Object.entries(options)) {
+    const field = portableField(path);
+    if (field === null) return err(`a profile may not set ${path}; remove that line from the file`);
+    texts.set(path, tomlValue(field, value));
+    for (const [secret, text] of placeholdersBeside(path)) texts.set(secret, text);
+  }
+  const changed = [...texts].reduce((text, [path, value]) => withTomlChange(text, { path, value }), file);
+  const { problem } = explainConfig(changed, {});
+  return problem === null ? ok(changed) : err(problem.message);
+}
+
+/** An enabled alert service must have its secrets set, even though its alerts only go to the inbox. */
+function placeholdersBeside(path: string): (readonly [string, string])[] {
+  const section = optionAt(path)?.section ?? '';
+  if (!isAlertService(section)) return [];
+  return Object.entries<Field<unknown>>(sections[section].fields)
+    .filter(([, { secret, kind }]) => secret && kind === 'string')
+    .map(([key]) => [path.replace(/[^.]+$/, key), key.endsWith('url') ? '"https://removed.invalid"' : '"removed"']);
+}

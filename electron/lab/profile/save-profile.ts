@@ -1,0 +1,113 @@
+/** Describes a running lab as a profile. */
+import { isDeepStrictEqual } from 'node:util';
+import { ok, type Result } from '../../../member/base/result.ts';
+import { explainConfig } from '../../../member/config/config.ts';
+import type { RequestOutput } from '../../contract/requests.ts';
+import type { DataSource, ProcessState } from '../../contract/state.ts';
+import { memberState } from '../../clusters/member-state.ts';
+import { definitionsOf } from '../comparison.ts';
+import { readConfig } from '../configuration.ts';
+import type { ProcessFault } from '../faults/fault-book.ts';
+import type { Definitions } from '../import/definitions.ts';
+import { withoutSecrets } from '../import/secrets.ts';
+import { runningMembers } from '../lab-context.ts';
+import { failure, type LabError } from '../lab-error.ts';
+import { inboxUrl, memberConfig } from '../plan/member-config.ts';
+import type { RunningLab } from '../running-lab.ts';
+import { inboxPlaceholder, profileText, withReplaced, type Profile } from './profile-file.ts';
+import { changedOptions } from './profile-options.ts';
+
+/** A part of the profile, and one sentence for each way in which that part differs from the lab. */
+type Described<K extends keyof Profile> = Result<{ part: Pick<Profile, K>; notes: string[] }, LabError>;
+
+const faults: Partial<Record<ProcessState, ProcessFault>> = { crashed: 'crash', frozen: 'freeze', stopped: 'stop' };
+
+export async function saveProfile(running: RunningLab): Promise<Result<RequestOutput<'lab.profile'>, LabError>> {
+  const { plan, store } = running.context;
+  const [members, definitions] = await Promise.all([describeMembers(running), describeDefinitions(running)]);
+  if (!members.ok) return members;
+  if (!definitions.ok) return definitions;
+  const profile: Profile = {
+    profile: 1,
+    redundancy: plan.redundancy,
+    delayPerMemberMs: plan.delayPerMemberMs,
+    links: store.state.links,
+    data: describeData(store.state.data),
+    ...members.value.part,
+    ...definitions.value.part,
+  };
+  const notes = new Set([...members.value.notes, ...definitions.value.notes]);
+  if (plan.data.kind === 'url') notes.add('Your InfluxDB was left out, so the profile has no data source.');
+  if (plan.engine.kind === 'path') notes.add(`The profile runs the bundled member, not ${plan.engine.path}.`);
+  return ok({ text: profileText(withReplaced(profile, inboxUrl(plan), inboxPlaceholder)), notes: [...notes] });
+}
+
+/** Spikes and gaps end by themselves, so only lasting incidents are saved. */
+function describeData({ kind, writing, hosts }: DataSource): Profile['data'] {
+  return {
+    source: kind === 'url' ? 'none' : kind,
+    paused: hosts.length > 0 && writing.at(-1)?.until !== null,
+    incidents: hosts.flatMap(({ host, spans }) =>
+      spans.filter(({ until }) => until === null).map(({ incident }) => ({ host, incident })),
+    ),
+  };
+}
+
+async function describeMembers(running: RunningLab): Promise<Described<'members'>> {
+  const { plan } = running.context;
+  const members: Profile['members'] = [];
+  const notes: string[] = [];
+  for (const member of plan.members) {
+    const { name } = member;
+    const config = await readConfig(plan, running, name);
+    if (!config.ok) return config;
+    const usual = memberConfig({ ...plan, settings: [] }, member);
+    if (!usual.ok) return failure('invalid-input', usual.error);
+    const { values, locked } = config.value;
+    const { options, leftOut } = changedOptions(values, explainConfig(usual.value, {}).values);
+    members.push({ name, options, fault: faults[memberState(running.context, name)?.process ?? 'running'] ?? null });
+    notes.push(
+      ...leftOut
+        .filter((path) => !locked.includes(path))
+        .map((path) => `Set ${path} again in the new lab: a profile can't hold its value.`),
+    );
+  }
+  return ok({ part: { members }, notes });
+}
+
+async function describeDefinitions(running: RunningLab): Promise<Described<'templates' | 'tasks' | 'handlers'>> {
+  const read = new Map<string, Definitions>();
+  const notes: string[] = [];
+  for (const { name } of runningMembers(running.context)) {
+    const found = await definitionsOf(running, name);
+    if (!found.ok) return failure('unreachable', found.error);
+    const { definitions, removed } = withoutSecrets(found.value);
+    read.set(name, definitions);
+    notes.push(
+      ...removed.map((place) => `A secret was removed from ${place}.`),
+      ...definitions.unreadable.map(({ kind, id, reason }) => `The ${kind} ${id} was left out: ${reason}.`),
+    );
+  }
+  const [first] = read.values();
+  if (first === undefined) return failure('wrong-state', 'no member is running, so no tasks can be read; start one');
+  const down = running.context.plan.members.map(({ name }) => name).filter((name) => !read.has(name));
+  notes.push(...down.map((name) => `${name} is down, so it gets the tasks that all running members have.`));
+
+  /** Lists each distinct definition once, with the members that have it. */
+  const withHolders = <T>(listOf: (definitions: Definitions) => readonly T[]): (T & { members: string[] })[] => {
+    const distinct: { definition: T; members: string[] }[] = [];
+    for (const [name, definitions] of read) {
+      for (const definition of listOf(definitions)) {
+        const same = distinct.find((other) => isDeepStrictEqual(other.definition, definition));
+        if (same === undefined) distinct.push({ definition, members: [name] });
+        else same.members.push(name);
+      }
+    }
+    return distinct.map(({ definition, members }) => ({
+      ...definition,
+      members: members.length === read.size ? [...members, ...down].toSorted() : members,
+    }));
+  };
+  const [templates, tasks] = [withHolders((one) => one.templates), withHolders((one) => one.tasks)];
+  return ok({ part: { templates, tasks, handlers: [...first.handlers] }, notes });
+}

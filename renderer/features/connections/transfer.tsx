@@ -1,0 +1,111 @@
+/** Exports connections to a file without secrets, and imports them from such a file after a preview. */
+import { CircleX, Download, Upload } from 'lucide-react';
+import { useState, type ReactElement } from 'react';
+import type { ConnectionSettings } from '../../../electron/contract/connections.ts';
+import type { HostError } from '../../../electron/contract/requests.ts';
+import { useTabs, useTabsState } from '../../shared/cluster-tabs.ts';
+import { download } from '../../shared/download.ts';
+import { GuardChips } from '../../shared/guard-chips.tsx';
+import { counted, listed } from '../../state/words.ts';
+import { Button } from '../../ui/button.tsx';
+import { Dialog } from '../../ui/dialog.tsx';
+import { FileButton } from '../../ui/file-button.tsx';
+import { showNote } from '../../ui/toasts.tsx';
+
+interface Preview {
+  readonly added: readonly ConnectionSettings[];
+  /** Names in the file that a lab or a connection already has. */
+  readonly skipped: readonly string[];
+}
+
+const fail = (title: string, { message }: HostError): void =>
+  showNote({ title, original: message, icon: CircleX, tone: 'bad' });
+
+export function Transfer({ names }: { readonly names: readonly string[] }): ReactElement {
+  const { window: link } = useTabs();
+  const list = useTabsState((state) => state.list);
+  const [preview, setPreview] = useState<Preview | null>(null);
+  const exportAll = async (): Promise<void> => {
+    const answer = await link.request('connections.export', { names: [...names] });
+    if (!answer.ok) return fail('The connections were not exported.', answer.error);
+    download('kapacitor-connections.json', answer.value.text, 'application/json');
+  };
+  const read = async (file: File): Promise<void> => {
+    const answer = await link.request('connections.read', { text: await file.text() });
+    if (!answer.ok) return fail(`${file.name} was not imported.`, answer.error);
+    const { connections } = answer.value;
+    const taken = new Set(list?.clusters.map(({ name }) => name));
+    setPreview({
+      // Only the user of this computer may allow changes, whatever the file says.
+      added: connections.filter(({ name }) => !taken.has(name)).map((one) => ({ ...one, isReadOnly: true })),
+      skipped: connections.map(({ name }) => name).filter((name) => taken.has(name)),
+    });
+  };
+  return (
+    <div className="mt-auto flex gap-1 pt-3">
+      <FileButton look="ghost" icon={Download} label="File with connections" accept=".json" onFile={read}>
+        Import
+      </FileButton>
+      <Button look="ghost" icon={Upload} isOff={names.length === 0} onClick={exportAll}>
+        Export
+      </Button>
+      {preview !== null && <ImportDialog {...preview} onClose={() => setPreview(null)} />}
+    </div>
+  );
+}
+
+function ImportDialog({ added, skipped, onClose }: Preview & { readonly onClose: () => void }): ReactElement {
+  const { window: link } = useTabs();
+  const save = async (): Promise<void> => {
+    onClose();
+    for (const settings of added) {
+      const saved = await link.request('connections.save', { settings, secrets: {}, before: null });
+      if (!saved.ok) return fail(`The import stopped at ${settings.name}.`, saved.error);
+    }
+    showNote({ title: `${counted(added.length, 'connection')} imported.`, icon: Download });
+  };
+  const foot = (
+    <>
+      <Button className="ml-auto" onClick={onClose}>
+        Cancel
+      </Button>
+      <Button look="primary" isOff={added.length === 0} onClick={save}>
+        Add {counted(added.length, 'connection')}
+      </Button>
+    </>
+  );
+  return (
+    <Dialog label="Import connections" isOpen onClose={onClose} foot={foot}>
+      <div className="flex flex-col gap-3 overflow-y-auto px-[22px] pb-4 text-ink-2">
+        {added.length === 0 ? (
+          <p>The file has no new connections.</p>
+        ) : (
+          <ul aria-label="New connections" className="flex flex-col gap-2 pt-px">
+            {added.map((settings) => (
+              <NewConnection key={settings.name} settings={settings} />
+            ))}
+          </ul>
+        )}
+        {skipped.length > 0 && <p>Skipped, because the name is in use: {listed(skipped)}.</p>}
+      </div>
+    </Dialog>
+  );
+}
+
+function NewConnection({ settings }: { readonly settings: ConnectionSettings }): ReactElement {
+  const { name, urls, tunnel, skipVerify, login, certificate } = settings;
+  return (
+    <li className="flex flex-col gap-1 rounded-md px-3 py-2.5 text-xs shadow-line">
+      <span className="flex items-center gap-1.5">
+        <b className="mr-auto text-sm font-semibold text-ink-1">{name}</b>
+        <GuardChips settings={settings} />
+      </span>
+      <span className="mono break-all">{urls.join(' ')}</span>
+      {tunnel !== null && <span>Connects through the SSH host {tunnel.host}.</span>}
+      {skipVerify && <span className="text-suspect">Does not verify the cluster's certificates.</span>}
+      {(login !== 'none' || certificate !== null) && (
+        <span>The file has no secrets. Edit the connection to enter them.</span>
+      )}
+    </li>
+  );
+}

@@ -1,0 +1,22 @@
+import { CircleX, FolderOpen } from 'lucide-react';
+import type { ReactElement } from 'react';
+import type { ButtonProps } from '../ui/button.tsx';
+import { FileButton } from '../ui/file-button.tsx';
+import { showNote } from '../ui/toasts.tsx';
+import { useTabs } from './cluster-tabs.ts';
+
+/** A lab profile becomes a new lab in its own tab. Nothing runs until the user starts it. */
+export function OpenProfile(button: Pick<ButtonProps, 'look' | 'className'>): ReactElement {
+  const tabs = useTabs();
+  const open = async (file: File): Promise<void> => {
+    const opened = await tabs.window.request('clusters.openProfile', { name: file.name, text: await file.text() });
+    if (opened.ok) tabs.open(opened.value.name);
+    else
+      showNote({ title: `${file.name} was not opened.`, original: opened.error.message, icon: CircleX, tone: 'bad' });
+  };
+  return (
+    <FileButton {...button} icon={FolderOpen} label="Lab profile to open" accept=".kaplab" onFile={open}>
+      Open lab profile
+    </FileButton>
+  );
+}

@@ -1,0 +1,32 @@
+import { useRef, type ReactElement } from 'react';
+import { Button, type ButtonProps } from './button.tsx';
+
+interface FileButtonProps extends Omit<ButtonProps, 'onClick'> {
+  /** The accessible name of the hidden file field. */
+  readonly label: string;
+  readonly accept?: string;
+  readonly onFile: (file: File) => Promise<void>;
+}
+
+/** A button that lets the user choose a file. */
+export function FileButton({ label, accept, onFile, ...button }: FileButtonProps): ReactElement {
+  const field = useRef<HTMLInputElement>(null);
+  return (
+    <>
+      <input
+        ref={field}
+        type="file"
+        accept={accept}
+        aria-label={label}
+        className="hidden"
+        onChange={({ target }) => {
+          const file = target.files?.[0];
+          if (file !== undefined) void onFile(file);
+          // Otherwise, choosing the same file again would not count as a change.
+          target.value = '';
+        }}
+      />
+      <Button {...button} onClick={() => field.current?.click()} />
+    </>
+  );
+}
