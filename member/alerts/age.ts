@@ -1,7 +1,7 @@
 /**
- * Calculates how old something is from its wall-clock time. Time during which this member was running is measured by
- * the monotonic clock. The wall clock is used only for time when the member was down (rule D17). So ages stay correct
- * if the clock is set forward while the member is running.
+ * Calculates an age from a wall-clock timestamp. The monotonic clock measures the time this member was running, and the
+ * wall clock is used only for downtime (rule D17). This keeps ages correct if the clock is set forward while the member
+ * is running.
  */
 import type { Millis } from '../base/deadline.ts';
 import type { Outgoing } from './outgoing.ts';
@@ -13,7 +13,7 @@ export interface Leap {
   readonly toWallMs: number;
 }
 
-/** Smaller corrections of the clock don't matter, because the retention time is an hour. */
+/** Smaller clock adjustments don't matter, because the retention time is an hour. */
 const smallestLeapMs = 1_000;
 
 export function ageMs({ wallMs, leaps }: AlertsState, sinceWallMs: number): Millis {
@@ -35,7 +35,7 @@ export function noteLeap(state: AlertsState, out: Outgoing, byMs: Millis): void 
   writeLeaps(state, out);
 }
 
-/** Drops skipped periods that ended longer ago than `keepMs`. */
+/** Drops skipped periods that ended more than `keepMs` ago. */
 export function pruneLeaps(state: AlertsState, out: Outgoing, keepMs: Millis): void {
   const kept = state.leaps.filter(({ toWallMs }) => state.wallMs - toWallMs < keepMs);
   if (kept.length === state.leaps.length) return;

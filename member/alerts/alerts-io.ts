@@ -27,7 +27,7 @@ export interface AlertsOptions {
   readonly retentionMs?: Millis;
   readonly outboxLimit?: number;
   readonly outboxBytesLimit?: number;
-  /** Maximum number of events waiting for each handler, on a member without a cluster. Default: 5000. */
+  /** Maximum number of events queued for each handler on a standalone member. Default: 5000. */
   readonly queueLimit?: number;
   /** Maximum total size in bytes of the incomplete events that an owner holds. Default: 256 MB. */
   readonly queueBytesLimit?: number;
@@ -109,7 +109,7 @@ export type AlertsEvent =
    * restores a group.
    */
   | { readonly kind: 'update-event'; readonly topic: string; readonly event: string; readonly state: EventState }
-  /** The shell has noticed that the event loop was blocked. The core also detects this by itself. */
+  /** The shell noticed that the event loop was blocked. The core also detects this independently. */
   | { readonly kind: 'stall'; readonly stalledMs: Millis }
   /** The member is about to stop (see `stopping.ts`). This can't be undone. */
   | { readonly kind: 'stopping' }

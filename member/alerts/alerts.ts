@@ -69,12 +69,12 @@ import { answerSync, applyDeletion, noteSynced, startSync, syncAnswered, syncFai
 import { ensureTopic, forgetEvents, newTopic, persistRegister, registerOf, setRegister } from './topics.ts';
 import { fromWirePublication } from './wire.ts';
 
-/** How often a member of a cluster wakes up to check whether the event loop was blocked. */
+/** How often a cluster member wakes up to check whether the event loop was blocked. */
 const heartbeatMs = 200;
 /**
- * If the event loop was blocked for longer than this, copies may be outdated, so the owner asks the others before it
- * handles them (rule D19). Shorter pauses do no harm, because no other member takes over from a member that responds
- * within a quarter of `delayPerMemberMs`.
+ * If the event loop was blocked for longer than this, copies may be stale, so the owner checks with the others before
+ * handling them (rule D19). Shorter pauses are harmless, because no member takes over from one that responds within a
+ * quarter of `delayPerMemberMs`.
  */
 function stallLimitMs({ view }: AlertsState): number {
   return Math.max(500, view.delayPerMemberMs / 4);
@@ -259,7 +259,7 @@ function publish(context: HandlingContext, publication: Publication, origin: Ori
   if (copy !== null) receiveCopy(context, copy, state.options.self, state.wallMs);
 }
 
-/** As in 1.5.4, the last event to arrive determines the topic's state, and every handler gets the event at once. */
+/** As in 1.5.4, the last event to arrive determines the topic's state, and every handler gets the event immediately. */
 function handleHere(
   context: HandlingContext,
   publication: Publication,
@@ -267,7 +267,7 @@ function handleHere(
 ): void {
   const { state, out } = context;
   const topic = ensureTopic(state, publication.topic);
-  // If the topic does not know the event ID, the event's own previous level is used, as in 1.5.4.
+  // If the event ID is new to the topic, the event's own previous level is used, as in 1.5.4.
   const previousLevel = topic.events.get(publication.event)?.level ?? givenLevel;
   const key = eventKey(publication, trail.ordinal);
   // In a cluster, events from a replay do not change the shared state (rule D22).
@@ -294,7 +294,7 @@ function handleHere(
   dispatch(context, publication, { previousLevel, trail, ref, work: null });
 }
 
-/** Handles a request from a peer. The response is sent once the data that it confirms is on disk. */
+/** Handles a request from a peer. The response is sent once the data it acknowledges is on disk. */
 function answer(context: HandlingContext, from: MemberId, request: PeerRequest): PeerAnswer {
   const { state } = context;
   hearFrom(context, state.peers.get(from));

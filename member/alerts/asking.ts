@@ -1,7 +1,7 @@
 /**
- * The questions that owners ask each other before one of them handles an event (rule D19). The first owner asks the
- * others only when its copy may be outdated. The next owner asks when it has heard nothing from the first one. While an
- * owner is still working on an event, no other owner takes it over.
+ * How owners check with each other before one of them handles an event (rule D19). The first owner asks the others only
+ * when its copy may be stale. The next owner asks when it has heard nothing from the first. While an owner is still
+ * working on an event, no other owner takes it over.
  */
 import type { Millis } from '../base/deadline.ts';
 import type { MemberId } from '../base/ids.ts';
@@ -16,7 +16,7 @@ import type { AlertsState, AskReason, Pending, Register } from './state.ts';
 import { leavesToOthers } from './stopping.ts';
 import { askedEvent, fromWireRegister, registerOfGroup, toWireRegister } from './topics.ts';
 
-/** Waits for a message that the event is complete. If none arrives in time, the other owners are asked. */
+/** Waits for the event's completion. If none arrives in time, asks the other owners. */
 export function wait(context: HandlingContext, pending: Pending, waitMs: Millis): void {
   const { state, out } = context;
   pending.phase = 'waiting';
@@ -61,8 +61,8 @@ export function ask(context: HandlingContext, pending: Pending): void {
   pending.mustYield = false;
   pending.asked.clear();
   if (of.length === 0) return settle(context, pending);
-  // Each question may take a quarter of `delayPerMemberMs`. A member that seems healthy is asked twice, because it may
-  // just be busy.
+  // Each request times out after a quarter of `delayPerMemberMs`. A member that seems healthy is asked twice, because
+  // it may just be busy.
   pending.askUntilMs = state.nowMs + 2 * callTimeoutMs(state);
   for (const id of of) {
     pending.asked.add(id);
@@ -79,7 +79,7 @@ function canAnswer(state: AlertsState, id: MemberId): boolean {
   return peer !== undefined && isReachable(state, peer);
 }
 
-/** Call this when all owners have responded, or when the time for their responses has run out. */
+/** Call this when all owners have responded or the wait has timed out. */
 export function settle(context: HandlingContext, pending: Pending): void {
   const { delayPerMemberMs } = context.state.view;
   for (const id of pending.asked) pending.unanswered.add(id);
@@ -109,7 +109,7 @@ function causeOf(reason: AskReason): HandlingCause {
   return reason === 'newer-owner' ? 'membership-change' : reason === 'stale-copy' ? 'delay-ran-out' : 'owner-failed';
 }
 
-/** Answers a question: for each key, whether the event is complete here, still pending, or unknown. */
+/** Reports, for each requested key, whether the event is complete here, still pending, or unknown. */
 export function answerAsk(state: AlertsState, { keys, events }: AskRequest): AskAnswer {
   return {
     kind: 'states',
@@ -164,15 +164,12 @@ function hearLevel(pending: Pending, told: ReadonlyMap<string, Register>): void 
   pending.told = newerOf(pending.told ?? undefined, told.get(joinKey([topic, event, group]))) ?? null;
 }
 
-/**
- * If two owners ask each other, the one with the lower rank continues. If the ranks are equal, the one with the lower
- * member ID does.
- */
+/** If two owners ask each other, the one with the lower rank proceeds. Ties go to the lower member ID. */
 function hasBetterClaim(state: AlertsState, pending: Pending, other: MemberId, otherRank: number): boolean {
   return otherRank < pending.rank || (otherRank === pending.rank && other < state.options.self);
 }
 
-/** A question got no response. It is repeated if there is time left and the member may still respond. */
+/** An ask request got no response. It is retried if there is time left and the member may still respond. */
 export function askFailed(context: HandlingContext, from: MemberId, keys: readonly string[]): void {
   const { state } = context;
   const peer = state.peers.get(from);

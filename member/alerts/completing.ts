@@ -1,6 +1,6 @@
 /**
- * Handles an event and completes it. The topic's handlers get the event. Once each of them has made an attempt, the
- * event is complete, and all other members are told.
+ * Handles an event and completes it. The event goes to the topic's handlers. Once each has made an attempt, the event
+ * is complete, and all other members are notified.
  */
 import { ageMs } from './age.ts';
 import { never, type Millis } from '../base/deadline.ts';
@@ -26,10 +26,10 @@ import {
 } from './topics.ts';
 
 const minuteMs = 60_000;
-/** Approximate memory for a completed event. */
+/** Approximate memory used by a completed event. */
 const completionBytes = 1000;
 
-/** Passes the event to its topic's handlers, unless it brings no change (rule D16). */
+/** Passes the event to its topic's handlers, unless it is not a state change (rule D16). */
 export function handle(context: HandlingContext, pending: Pending, cause: HandlingCause): void {
   const { state, out } = context;
   const { publication, key, trail } = pending;
@@ -52,8 +52,8 @@ export function handle(context: HandlingContext, pending: Pending, cause: Handli
   const isFresh = pending.askFirst === null || pending.askFirst === 'same-level';
   const confirmedMs = isFresh ? state.nowMs : null;
   const facts = { member: state.options.self, key, previousLevel, updatedWallMs: state.wallMs, group, confirmedMs };
-  // An event without a change still confirms the level, so an older event that arrives later counts as late. But if the
-  // node repeats levels after an interval, the register must keep the time when the level was last sent.
+  // An event that changes nothing still confirms the level, so an older event that arrives afterwards counts as late.
+  // But if the node repeats levels after an interval, the register must keep the time the level was last sent.
   if (staleness === null || publication.stateChangesIntervalNs === 0n)
     mergeRegister(state, out, topic.id, publication.event, registerOf(publication, facts));
   if (staleness !== null) return complete(context, pending, staleness);
@@ -68,15 +68,15 @@ export function handle(context: HandlingContext, pending: Pending, cause: Handli
   return undefined;
 }
 
-/** Whether the event would be dropped because it brings no change, as far as this member knows. */
+/** Whether the event would be dropped because it is not a state change, as far as this member knows. */
 export function bringsNoChange(state: AlertsState, pending: Pending): boolean {
   const topic = state.topics.get(pending.publication.topic);
   return topic !== undefined && staleOutcome(state, topic, pending) === 'no-change';
 }
 
 /**
- * Why an event from a `stateChangesOnly` node brings no change, compared with the last event with the same ID and
- * group. Null if it does bring a change (rule D16).
+ * Why an event from a `stateChangesOnly` node is not a state change, compared with the last event with the same ID and
+ * group. Null if it is a change (rule D16).
  */
 function staleOutcome(state: AlertsState, topic: Topic, pending: Pending): 'late' | 'no-change' | null {
   const { publication, key, told } = pending;
@@ -93,7 +93,7 @@ function staleOutcome(state: AlertsState, topic: Topic, pending: Pending): 'late
 
 /**
  * Whether another level may have been sent since `last`: by an owner that did not respond, or for an event that is
- * still pending here. If so, the event is sent, because a second delivery is better than none.
+ * still pending here. If so, the event is sent, because a duplicate delivery is better than a missed one.
  */
 function mayHaveChanged(state: AlertsState, pending: Pending, last: Register): boolean {
   for (const id of pending.unanswered) if (!isConfirmedSince(last, state.peers.get(id))) return true;
@@ -152,7 +152,7 @@ export function completedLimit({ options }: AlertsState): number {
   return options.statesBytesLimit / completionBytes;
 }
 
-/** Forgets the oldest completed events, because they would fill the memory. */
+/** Evicts the oldest completed events to limit memory use. */
 function forgetCompleted({ state, out }: Pick<HandlingContext, 'state' | 'out'>, count: number): void {
   let left = count;
   for (const completion of state.completed.values()) {
@@ -186,7 +186,7 @@ export function hashCompletion(state: AlertsState, { topic, key, atWallMs }: Com
   if (minutes.size === 0) state.completedHashes.delete(topic);
 }
 
-/** Call this when a later copy names more owners. They are told about the completion too (rule D20). */
+/** Call this when a later copy lists more owners. They are notified of the completion too (rule D20). */
 export function widenCompletion(context: HandlingContext, completion: Completion, owners: readonly MemberId[]): void {
   const { state, out } = context;
   const added = owners.filter((id) => !completion.owners.includes(id));
@@ -202,8 +202,8 @@ export function widenCompletion(context: HandlingContext, completion: Completion
 }
 
 /**
- * Another member says that an event is complete. The message comes from the owner, from a response to a question, or
- * from a sync.
+ * Another member reports that an event is complete. The report comes from the owner, from a response to an ask request,
+ * or from a sync.
  */
 export function receiveCompletion(
   context: HandlingContext,

@@ -15,9 +15,9 @@ export function joinKey(parts: readonly string[]): string {
 }
 
 /**
- * The key that identifies an event (rule D15: equal keys mean the same event). `ordinal` distinguishes publications
- * that are otherwise equal. For a forwarded event, `ordinal` also contains the previous topics, so the key is the same
- * whichever member forwards the event.
+ * The key that identifies an event (rule D15: equal keys mean the same event). `ordinal` distinguishes otherwise
+ * identical publications. For a forwarded event, `ordinal` also contains the previous topics, so the key is the same no
+ * matter which member forwards it.
  */
 export function eventKey(publication: Publication, ordinal: string): string {
   const { topic, event, timeNs, level, name, group, replay } = publication;

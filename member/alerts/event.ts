@@ -22,7 +22,7 @@ export interface AlertEvent {
   readonly recoverable: boolean;
 }
 
-/** An event without content, for tests of handlers. */
+/** An empty event, for testing handlers. */
 export const emptyEvent: AlertEvent = {
   topic: '',
   id: '',
@@ -46,7 +46,7 @@ export const emptyEvent: AlertEvent = {
  * task's own topic.
  */
 export interface HandlerSpec {
-  /** Unique in its topic. */
+  /** Unique within its topic. */
   readonly id: string;
   readonly topic: string;
   readonly kind: string;
@@ -94,7 +94,7 @@ export interface PreparedHandler {
 }
 
 /**
- * Turns a definition into a handler that can run. The caller provides this function, because the core knows neither
- * options nor lambdas.
+ * Turns a definition into a runnable handler. The caller provides this function, because the core knows nothing about
+ * options or lambdas.
  */
 export type PrepareHandler = (spec: HandlerSpec) => Result<PreparedHandler, string>;

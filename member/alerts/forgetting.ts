@@ -1,7 +1,7 @@
 /**
- * Limits the memory used for the state of events. Some alert IDs never repeat, for example because they contain a
- * request's ID. Their states would otherwise fill the heap, and a restart would load them all again. Events that are OK
- * are forgotten first, then those that have not changed for the longest time.
+ * Limits the memory used for event state. Some alert IDs never repeat, for example because they contain a request ID.
+ * Their states would otherwise fill the heap, and a restart would reload them all. OK events are evicted first, then
+ * the least recently changed.
  */
 import { joinKey } from './event-key.ts';
 import type { Outgoing } from './outgoing.ts';
@@ -10,8 +10,8 @@ import type { AlertsState, Register, Topic } from './state.ts';
 import { dropOtherGroups, uncount } from './topics.ts';
 
 /**
- * A fraction of the memory limit. The memory is checked each time this much data has been added. If the limit is
- * exceeded, states are forgotten until this much is free.
+ * A fraction of the memory limit. Memory use is checked each time this much data has been added. If the limit is
+ * exceeded, states are evicted until this much is free.
  */
 const slack = 0.1;
 
@@ -51,7 +51,7 @@ function placesOf({ topics, closedInline }: AlertsState): readonly Place[] {
   ];
 }
 
-/** States with the lowest values are forgotten first. */
+/** States with the lowest values are evicted first. */
 function ageOf({ level, updatedWallMs }: Register): number {
   return level === 'OK' ? updatedWallMs - Number.MAX_SAFE_INTEGER : updatedWallMs;
 }

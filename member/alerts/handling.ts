@@ -1,6 +1,6 @@
 /**
- * Runs a topic's handlers for an event. As in 1.5.4, each handler processes one event at a time, in order, from a queue
- * of limited length. The next attempt starts when the previous one has ended.
+ * Runs a topic's handlers for an event. As in 1.5.4, each handler processes one event at a time, in order, from a
+ * bounded queue. The next attempt starts when the previous one finishes.
  */
 import { assert } from '../base/assert.ts';
 import type { Millis } from '../base/deadline.ts';
@@ -26,7 +26,7 @@ export interface HandlingContext {
   readonly out: Outgoing;
   /** Publishes an event on behalf of a `publish` or `aggregate` handler. */
   readonly publish: (publication: Publication, origin: Origin | null) => void;
-  /** Called when all attempts for an owner's event have ended. */
+  /** Called when all attempts for an owner's event have finished. */
   readonly finished: (pending: Pending) => void;
 }
 
@@ -55,7 +55,7 @@ export function replaceHandlers(context: HandlingContext, specs: readonly Handle
   }
 }
 
-/** Starts a handler. If its definition is invalid, this is reported and the handler does not run. */
+/** Starts a handler. If its definition is invalid, reports the error instead. */
 export function addHandler(context: HandlingContext, spec: HandlerSpec): void {
   const { state, out } = context;
   const prepared = state.options.prepareHandler(spec);
@@ -183,9 +183,9 @@ function doesMatch(context: HandlingContext, runtime: HandlerRuntime, event: Ale
 }
 
 /**
- * Forwards an event to other topics, which have their own state, owners and handlers. The event has the same key
- * whichever owner forwards it, because the key is derived from its ordinal and previous topics. An event is not
- * forwarded to a topic that it has already passed through. 1.5.4 would keep forwarding it forever.
+ * Forwards an event to other topics, which have their own state, owners and handlers. The key is the same no matter
+ * which owner forwards the event, because it is derived from the ordinal and previous topics. An event is never
+ * forwarded to a topic it has already passed through; 1.5.4 would loop forever.
  */
 function forward(
   context: HandlingContext,
@@ -206,9 +206,9 @@ function forward(
 }
 
 /**
- * An event that this member has acknowledged as an owner always enters the queue, however long the queue is. It stays
- * pending until every handler has made an attempt, and the total size of such events is limited (rule D18). Other
- * events are refused when the queue is full, as in 1.5.4.
+ * An event that this member has acknowledged as an owner is always queued, regardless of queue length. It stays pending
+ * until every handler has made an attempt, and the total size of such events is limited (rule D18). Other events are
+ * rejected when the queue is full, as in 1.5.4.
  */
 function enqueue(context: HandlingContext, runtime: HandlerRuntime, item: QueuedEvent): void {
   const isKept = item.work !== null || item.retry !== null;
@@ -227,7 +227,7 @@ function pump(context: HandlingContext, runtime: HandlerRuntime): void {
     const item = runtime.queue.shift();
     if (item === undefined) return;
     if (item.work !== null) {
-      // The event was withdrawn while it waited, because another owner completed it or the copy may be outdated.
+      // The event was withdrawn while queued, because another owner completed it or the copy may be stale.
       if (!isCurrent(state, item, item.work)) continue;
       item.work.hasStarted = true;
     }
@@ -380,8 +380,8 @@ function armAggregate(state: AlertsState, runtime: HandlerRuntime): void {
 }
 
 /**
- * The interval of an `aggregate` handler is over. Combines the collected events into one, as 1.5.4 does. The new event
- * has the highest level, the latest time, the longest duration and all rows. Its details contain the messages, one per
+ * When an `aggregate` handler's interval ends, combines the collected events into one, as 1.5.4 does. The new event has
+ * the highest level, the latest time, the longest duration and all rows. Its details contain the messages, one per
  * line.
  */
 export function flushAggregate(context: HandlingContext, runtime: HandlerRuntime): void {

@@ -31,7 +31,7 @@ export class Inhibitors {
     if (known?.size === 0) this.#byCategory.delete(inhibitor.category);
   }
 
-  /** True if there is an active inhibitor for this category whose tags all have the same values in the event. */
+  /** True if there is an active inhibitor for this category whose tags all match the event's. */
   isInhibited(category: string, tags: Readonly<Record<string, string>>): boolean {
     const known = this.#byCategory.get(category);
     if (known === undefined) return false;

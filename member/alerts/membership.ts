@@ -32,7 +32,7 @@ export function followMembers(context: HandlingContext, view: MembersView): void
   for (const { id, status } of view.members) {
     if (id === state.options.self) continue;
     const peer = state.peers.get(id) ?? addPeer(state, id);
-    // Right after a start, the status comes from the store and may be outdated.
+    // Right after startup, the status comes from the store and may be stale.
     if (!isGone(status)) peer.goneMs = null;
     else if (before.isInitialized && !wasGone.has(id)) {
       peer.goneMs = state.nowMs;

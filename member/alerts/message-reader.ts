@@ -1,7 +1,7 @@
 /**
- * The fields of the messages between peers, with their field numbers and allowed values. Incoming messages are checked,
- * so that the core never gets an invalid one. If any part is invalid, the whole message is refused. The error says
- * where the message is wrong and what was expected.
+ * The fields of peer-to-peer messages, with their field numbers and allowed values. Incoming messages are validated, so
+ * the core never gets an invalid one. If any part is invalid, the whole message is rejected. The error says which part
+ * is invalid and what was expected.
  */
 import { isUuid } from '../base/ids.ts';
 import { err, ok, type Result } from '../base/result.ts';
@@ -41,14 +41,14 @@ import type {
 } from './messages.ts';
 import { fromWireValue, isInt64 } from './wire.ts';
 
-/** Returns a peer's request, or why it is invalid. */
+/** Returns a peer's request, or the reason it is invalid. */
 export function readPeerRequest(value: unknown): Result<PeerRequest, string> {
   const problem = oneOf(peerRequests)(value, 'request');
   // The checks above guarantee the type, but the compiler can't see that.
   return problem === null ? ok(value as PeerRequest) : err(problem);
 }
 
-/** Returns a peer's response, or why it is invalid. */
+/** Returns a peer's response, or the reason it is invalid. */
 export function readPeerAnswer(value: unknown): Result<PeerAnswer, string> {
   const problem = peerAnswer(value, 'answer');
   return problem === null ? ok(value as PeerAnswer) : err(problem);
@@ -89,7 +89,7 @@ const publication = message<WirePublication>({
   replay: [18, nullable(text)],
 });
 
-/** Members of earlier versions don't send the group, and their stores don't contain it. */
+/** Members running earlier versions don't send the group, and their stores don't contain it. */
 const group = written({ optional: 'text' }, (value, at) => (value === undefined ? null : nullable(text)(value, at)));
 
 const cause = words('first-owner', 'delay-ran-out', 'owner-failed', 'membership-change');
@@ -173,7 +173,7 @@ const states = messageOneOf(
   }),
   [2, 'state'],
 );
-/** The answer to every request about alerts. */
+/** The response to any alert request. */
 export const peerAnswer = messageOneOf(
   messages<PeerAnswer>({
     accepted: {},
@@ -190,7 +190,7 @@ export const peerAnswer = messageOneOf(
 
 const leaps = list(shape({ fromWallMs: number, toWallMs: number }));
 
-/** Checks a stored completion, register or copy. Rows in an older format are refused. */
+/** Validates a stored completion, register or copy. Rows in an older format are rejected. */
 export const isStoredCompletion = (value: unknown): value is Completion => completion(value, 'row') === null;
 export const isStoredRegister = (value: unknown): value is WireRegister => register(value, 'row') === null;
 export const isStoredCopy = (value: unknown): value is PublicationCopy => copy(value, 'row') === null;

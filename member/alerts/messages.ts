@@ -1,6 +1,6 @@
 /**
- * The messages about alerts between members, as plain JSON. 64-bit integers are decimal strings. A message from a peer
- * must not be used before `readPeerRequest` or `readPeerAnswer` has checked it.
+ * The alert messages that members exchange, as plain JSON. 64-bit integers are decimal strings. A message from a peer
+ * must not be used until `readPeerRequest` or `readPeerAnswer` has validated it.
  */
 import type { MemberId } from '../base/ids.ts';
 import type { HandlingCause } from '../base/observation.ts';
@@ -14,8 +14,7 @@ export type PeerAnswer = AcceptedAnswer | BusyAnswer | AskAnswer | SyncAnswer;
 export type PublicationsRequest = {
   readonly kind: 'publications';
   /**
-   * When the oldest copy was published, by the sender's wall clock. From this, an owner knows whether a copy is old
-   * (rule D19).
+   * When the oldest copy was published, by the sender's wall clock. Owners use this to detect old copies (rule D19).
    */
   readonly sentWallMs: number;
   readonly copies: readonly PublicationCopy[];
@@ -55,9 +54,9 @@ export type Completion = {
    * The owner's wall clock when the event was completed. The completion's age is measured from this time (rule D17).
    */
   readonly atWallMs: number;
-  /** All owners that any copy of the event has named (rule D20). */
+  /** All owners listed in any copy of the event (rule D20). */
   readonly owners: readonly MemberId[];
-  /** Measurement and group of the event. Members of earlier versions neither send nor store it. */
+  /** The event's measurement and group. Members running earlier versions neither send nor store it. */
   readonly group?: string | null;
 };
 
@@ -108,7 +107,7 @@ export type SyncRequest = {
 export type TopicDigest = {
   readonly topic: string;
   readonly registers: string;
-  /** For each minute, a hash of the keys that were completed in it. */
+  /** One hash per minute, covering the keys completed in that minute. */
   readonly completions: { readonly [minute: string]: string };
 };
 
@@ -122,7 +121,7 @@ export type AcceptedAnswer = {
   readonly kind: 'accepted';
 };
 
-/** The owner has no room for more events. The publisher keeps them and sends them again later. */
+/** The owner has no room for more events. The publisher keeps them and retries later. */
 export type BusyAnswer = {
   readonly kind: 'busy';
 };
@@ -137,8 +136,8 @@ export type AskAnswer = {
 export type AskedState =
   | { readonly key: string; readonly state: 'complete'; readonly completion: Completion }
   /**
-   * The peer has the event and is its owner with this rank. `handling` means that an attempt is running, or that the
-   * event is queued for a handler that is making progress.
+   * The peer has the event and is an owner with the given rank. `handling` means that an attempt is running, or that
+   * the event is queued for a handler that is making progress.
    */
   | { readonly key: string; readonly state: 'waiting' | 'handling'; readonly rank: number }
   | { readonly key: string; readonly state: 'unknown' };
@@ -152,8 +151,8 @@ export type SyncAnswer = {
 };
 
 /**
- * The state of one event ID in a topic. If members have different states, the one with the greatest (event time, level,
- * member) applies (rule D23).
+ * The state of one event ID in a topic. If members disagree, the state with the greatest (event time, level, member)
+ * wins (rule D23).
  */
 export type WireRegister = {
   readonly topic: string;
@@ -171,7 +170,7 @@ export type WireRegister = {
   readonly previousLevel: Level;
   /** The wall clock when the event was handled. Deleting a topic affects everything up to the time of deletion. */
   readonly updatedWallMs: number;
-  /** Measurement and group of the event. Members of earlier versions neither send nor store it. */
+  /** The event's measurement and group. Members running earlier versions neither send nor store it. */
   readonly group?: string | null;
 };
 

@@ -1,7 +1,7 @@
 /**
- * What an owner does (rules D18 to D20 in resources/docs/cluster.md). The owner of rank 0 handles an event at once. The
- * others wait for a message that the event is complete. If none arrives, they ask the other owners, and take over if
- * none of them is working on the event.
+ * Owner logic (rules D18 to D20 in resources/docs/cluster.md). The rank 0 owner handles an event immediately. The
+ * others wait for its completion. If none arrives, they ask the other owners, and take over if nobody is working on the
+ * event.
  */
 import type { MemberId } from '../base/ids.ts';
 import { ageMs } from './age.ts';
@@ -15,7 +15,7 @@ import type { AlertsState, AskReason, Pending } from './state.ts';
 
 /**
  * Accepts a copy of a publication from a peer or from one of this member's tasks. Returns false if this member has no
- * room for it. The sender then keeps the copy and sends it again later.
+ * room for it. The sender then keeps the copy and retries later.
  */
 export function receiveCopy(context: HandlingContext, copy: ReceivedCopy, from: MemberId, sentWallMs: number): boolean {
   const { state, out } = context;
@@ -56,7 +56,7 @@ export function receiveOwn(context: HandlingContext): void {
   }
 }
 
-/** Why other owners must be asked before a copy that arrives now can be handled (rule D19). Null if the copy is new. */
+/** Why the other owners must be asked before handling a copy that arrives now (rule D19). Null if the copy is fresh. */
 function doubt(
   state: AlertsState,
   copy: { readonly key: string; readonly sentWallMs: number; readonly isNewOwner: boolean },
@@ -69,8 +69,8 @@ function doubt(
 }
 
 /**
- * Handles a pending event at once, waits for the owners that come before this one, or asks the other owners. Also used
- * after a restart, when this member or another owner may already have sent the event.
+ * Handles a pending event immediately, waits for the owners ranked ahead of this one, or asks the other owners. Also
+ * used after a restart, when this member or another owner may already have sent the event.
  */
 export function begin(context: HandlingContext, pending: Pending): void {
   const { state } = context;
@@ -81,7 +81,7 @@ export function begin(context: HandlingContext, pending: Pending): void {
   return ask(context, pending);
 }
 
-/** This owner has waited long enough, either for the event to be completed or for the other owners' responses. */
+/** Called when this owner times out waiting for the event's completion or for the other owners' responses. */
 export function pendingDue(context: HandlingContext, key: string): void {
   const pending = context.state.pending.get(key);
   if (pending?.phase === 'asking') settle(context, pending);

@@ -1,6 +1,6 @@
 /**
- * Sends other members everything that is waiting for them, in batches and in order. Retries with growing delays until
- * they respond. Publications and questions are sent at once, completions only when they are on disk (rule D21).
+ * Sends other members everything queued for them, in batches and in order. Retries with backoff until they respond.
+ * Publications and ask requests are sent immediately, completions only once they are on disk (rule D21).
  */
 import { ageMs } from './age.ts';
 import type { MemberId } from '../base/ids.ts';
@@ -15,13 +15,11 @@ import { toWirePublication } from './wire.ts';
 /** Maximum number of entries in one call, and maximum size in bytes. A single entry may be larger. */
 const batchLimit = 200;
 const batchBytes = 1_000_000;
-/** Maximum number of simultaneous calls with publications. The transport keeps them in order. */
+/** Maximum number of concurrent calls carrying publications. The transport keeps them in order. */
 const callLimit = 8;
 const askCallLimit = 4;
 const askBatchLimit = 1_000;
-/**
- * Only this many of the newest completions are kept for a peer that does not respond. It gets the rest through sync.
- */
+/** How many recent completions are kept for an unresponsive peer. It gets the rest through sync. */
 const tellLimit = 10_000;
 const firstBackoffMs = 100;
 /** A link that transfers less than 200 kB/s is too slow for a cluster. */
@@ -48,7 +46,7 @@ export function newPeer(id: MemberId, nowMs: Millis): Peer {
   };
 }
 
-/** Sends everything that may be sent now. Called once at the end of every step. */
+/** Sends everything that is ready to go. Called once at the end of every step. */
 export function flushPeers(state: AlertsState, out: Outgoing): void {
   for (const peer of state.peers.values()) {
     while (peer.asks.size > 0 && peer.askCalls < askCallLimit) sendAsk(state, out, peer);
@@ -59,12 +57,12 @@ export function flushPeers(state: AlertsState, out: Outgoing): void {
   }
 }
 
-/** While a peer does not respond, only one call at a time is made, to check whether the peer is back. */
+/** An unresponsive peer gets only one call at a time, to check whether it is back. */
 function mayPublish({ publications, publicationCalls, silence }: Peer): boolean {
   return publications.length > 0 && publicationCalls < (silence === null ? callLimit : 1);
 }
 
-/** When waiting entries may next be sent. `never` if nothing is waiting. */
+/** When queued entries can next be sent. `never` if nothing is queued. */
 export function peersDeadlineMs(state: AlertsState): Millis {
   let next = Number.POSITIVE_INFINITY;
   for (const peer of state.peers.values()) {
@@ -74,9 +72,7 @@ export function peersDeadlineMs(state: AlertsState): Millis {
   return next;
 }
 
-/**
- * How long to wait for a response. This is much shorter than the time that the next owner waits before it takes over.
- */
+/** The response timeout. It is much shorter than the delay before the next owner takes over. */
 export function callTimeoutMs(state: AlertsState): Millis {
   return Math.max(200, Math.floor(state.view.delayPerMemberMs / 4));
 }
@@ -140,8 +136,8 @@ function sendPublications(state: AlertsState, out: Outgoing, peer: Peer): void {
 }
 
 /**
- * The first timeout is short, so that a lost call with events is repeated before the next owner takes over. After each
- * failure the timeout is doubled, so that a busy peer does not get the same events again and again.
+ * The first timeout is short, so that events lost in transit are resent before the next owner takes over. The timeout
+ * doubles after each failure, so that a busy peer does not keep getting the same events.
  */
 function timeoutMs(state: AlertsState, { halvings }: Peer, bytes: number): Millis {
   return (2 * callTimeoutMs(state) + Math.floor(bytes / slowestBytesPerMs)) * 2 ** Math.min(halvings, 4);
@@ -219,7 +215,7 @@ export function tell(peer: Peer, key: string): void {
   if (peer.tells.length > tellLimit) peer.tells.shift();
 }
 
-/** The peer has responded, so waiting entries may be sent at once. */
+/** The peer has responded, so queued entries can be sent immediately. */
 export function peerAnswered(peer: Peer, answered: Call): void {
   peer.silence = null;
   peer.backoffMs = firstBackoffMs;
@@ -228,21 +224,21 @@ export function peerAnswered(peer: Peer, answered: Call): void {
     peer.halvings = Math.max(0, peer.halvings - 1);
 }
 
-/** A call got no response in time. */
+/** Records that a call timed out. */
 export function noteSilence(state: AlertsState, peer: Peer): void {
   peer.silence ??= { sinceMs: state.nowMs, untilMs: state.nowMs };
   peer.silence.untilMs = state.nowMs;
 }
 
 /**
- * Whether it makes sense to wait for a member's responses (rule D19). False if the member is known to be dead, or if
- * calls to it have failed for a quarter of `delayPerMemberMs`, even if gossip still sees it as alive.
+ * Whether a member's responses are worth waiting for (rule D19). False if the member is known to be dead, or if calls
+ * to it have been failing for a quarter of `delayPerMemberMs`, even if gossip still considers it alive.
  */
 export function isReachable({ view, nowMs }: AlertsState, { silence, goneMs }: Peer): boolean {
   const { delayPerMemberMs } = view;
   const hasFailedForLong = silence !== null && silence.untilMs - silence.sinceMs >= delayPerMemberMs / 4;
-  // While there is something to send, failed calls are retried more often than this. So if the last failure is older,
-  // nothing was sent since then, and the peer may be reachable again.
+  // While there is something to send, failed calls are retried within this interval. An older failure means nothing has
+  // been sent since, so the peer may be reachable again.
   if (hasFailedForLong && nowMs - silence.untilMs < 3 * delayPerMemberMs) return false;
   return goneMs === null;
 }
@@ -260,8 +256,8 @@ export function isGone(status: MemberStatus | undefined): boolean {
 }
 
 /**
- * Call this when a peer has called or responded. Returns true if this member was cut off until now, because no peer had
- * called or responded for `delayPerMemberMs`. What it knows about the others is then outdated.
+ * Call this when a peer calls or responds. Returns true if this member was cut off until now, meaning it had not heard
+ * from any peer for `delayPerMemberMs`. In that case its view of the others is stale.
  */
 export function hear(state: AlertsState, peer: Peer): boolean {
   const peers = [...state.peers.values()];
@@ -279,15 +275,15 @@ export function hear(state: AlertsState, peer: Peer): boolean {
 }
 
 /**
- * The peer did not accept a message. After a pause, the same entries are sent first, in smaller batches. An entry that
- * was rejected although it was sent alone moves to the end of the queue.
+ * The peer did not accept a message. After a delay, the same entries are resent first, in smaller batches. An entry
+ * that is rejected even when sent alone moves to the back of the queue.
  */
 export function peerFailed(state: AlertsState, peer: Peer, failed: Call, isRejected: boolean): void {
   peer.retryAtMs = state.nowMs + peer.backoffMs;
   peer.backoffMs = Math.min(peer.backoffMs * 2, 5000, Math.max(firstBackoffMs, state.view.delayPerMemberMs / 2));
   if (failed.kind === 'deletion') peer.deletions.add(failed.topic);
   if (failed.kind !== 'publications' && failed.kind !== 'completions') return;
-  // If several calls were running at the same time, their failures count only once.
+  // Failures of concurrent calls count only once.
   if (failed.halvings === peer.halvings) peer.halvings = Math.min(mostHalvings, peer.halvings + 1);
   if (failed.kind === 'publications') {
     const isAlone = isRejected && failed.sequences.length === 1;

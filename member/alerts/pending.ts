@@ -8,7 +8,7 @@ import type { AlertsState, AskReason, Pending } from './state.ts';
 import { askedEvent } from './topics.ts';
 import { toWirePublication } from './wire.ts';
 
-/** `union` contains the owners that other copies had named before a restart. */
+/** `union` contains the owners that other copies listed before a restart. */
 export function newPending(
   state: AlertsState,
   copy: ReceivedCopy,
@@ -70,8 +70,8 @@ function changeRow({ publication }: Pending): string {
 }
 
 /**
- * Whether this member is still processing an event with the same ID and group but another level, whose time is between
- * `sinceNs` and this event's time.
+ * Whether this member is still processing an event with the same ID and group, a different level, and a timestamp
+ * between `sinceNs` and this event's.
  */
 export function hasPendingBefore(state: AlertsState, pending: Pending, sinceNs: bigint): boolean {
   const { level, timeNs } = pending.publication;

@@ -14,7 +14,7 @@ export interface DataSeries {
   readonly tags: Readonly<Record<string, string>>;
   /** `time` comes first, then the field names in byte order (for batches also the tag names). */
   readonly columns: readonly string[];
-  /** Column 0 has times in nanoseconds as bigint. They are printed in RFC 3339 format. */
+  /** Column 0 holds nanosecond timestamps as bigints. They are printed in RFC 3339 format. */
   readonly values: readonly (readonly DataValue[])[];
 }
 
@@ -36,7 +36,7 @@ export interface Publication {
   readonly task: string;
   readonly category: string;
   readonly recoverable: boolean;
-  /** The alert node's setting. If it is true, owners drop events that bring no change (rule D16). */
+  /** The alert node's setting. If true, owners drop events that are not state changes (rule D16). */
   readonly stateChangesOnly: boolean;
   /** 0 if the node has no interval. */
   readonly stateChangesIntervalNs: bigint;

@@ -1,6 +1,6 @@
 /**
- * What a publisher does (rule D17). It sends an event from a local task to every owner of the topic. A durable outbox
- * keeps the event until each owner has acknowledged it or has been removed, or until the retention time is over.
+ * Publisher logic (rule D17): sends an event from a local task to every owner of the topic. A durable outbox keeps the
+ * event until each owner has acknowledged it or been removed, or until the retention time expires.
  */
 import { ageMs } from './age.ts';
 import { ownersOf } from './owners.ts';
@@ -90,7 +90,7 @@ function queueFor(state: AlertsState, owner: MemberId, sequence: number): void {
   queue?.push(sequence);
 }
 
-/** The next publication for this member as an owner, if there is room for it. */
+/** The next publication queued for this member as an owner, if there is room for it. */
 export function nextOwn(state: AlertsState): OutboxEntry | undefined {
   while (state.ownPublications.length > 0 && state.view.isInitialized && hasRoom(state)) {
     const entry = state.outbox.get(state.ownPublications.shift() ?? 0);
@@ -99,7 +99,7 @@ export function nextOwn(state: AlertsState): OutboxEntry | undefined {
   return undefined;
 }
 
-/** Returns a number that distinguishes this publication from earlier ones that are otherwise equal (rule D15). */
+/** Returns a number that distinguishes this publication from earlier, otherwise identical ones (rule D15). */
 function nextOrdinal(state: AlertsState, publication: Publication): string {
   const base = eventKey(publication, '');
   const count = state.ordinals.get(base)?.count ?? 0;

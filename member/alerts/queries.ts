@@ -26,8 +26,8 @@ export function topic(state: AlertsState, id: string): TopicSummary | undefined 
 }
 
 /**
- * Topics whose ID matches a shell pattern and whose level is at least the given one, sorted by ID. An empty pattern
- * matches all topics. Errors are worded as in 1.5.4.
+ * Topics at or above the given level whose ID matches a shell pattern, sorted by ID. An empty pattern matches all
+ * topics. Errors are worded as in 1.5.4.
  */
 export function topics(
   state: AlertsState,
@@ -44,8 +44,8 @@ function summary(found: Topic): TopicSummary {
 }
 
 /**
- * The topic's events with at least the given level. The worst come first, and equal levels are sorted by ID. Undefined
- * if the topic does not exist.
+ * The topic's events at or above the given level, sorted worst first, then by ID. Undefined if the topic does not
+ * exist.
  */
 export function topicEvents(
   state: AlertsState,
@@ -100,9 +100,9 @@ export function pendingCount(state: AlertsState, topicId: string): number {
 export interface Waiting {
   /** Events that this member keeps as an owner until they are complete. */
   readonly owned: number;
-  /** Events that its tasks published and that some owners have not received yet. */
+  /** Events published by this member's tasks that some owners have not received yet. */
   readonly unsent: number;
-  /** Events in the queues of its handlers. */
+  /** Events queued for this member's handlers. */
   readonly queued: number;
   /** The age of the oldest event that this member keeps as an owner. 0 if there is none. */
   readonly oldestMs: number;

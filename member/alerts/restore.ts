@@ -85,7 +85,7 @@ function restoreOutbox(state: AlertsState, sequence: number, value: JsonValue): 
   if (entry.unacknowledged.has(state.options.self)) state.ownPublications.push(sequence);
   state.nextSequence = Math.max(state.nextSequence, sequence + 1);
   if (copy.via.length > 0) return;
-  // Continues the count from before the restart, so that another equal publication counts as a new event.
+  // Resumes the count from before the restart, so that another identical publication counts as a new event.
   const base = eventKey(publication, '');
   const count = Math.max(state.ordinals.get(base)?.count ?? 0, Number(copy.ordinal) + 1);
   state.ordinals.set(base, { count, atMs: state.nowMs });

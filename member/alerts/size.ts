@@ -1,15 +1,13 @@
-/**
- * Estimates the sizes of events without encoding them. This is accurate enough for the limits of queues and messages.
- */
+/** Estimates event sizes without encoding the events. This is accurate enough for queue and message limits. */
 import type { DataSeries, Publication } from './publication.ts';
 import type { Register } from './state.ts';
 
 /** An event's size without its messages and data. */
 const frameBytes = 500;
-/** Members can exchange messages of at most 16 MiB, in which a character may take three bytes. */
+/** Messages between members are limited to 16 MiB, and a character may take three bytes. */
 const largestEventBytes = 4_000_000;
 
-/** Approximate memory for the state of an event ID. */
+/** Approximate memory used by an event ID's state. */
 export function registerBytes(event: string, { message, details, key }: Register): number {
   return frameBytes + event.length + message.length + details.length + key.length;
 }

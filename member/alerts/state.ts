@@ -23,7 +23,7 @@ export interface AlertsState {
   readonly topics: Map<string, Topic>;
   /** The state of topics whose tasks are not running. */
   readonly closedInline: Map<string, Map<string, Register>>;
-  /** Bytes added to the state of events since the memory was last checked. */
+  /** Bytes of event state added since the last memory check. */
   newStatesBytes: number;
   hasForgottenStates: boolean;
   readonly deletions: Map<string, number>;
@@ -33,10 +33,10 @@ export interface AlertsState {
 
   readonly outbox: Map<number, OutboxEntry>;
   outboxBytes: number;
-  /** Outbox entries for this member itself, which is an owner but has had no room for them yet. */
+  /** Outbox entries addressed to this member as an owner, waiting until it has room for them. */
   readonly ownPublications: number[];
   nextSequence: number;
-  /** For events that are equal except for their ordinal: how many of them this member has published (rule D15). */
+  /** How many times this member has published events that differ only in their ordinal (rule D15). */
   readonly ordinals: Map<string, { count: number; atMs: Millis }>;
   readonly pending: Map<string, Pending>;
   /**
@@ -46,8 +46,8 @@ export interface AlertsState {
   readonly pendingChanges: Map<string, Set<Pending>>;
   pendingBytes: number;
   /**
-   * Events that other members asked about before this member had received them, with the time of the question. The
-   * members that asked may have handled them.
+   * Events that other members asked about before this member received them, and when they asked. Those members may have
+   * handled the events.
    */
   readonly disclaimed: Map<string, Millis>;
   readonly completed: Map<string, Completion>;
@@ -57,8 +57,8 @@ export interface AlertsState {
   readonly completedHashes: Map<string, Map<number, [number, number, number]>>;
 
   /**
-   * The handler that makes each running attempt. The events are stored with the handlers and not in this map, because a
-   * map that has grown can keep old content in memory for a long time.
+   * The handler for each running attempt. Events are stored on the handlers instead of in this map, because a map that
+   * has grown can keep old entries in memory for a long time.
    */
   readonly attempts: Map<number, HandlerRuntime>;
   nextAttempt: number;
@@ -69,8 +69,8 @@ export interface AlertsState {
   /** True if this member is about to stop. Other owners then handle the events that it has not begun to handle. */
   isStopping: boolean;
   /**
-   * When this member finished its first sync with all other live members after its start. They may have handled events
-   * that were published before that (rule D19).
+   * When this member finished its first sync with all other live members after startup. They may have handled events
+   * published before then (rule D19).
    */
   syncedWallMs: number | null;
   /**
@@ -78,7 +78,7 @@ export interface AlertsState {
    * owners are asked before such a copy is handled.
    */
   doubtUntilMs: Millis;
-  /** The latest time at which the next input was due. If it arrives much later, the event loop was blocked. */
+  /** The deadline for the next input. If it arrives much later, the event loop was blocked. */
   expectedByMs: Millis;
   /** When any other member last called or responded. */
   heardMs: Millis;
@@ -88,11 +88,11 @@ export interface Topic {
   readonly id: string;
   /** A task's own topic (rule D13): it has no owners, no deduplication and no sync. */
   readonly isInline: boolean;
-  /** The newest register of each event ID. */
+  /** The newest register for each event ID. */
   readonly events: Map<string, Register>;
   /**
-   * If several groups share an event ID, `events` has only the newest register. This map has the last register of each
-   * of the other groups, by row key.
+   * If several groups share an event ID, `events` holds only the newest register. This map holds the last register for
+   * each remaining group, by row key.
    */
   readonly otherGroups: Map<string, { readonly event: string; readonly register: Register }>;
   /** Number of events at each level. The topic's own level is calculated from these. */
@@ -113,11 +113,11 @@ export interface Register {
   readonly key: string;
   readonly previousLevel: Level;
   readonly updatedWallMs: number;
-  /** Measurement and group of the event. Null if an earlier version wrote the register. */
+  /** The event's measurement and group. Null if an earlier version wrote the register. */
   readonly group: string | null;
   /**
-   * When this member itself sent or confirmed the level of a new event. Null if another member did, or if it happened
-   * before this member's start.
+   * When this member itself sent or confirmed a new event's level. Null if another member did, or if it happened before
+   * this member started.
    */
   readonly confirmedMs: Millis | null;
 }
@@ -131,8 +131,8 @@ export interface Trail {
 }
 
 /**
- * What a forwarded event brings to its new topic: the topics that it has already passed through, and the event ID's
- * previous level in the topic that forwards it.
+ * What a forwarded event carries to its new topic: the topics it has already passed through, and the event ID's
+ * previous level in the forwarding topic.
  */
 export interface Origin {
   readonly trail: Trail;
@@ -155,8 +155,8 @@ export interface OutboxEntry {
 }
 
 /**
- * Why the other owners are asked. `same-level`: as far as this member knows, the event brings no change. It is dropped
- * if the other owners agree (rule D16).
+ * Why the other owners are asked. `same-level`: as far as this member knows, the event is not a state change. It is
+ * dropped if the other owners agree (rule D16).
  */
 export type AskReason = 'stale-copy' | 'stalled' | 'not-synced' | 'newer-owner' | 'same-level';
 
@@ -181,12 +181,12 @@ export interface Pending {
   mustYield: boolean;
   hasYielded: boolean;
   askUntilMs: Millis;
-  /** Owners that could not be asked or did not respond. They may have sent another level. */
+  /** Owners that could not be asked or did not respond. They may have sent a different level. */
   readonly unanswered: Set<MemberId>;
   /** If other owners were asked: the newest register that they reported for this event ID and group. */
   told: Register | null;
   cause: HandlingCause;
-  /** The number of attempts that have not ended, and whether any attempt has started. */
+  /** The number of unfinished attempts, and whether any attempt has started. */
   attemptsLeft: number;
   hasStarted: boolean;
   /** Increases when the event is withdrawn from the handlers' queues. Queue entries with an older round are skipped. */
@@ -214,7 +214,7 @@ export interface QueuedEvent {
   readonly retry: Retry | null;
 }
 
-/** A failed attempt that is retried until it succeeds or the retry time is over (rule D18). */
+/** A failed attempt that is retried until it succeeds or the retry period expires (rule D18). */
 export interface Retry {
   readonly id: string;
   readonly publication: Publication;
@@ -243,16 +243,13 @@ export interface Peer {
   readonly deletions: Set<string>;
   retryAtMs: Millis;
   backoffMs: Millis;
-  /**
-   * How often calls with events have failed. After each failure, the next calls contain half as much and may take twice
-   * as long.
-   */
+  /** How many times calls carrying events have failed. Each failure halves the batch size and doubles the timeout. */
   halvings: number;
   /** The first and the last failed call since the last successful one. Null while calls succeed. */
   silence: { readonly sinceMs: Millis; untilMs: Millis } | null;
   /**
-   * When this member learned that the other one is dead or has stopped. Null if that was before this start, or if the
-   * other one has called since.
+   * When this member learned that the peer was dead or had stopped. Null if that was before this member started, or if
+   * the peer has called since.
    */
   goneMs: Millis | null;
   sync: SyncRound | null;

@@ -24,8 +24,8 @@ export function mayStop({ pending, peers }: AlertsState): boolean {
 }
 
 /**
- * Whether nothing is left to send to this peer. Also true if the peer does not respond, because nobody waits for it
- * then.
+ * Whether nothing is left to send to this peer. Also true if the peer is unresponsive, because nothing waits for such a
+ * peer.
  */
 function isInformed({ silence, goneMs, publications, publicationCalls, tells, isTelling }: Peer): boolean {
   if (silence !== null || goneMs !== null) return true;

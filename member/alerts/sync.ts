@@ -28,7 +28,7 @@ const answerLimitBytes = 900_000;
 const digestLimitBytes = 200_000;
 const callTimeoutMs = 10_000;
 
-/** Starts to fetch missing data from a peer, one round at a time. */
+/** Starts fetching missing data from a peer, one round at a time. */
 export function startSync(context: HandlingContext, peer: Peer): void {
   if (peer.sync !== null) return;
   peer.sync = { after: null, upTo: null, resume: null, registers: 0, completions: 0 };
@@ -86,7 +86,7 @@ function deletionsHash(state: AlertsState): string {
   );
 }
 
-/** Collects the data that this member has and the other one lacks, as much as fits into one response. */
+/** Collects data that this member has and the peer lacks, as much as fits in one response. */
 export function answerSync(state: AlertsState, request: SyncRequest, from: MemberId): SyncAnswer {
   const asked = new Map(request.topics.map((digest) => [digest.topic, digest]));
   const parts = new AnswerParts(request.resume);
@@ -103,7 +103,7 @@ export function answerSync(state: AlertsState, request: SyncRequest, from: Membe
 }
 
 /**
- * Collects a response, sorted by (topic, part, id). It starts where the previous response ended, and stops at the size
+ * Builds a response, sorted by (topic, part, id). It starts where the previous response ended, and stops at the size
  * limit.
  */
 class AnswerParts {
@@ -210,7 +210,7 @@ function endRound(context: HandlingContext, peer: Peer, round: { registers: numb
   noteSynced(context);
 }
 
-/** This member is up to date once it has synced with all other members that are alive and respond. */
+/** This member is up to date once it has synced with all other live, responsive members. */
 export function noteSynced({ state, out }: HandlingContext): void {
   if (state.syncedWallMs !== null || !state.view.isInitialized) return;
   const alive = state.view.members.filter(({ id, status }) => id !== state.options.self && status === 'alive');
@@ -233,7 +233,10 @@ export function syncFailed({ state }: HandlingContext, peer: Peer): void {
     });
 }
 
-/** A topic was deleted on some member at this time. Returns true if this was not known yet (rule D23). */
+/**
+ * Applies a topic deletion made on any member at the given time. Returns true if the deletion was not already known
+ * (rule D23).
+ */
 export function applyDeletion({ state, out }: HandlingContext, deletion: TopicDeletion): boolean {
   const { topic, atWallMs } = deletion;
   if ((state.deletions.get(topic) ?? Number.NEGATIVE_INFINITY) >= atWallMs) return false;

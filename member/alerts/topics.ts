@@ -19,7 +19,7 @@ export function newTopic(id: string, isInline: boolean): Topic {
   };
 }
 
-/** Returns the topic, and creates it if necessary. */
+/** Returns the topic, creating it if necessary. */
 export function ensureTopic(state: AlertsState, id: string): Topic {
   const known = state.topics.get(id);
   if (known !== undefined) return known;
@@ -124,7 +124,7 @@ export function placeRegister(topic: Topic, event: string, register: Register): 
   return true;
 }
 
-/** All registers of a topic, with the keys of their rows. */
+/** All of a topic's registers, with their row keys. */
 export function registersOf(
   topic: Topic,
 ): readonly { readonly row: string; readonly event: string; readonly register: Register }[] {
@@ -203,7 +203,7 @@ export function fromWireRegister(wire: WireRegister): Register {
   };
 }
 
-/** A hash that is equal on all members with the same registers for the topic, in whatever order they arrived. */
+/** A hash that matches on all members with the same registers for the topic, regardless of arrival order. */
 export function registersHash(topic: Topic): string {
   if (topic.hash !== null) return topic.hash;
   const lines: string[] = [];

@@ -9,9 +9,9 @@ export const caughtRequest = z.object({
   /** The ID of the handler. */
   handler: z.string(),
   kind: z.string(),
-  /** The host, program or file for which the request is meant. */
+  /** The host, program or file that the request was meant for. */
   to: z.string(),
-  /** True if the service is not set up in the configuration, so that its address and keys are only examples. */
+  /** True if the service is not configured, so its address and keys are only examples. */
   isExample: z.boolean(),
   /** The request's first line, such as `POST /services/x` or `MAIL FROM a@example.com`. */
   line: z.string(),

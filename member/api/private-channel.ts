@@ -1,6 +1,6 @@
 /**
  * The private channel between the lab's supervisor and a member that it started: JSON messages over Node's IPC channel.
- * Members that were started by hand have no such channel. If the channel closes, the member exits at once.
+ * Members started manually have no such channel. If the channel closes, the member exits immediately.
  */
 import type { LinkSettings } from './link-settings.ts';
 

@@ -22,7 +22,7 @@ const values: ReadonlyMap<string, number> = new Map(
   Array.from(alphabet, (character, value) => [character, value] as const),
 );
 
-/** Undefined if the text can't be the result of `encodeBase64`. */
+/** Undefined if the text is not valid `encodeBase64` output. */
 export function decodeBase64(text: string): Uint8Array | undefined {
   if (text.length % 4 !== 0) return undefined;
   const padding = text.endsWith('==') ? 2 : text.endsWith('=') ? 1 : 0;

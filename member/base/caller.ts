@@ -1,7 +1,6 @@
 /**
- * Finds out which user is calling over a TCP connection within this computer. Linux lists every socket with its user in
- * /proc/net, so the owner of a lab needs no password. This does not work on other systems, or for callers in another
- * container.
+ * Identifies the user on the other end of a local TCP connection. Linux lists every socket with its user in /proc/net,
+ * so a lab's owner needs no password. This does not work on other systems, or for callers in another container.
  */
 
 /** The addresses of both ends of a socket. */
@@ -36,8 +35,7 @@ const lineLength = 160;
  */
 export async function isOwnCaller(connection: Connection, { read, ownUser }: CallerSystem): Promise<boolean> {
   if (ownUser === undefined) return false;
-  // The kernel returns its list in parts. A line can be missing if other connections open or close while the list is
-  // read.
+  // The kernel returns its list in chunks, so a line can be missed if other connections open or close during the read.
   for (let attempts = 0; attempts < 2; attempts++) {
     const tables = await Promise.all(['/proc/net/tcp', '/proc/net/tcp6'].map((path) => read(path).catch(() => '')));
     if (tables.every((table) => table === '')) return false;

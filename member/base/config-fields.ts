@@ -26,17 +26,15 @@ export interface Field<T> {
   readonly choices: readonly string[];
   /** The API shows only whether the option is set, not its value. */
   readonly secret: boolean;
-  /** The option must not be empty while its element is enabled. */
+  /** The option is required when its element is enabled, and must not be empty. */
   readonly needed: boolean;
-  /** In list elements of the file, a zero or empty value is replaced with the option's default, as in 1.5.4. */
+  /** In the file's list elements, a zero or empty value is replaced with the option's default, as in 1.5.4. */
   readonly zeroIsDefault: boolean;
   /** The keys of a table with fixed keys. */
   readonly keys: readonly string[];
   /** The API prints an empty string as `null`, as 1.5.4 does. */
   readonly emptyIsNull: boolean;
-  /**
-   * The advantage of a higher value, or of turning the option on, and its cost. Null if neither needs to be mentioned.
-   */
+  /** The benefit and cost of raising the value or turning the option on. Null if neither is worth mentioning. */
   readonly tradeOff: TradeOff | null;
 }
 
@@ -81,8 +79,8 @@ function field<T>(kind: FieldKind, help: string, value: T, options: FieldOptions
 }
 
 /**
- * These objects stand for lists and tables that are missing from the file. The code must recognize them, because the
- * API prints missing lists and tables as `null`, but empty ones as `[]` or `{}`, as 1.5.4 does.
+ * Sentinels for lists and tables that are missing from the file. They are needed because the API prints missing lists
+ * and tables as `null`, but empty ones as `[]` or `{}`, as 1.5.4 does.
  */
 export const unsetList: readonly string[] = [];
 export const unsetMap: MapValue = {};
@@ -132,7 +130,7 @@ export const map = (help: string, value: MapValue = unsetMap, options: FieldOpti
 /** Tables with names chosen by the user, as in `[udf.functions.NAME]`. */
 export const tables = (help: string): Field<MapValue> => field<MapValue>('tables', help, unsetMap, {});
 
-/** Nanoseconds, written as a Go duration. The default must be a valid duration text. */
+/** Nanoseconds, written as a Go duration. The default must be a valid duration string. */
 export function duration(help: string, value: string, options: FieldOptions<bigint> = {}): Field<bigint> {
   return field('duration', help, parseGoDuration(value) ?? 0n, options);
 }
@@ -161,7 +159,7 @@ export function oneOf(...allowed: readonly string[]): Check<string> {
   return (value) => (allowed.includes(value) ? null : `one of ${allowed.map((word) => `"${word}"`).join(', ')}`);
 }
 
-/** The options of a field that allows only these words. */
+/** Options for a field that accepts only the given values. */
 export function choiceOf(...allowed: readonly string[]): Pick<FieldOptions<string>, 'check' | 'choices'> {
   return { check: oneOf(...allowed), choices: allowed };
 }

@@ -1,4 +1,4 @@
-/** Defines how a section of kapacitor.conf is written, and what type it has after reading. */
+/** Defines the syntax of a kapacitor.conf section, and its type after parsing. */
 import type { Fields, ValuesOf } from './config-fields.ts';
 
 export interface Section<F extends Fields> {
@@ -6,8 +6,8 @@ export interface Section<F extends Fields> {
   /** True for `[[name]]`, which may appear several times. False for `[name]`. */
   readonly repeats: boolean;
   /**
-   * The options of the one element that a repeating section has if the file contains none. Null if the section is then
-   * empty.
+   * Options for the default element that a repeating section gets if the file defines none. Null if the section stays
+   * empty in that case.
    */
   readonly builtIn: Readonly<Record<string, string | boolean>> | null;
   /** How elements are written in the file, see `RepeatingOptions`. */
@@ -32,7 +32,7 @@ interface SectionOptions {
  */
 interface RepeatingOptions extends SectionOptions {
   readonly builtIn?: Readonly<Record<string, string | boolean>>;
-  /** If the file has only one element, this element is merged with the built-in one and with the defaults. */
+  /** If the file has only one element, it is merged with the built-in one and the defaults. */
   readonly soleIsBuiltIn?: boolean;
   /**
    * `[name]` is also accepted, and defines a single element. This was the syntax before the section could have several.
@@ -73,7 +73,7 @@ export function repeating<F extends Fields>(
   };
 }
 
-/** The value of a section after reading: one element, or a list of them. */
+/** A section's parsed value: one element, or a list of them. */
 export type SectionValue<S> = S extends { readonly repeats: true; readonly fields: infer F extends Fields }
   ? readonly ValuesOf<F>[]
   : S extends { readonly fields: infer F extends Fields }

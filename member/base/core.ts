@@ -2,7 +2,7 @@ import type { Millis } from './deadline.ts';
 
 /** The two clocks of a process. */
 export interface Now {
-  /** Monotonic: it never goes back. */
+  /** Monotonic: it never goes backwards. */
   readonly nowMs: Millis;
   /** Milliseconds since 1970; may jump. */
   readonly wallMs: number;
@@ -20,8 +20,8 @@ export interface Now {
  * `member/daemon/compose/core-driver.ts` implements this loop. The main file of each core begins with an example.
  */
 export interface Core<Event, Output> {
-  /** Returns the outputs, which the caller must perform in order. */
+  /** Returns the outputs, which the caller must process in order. */
   step(event: Event, now: Now): readonly Output[];
-  /** The latest time for the next `wake`. It may change with each step. */
+  /** The deadline for the next `wake`. It may change with each step. */
   nextDeadline(): Millis;
 }

@@ -4,7 +4,7 @@
  */
 export type Millis = number;
 
-/** Means that there is no deadline: the core need not be woken before the next input. */
+/** No deadline: the core doesn't need to be woken before the next input. */
 export const never: Millis = Number.POSITIVE_INFINITY;
 
 export function earliest(...deadlines: readonly Millis[]): Millis {

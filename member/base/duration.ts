@@ -15,7 +15,7 @@ const goDuration = /^([+-]?)((?:\d+(?:\.\d*)?|\.\d+)(?:ns|us|µs|\u03bcs|ms|s|m|
 const goDurationPart = /(\d*)(?:\.(\d*))?(ns|us|µs|\u03bcs|ms|s|m|h)/g;
 const int64Max = 2n ** 63n - 1n;
 
-/** The nanoseconds of a Go duration. Undefined if the text is invalid or the duration exceeds 64 bits. */
+/** Parses a Go duration into nanoseconds. Undefined if the text is invalid or the duration overflows 64 bits. */
 export function parseGoDuration(text: string): bigint | undefined {
   if (text === '0' || text === '+0' || text === '-0') return 0n;
   const match = goDuration.exec(text);

@@ -81,9 +81,7 @@ function readClassCharacter(
   return codePoint === undefined || next >= characters.length ? undefined : { codePoint, next };
 }
 
-/**
- * Matches parts that have a star between them. A part after a star matches at the first possible position, as in Go.
- */
+/** Matches the parts between the stars. A part after a star matches at the first possible position, as in Go. */
 function matchParts(parts: readonly (readonly CharacterSet[])[], text: readonly number[]): boolean {
   let at = 0;
   for (const [index, part] of parts.entries()) {

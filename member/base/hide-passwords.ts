@@ -1,4 +1,4 @@
-/** The endings of names whose values are usually secret, as part of a regular expression. */
+/** A regex fragment matching name suffixes that usually indicate a secret value. */
 export const secretNames =
   'token|password|passwd|secret|credentials?|api[-_]?key|service[-_]?key|routing[-_]?key|user[-_]?key|access[-_]?key|authorization';
 
@@ -6,8 +6,8 @@ const plain = /(\/\/[^\s/:@?#"']*:)[^\s/?#"']+@/g;
 const encoded = /(%2F%2F(?:(?!%3A|%2F|%40)[^\s&])*%3A)(?:(?!%2F|%40)[^\s&])+%40/gi;
 
 /**
- * Hides the passwords in a string's URLs, as in `http://user:[REDACTED]@host`. Also finds a percent-encoded URL inside
- * another one, as in a query to InfluxDB.
+ * Redacts the passwords of any URLs in a string, as in `http://user:[REDACTED]@host`. Also handles a percent-encoded
+ * URL nested in another one, as in an InfluxDB query.
  */
 export function hidePasswords(text: string): string {
   return text.replace(plain, '$1[REDACTED]@').replace(encoded, '$1[REDACTED]%40');

@@ -2,7 +2,9 @@
 
 /** Most strings contain none of these. */
 const special = /["\\<>&\u2028\u2029\ud800-\udfff]|\p{Cc}/u;
-/** These characters are rare, so they are replaced one by one. Control characters from U+007F on need no escape. */
+/**
+ * These characters are rare, so they are replaced one by one. Control characters from U+007F up don't need escaping.
+ */
 const seldom = /[\u2028\u2029]|\p{Cc}|\p{Cs}/gu;
 
 /** Returns the string in quotes. */
@@ -14,7 +16,7 @@ export function jsonText(text: string): string {
  * Uses regular expressions instead of a function call per character, because many alert details contain JSON or HTML.
  */
 function escapeText(text: string): string {
-  // Backslashes must be replaced first, because the other replacements add some.
+  // Backslashes must be replaced first, because the other replacements introduce new ones.
   return text
     .replace(/\\/g, '\\\\')
     .replace(/"/g, '\\"')

@@ -1,7 +1,7 @@
 /**
  * Everything that a member observes, as plain JSON. Log lines, the `cluster/observations` stream, the app's timeline
- * and the simulator's trace are all created from observations alone. Cores return them as outputs. The shell adds a
- * number and the time (`StampedObservation`) and keeps the recent ones.
+ * and the simulator's trace are all derived solely from observations. Cores return them as outputs. The shell adds a
+ * sequence number and a timestamp (`StampedObservation`) and keeps the recent ones.
  *
  * `member` fields contain member IDs (gossip names). Milliseconds are from the observer's monotonic clock.
  */
@@ -75,8 +75,8 @@ export type ClusterObservation =
     }
   | { readonly kind: 'handler-set-aside'; readonly topic: string; readonly handler: string; readonly reason: string }
   /**
-   * This member has refused to change a handler, because its clock is ahead of the other member's by this much. The
-   * value is negative if it is behind.
+   * This member refused to change a handler, because its clock is `aheadMs` ahead of the other member's (negative if it
+   * is behind).
    */
   | { readonly kind: 'clock-differs'; readonly member: string; readonly aheadMs: number }
   | {
@@ -85,7 +85,7 @@ export type ClusterObservation =
       readonly values: Readonly<Record<string, number>>;
     }
   | { readonly kind: 'health-warning'; readonly reason: string }
-  /** The problem reported earlier with this reason is over. */
+  /** The problem reported earlier with this reason has been resolved. */
   | { readonly kind: 'health-restored'; readonly reason: string };
 
 /**
@@ -97,7 +97,7 @@ export interface EventRef {
   readonly event: string;
   readonly level: string;
   readonly eventTime: string;
-  /** The complete key from rule D15 (what makes two events the same) as text. Equal on all members. */
+  /** The complete key from rule D15 (what makes two events the same) as text. Identical on all members. */
   readonly key: string;
 }
 

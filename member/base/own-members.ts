@@ -1,9 +1,9 @@
 /**
- * Functions for records whose keys come from data. In a plain object some names are special: an assignment to
- * `__proto__` is lost, and `constructor` exists in every object.
+ * Helpers for records whose keys come from data. In a plain object some names are special: an assignment to `__proto__`
+ * is lost, and `constructor` exists on every object.
  */
 
-/** Sets a key, whatever its name. */
+/** Sets a key, even one with a special name. */
 export function setOwn<Value>(record: Record<string, Value>, name: string, value: Value): void {
   if (name === '__proto__')
     Object.defineProperty(record, name, { value, writable: true, enumerable: true, configurable: true });

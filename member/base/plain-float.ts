@@ -1,6 +1,6 @@
 /**
- * Formats a number like Go's `FormatFloat(x, 'f', -1, 64)`: with the fewest digits that give the same number, and never
- * with an exponent.
+ * Formats a number like Go's `FormatFloat(x, 'f', -1, 64)`: with the fewest digits that round-trip, and never with an
+ * exponent.
  */
 export function formatFloatPlain(x: number): string {
   if (Number.isNaN(x)) return 'NaN';

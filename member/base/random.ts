@@ -1,6 +1,6 @@
 /**
- * A generator of random numbers. Each core keeps one in its state. The shell seeds it from the system, and the
- * simulator from its own seed. So the same seed and inputs always give the same outputs.
+ * A random number generator. Each core keeps one in its state. The shell seeds it from the system, while the simulator
+ * uses its own seed. The same seed and inputs always give the same outputs.
  */
 export interface Random {
   /** An unsigned 32-bit integer. */

@@ -1,6 +1,6 @@
 const nsPerSecond = 1_000_000_000n;
 
-/** Caches the text for the last requested second, because consecutive times are often in the same second. */
+/** Caches the text for the last requested second, because consecutive timestamps often fall in the same second. */
 const lastSecond = { seconds: 0n, text: '1970-01-01T00:00:00' };
 
 /** Formats nanoseconds since 1970 as Go's RFC3339Nano does, in UTC and without trailing zeros in the fraction. */
@@ -35,7 +35,7 @@ function fractionText(nanosecond: number): string {
 
 const rfc3339 = /^(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)(?:\.(\d{1,9})\d*)?(?:Z|([+-])(\d\d):(\d\d))$/;
 
-/** Reads an RFC3339 time as Go does. Returns nanoseconds since 1970, or undefined if the text is invalid. */
+/** Parses an RFC3339 timestamp as Go does. Returns nanoseconds since 1970, or undefined if the text is invalid. */
 export function parseRfc3339(text: string): bigint | undefined {
   const match = rfc3339.exec(text);
   if (match === null) return undefined;
@@ -43,7 +43,7 @@ export function parseRfc3339(text: string): bigint | undefined {
   const date = { year: Number(year), month: Number(month), day: Number(day) };
   if (date.month < 1 || date.month > 12 || date.day < 1) return undefined;
   const days = daysFromCivil(date.year, date.month, date.day);
-  // Detects days that don't exist, such as 30 February. Converting them back gives a day of the next month.
+  // Detects dates that don't exist, such as 30 February. They roll over into the next month when converted back.
   if (civilFromDays(days).day !== date.day) return undefined;
   if (Number(hour) > 23 || Number(minute) > 59 || Number(second) > 59) return undefined;
   if (Number(zoneHour) > 23 || Number(zoneMinute) > 59) return undefined;

@@ -1,12 +1,12 @@
 import { present } from './assert.ts';
 
 /**
- * Checks a value of unknown shape. Returns null if the value is valid. Otherwise says where it is wrong, and what is
+ * Validates a value of unknown shape. Returns null if it is valid. Otherwise reports which part is invalid and what is
  * allowed there.
  */
 export interface Check {
   (value: unknown, at: string): string | null;
-  /** How members write such a value in messages to each other. Undefined if they never send it. */
+  /** How the value is encoded in messages between members. Undefined if it is never sent. */
   readonly wire?: Wire | undefined;
 }
 
@@ -43,10 +43,7 @@ export function written(wire: Wire, check: Check): Check {
   return Object.assign((value: unknown, at: string) => check(value, at), { wire });
 }
 
-/**
- * Adds the wire format to the check of a value that contains others. A list of lists gets none, because it can't be
- * sent.
- */
+/** Attaches the wire format to a container's check. A list of lists gets none, because it can't be sent. */
 function within({ wire }: Check, wireOf: (part: WirePart) => Wire, check: Check): Check {
   return wire !== undefined && isPart(wire) ? written(wireOf(wire), check) : check;
 }
@@ -131,7 +128,7 @@ export function shape(checks: Readonly<Record<string, Check>>): Check {
   };
 }
 
-/** The number of each field of a message, and the check for its value. Leaving out a field is a compile-time error. */
+/** The field number and value check for each field in a message. Omitting a field is a compile-time error. */
 type MessageFields<Message> = { readonly [Name in keyof Message]-?: readonly [number: number, check: Check] };
 
 /**
@@ -165,7 +162,7 @@ export function messages<Union extends { readonly [Name in Tag]: string }, Tag e
   return Object.fromEntries(checks);
 }
 
-/** A part of a message that has one of several forms. `tag` is the number and name of the field that says which. */
+/** A message part with several variants. `tag` is the number and name of the discriminator field. */
 export function messageOneOf(
   kinds: Readonly<Record<string, Check>>,
   tag: readonly [number: number, name: string] = [1, 'kind'],

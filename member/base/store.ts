@@ -5,7 +5,8 @@
 export type JsonValue = null | boolean | number | string | readonly JsonValue[] | { readonly [key: string]: JsonValue };
 
 /**
- * One row. A null value deletes the row. Keys have at most 1024 bytes in UTF-8. Cores replace longer ones with hashes.
+ * One row. A null value deletes the row. Keys are limited to 1024 bytes of UTF-8. Cores replace longer ones with
+ * hashes.
  */
 export interface StoreWrite {
   readonly table: string;

@@ -20,7 +20,7 @@ test.each([
   const { offset } = localZone();
   const start = Date.UTC(2026, 0, 1) / 1000;
   const wrong: number[] = [];
-  // Visits every quarter of an hour in a year, jumping back and forth.
+  // Visits every 15-minute step in a year, jumping back and forth.
   for (let i = 0; i < 365 * 96; i++) {
     const seconds = start + 900 * (i % 3 === 0 ? i : 365 * 96 - i) + (i % 2) * 899.5;
     if (offset(seconds) !== -60 * new Date(seconds * 1000).getTimezoneOffset()) wrong.push(seconds);

@@ -1,6 +1,6 @@
 /**
- * Finds and changes single keys in the text of a TOML file. Comments, order and spacing are preserved. Invalid TOML is
- * read as far as possible, because people may still be typing it.
+ * Finds and edits individual keys in a TOML file's text. Comments, order and spacing are preserved. Invalid TOML is
+ * parsed as far as possible, because the user may still be typing.
  *
  * A key is named by its path: `hostname`, `alert.redundancy`, or `influxdb.0.urls` in the first `[[influxdb]]`.
  */
@@ -8,7 +8,7 @@
 export interface TomlEntry {
   readonly kind: 'table' | 'key';
   readonly path: string;
-  /** Counted from 1. */
+  /** 1-based. */
   readonly line: number;
   /** Offsets in the text, from the start of the key's name to the end of its value. */
   readonly from: number;
@@ -71,7 +71,7 @@ export function tomlEntries(text: string): readonly TomlEntry[] {
   return entries;
 }
 
-/** Ignores the case of key names, as the member does. */
+/** Key names are case-insensitive, as they are in the member. */
 export function tomlEntry(entries: readonly TomlEntry[], path: string): TomlEntry | undefined {
   return entries.find((entry) => isSame(entry.path, path));
 }
@@ -105,7 +105,9 @@ export function withTomlChange(text: string, { path, value }: TomlChange): strin
   return `${text.slice(0, place)}\n${indent}${line}${text.slice(place)}`;
 }
 
-/** The changes that give the first text the settings of the second. Differences in comments and spacing are ignored. */
+/**
+ * The changes that turn the settings in `before` into those in `now`. Differences in comments and spacing are ignored.
+ */
 export function tomlChanges(before: string, now: string): readonly TomlChange[] {
   const byPath = (text: string): ReadonlyMap<string, TomlEntry> =>
     new Map(tomlEntries(text).map((entry) => [entry.path.toLowerCase(), entry]));
@@ -124,12 +126,11 @@ export function tomlChanges(before: string, now: string): readonly TomlChange[] 
     if (entry.kind === 'table') goneTable = path;
     gone.push({ path: entry.path, value: null });
   }
-  // If several elements of a list are removed, the last one must go first. Otherwise the numbers of those after it
-  // would change.
+  // List elements must be removed last to first. Otherwise the indexes of later elements would shift.
   return [...changes, ...gone.toReversed()];
 }
 
-/** Removes whole lines: either those of a key, or those of a table with its complete content. */
+/** Removes whole lines: either a key, or a table and everything in it. */
 function without(text: string, entries: readonly TomlEntry[], gone: TomlEntry): string {
   const from = lineStart(text, gone.from);
   const next =
@@ -147,7 +148,7 @@ function without(text: string, entries: readonly TomlEntry[], gone: TomlEntry): 
   return text.slice(0, from) + text.slice(to);
 }
 
-/** A value ends where its line ends, unless a list or a long string is still open. */
+/** A value ends at the end of its line, unless a list or a multi-line string is still open. */
 function valueEnd(text: string, start: number): number {
   let depth = 0;
   let end = start;

@@ -12,8 +12,8 @@ const longestShort = 32;
 const scratch = Array.from({ length: longestShort + 1 }, (_, length) => new Array<number>(length).fill(0));
 
 /**
- * Decodes the bytes from `start` to `end - 1`. Most strings are short and in ASCII. For these, this takes a sixth of
- * the time that `TextDecoder` needs.
+ * Decodes the bytes from `start` to `end - 1`. Most strings are short ASCII, and for those this is six times as fast as
+ * `TextDecoder`.
  */
 export function textOf(bytes: Uint8Array, start: number, end: number): string {
   const codes = scratch[end - start];
@@ -26,7 +26,7 @@ export function textOf(bytes: Uint8Array, start: number, end: number): string {
   return String.fromCharCode(...codes);
 }
 
-/** The number of bytes that the text takes in UTF-8. */
+/** The text's length in UTF-8 bytes. */
 export function utf8Length(text: string): number {
   let bytes = 0;
   for (let i = 0; i < text.length; i++) {

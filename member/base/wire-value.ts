@@ -15,7 +15,7 @@ export function isWireList(value: WireValue | undefined): value is readonly Wire
   return Array.isArray(value);
 }
 
-/** Converts to plain JSON. Integers beyond 2^53 lose precision. This does not matter for durations of that length. */
+/** Converts to plain JSON. Integers beyond 2^53 lose precision, which doesn't matter for durations that long. */
 export function plainObject(value: WireObject): { readonly [key: string]: JsonValue } {
   return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, plainJson(member)]));
 }

@@ -5,7 +5,7 @@ const million = 1_000_000;
 
 afterEach(() => measureWorkWith(() => 0));
 
-/** Spends work in small amounts, as real loops do. */
+/** Spends the work budget in small increments, as real loops do. */
 function work(amount: number): void {
   for (let i = 0; i < amount; i += 1000) spend(1000);
 }

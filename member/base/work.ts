@@ -1,8 +1,8 @@
 /**
- * Limits the cost of scripts, lambdas and templates. Loops that can multiply their input call `spend` with the work
- * they do, in units of about a nanosecond. Code that runs something written by a user calls `allow` with a limit. When
- * the limit is exceeded, `spend` throws, so that only the task or handler fails and not the whole member. The remaining
- * amount belongs to the current call stack, so it need not be passed as an argument.
+ * Limits the cost of scripts, lambdas and templates. Loops that can amplify their input call `spend` with the work they
+ * do, in units of about a nanosecond. Anything that runs user code calls `allow` with a budget. When the budget is
+ * exceeded, `spend` throws, so only the task or handler fails, not the whole member. The remaining budget is scoped to
+ * the current call stack, so it doesn't have to be passed as an argument.
  */
 export class TooMuchWork extends Error {}
 
@@ -14,7 +14,7 @@ interface Allowance {
   startMs: number | undefined;
 }
 
-/** The total and the clock are checked each time this much work has been spent. */
+/** How much work is done between checks of the total and the clock. */
 const lookEvery = 1_000_000;
 /**
  * Work is also stopped if it takes longer than this many nanoseconds per allowed unit, in case its cost was
@@ -22,12 +22,12 @@ const lookEvery = 1_000_000;
  */
 const slowestUnitNs = 2;
 /**
- * The time limit applies only once this fraction of the allowed work has been spent. If less has been spent in that
+ * The time limit applies only once this fraction of the work budget has been spent. If less has been spent in that
  * time, the machine is slow, not the script.
  */
 const suspiciousPart = 0.1;
 
-/** Part of the error message of every task that was stopped because the memory was nearly full. */
+/** Included in the error message of any task that was stopped because memory was nearly full. */
 export const stoppedForMemory = 'stopped, because the memory of this member is nearly full';
 
 let current: Allowance | undefined;
@@ -41,15 +41,15 @@ let clock = (): number => 0;
 let isMemoryFull = (): boolean => false;
 
 /**
- * Sets the monotonic clock to use, in milliseconds, and a check whether memory is full. Without them, only the amount of
- * work is limited.
+ * Sets the monotonic clock (in milliseconds) and the function that checks whether memory is full. Without them, only
+ * the amount of work is limited.
  */
 export function measureWorkWith(nowMs: () => number, isFull = (): boolean => false): void {
   clock = nowMs;
   isMemoryFull = isFull;
 }
 
-/** Throws `TooMuchWork` if more has been spent than allowed. */
+/** Throws `TooMuchWork` if the budget is exceeded. */
 export function spend(work: number): void {
   const rest = (left[0] ?? 0) - work;
   left[0] = rest;
@@ -69,15 +69,12 @@ function look(rest: number): void {
     throw new TooMuchWork('stopped, because it took too much work at once: points, groups or strings multiply here');
 }
 
-/** Runs a function with its own limit, however much the caller has left. */
+/** Runs a function with its own budget, regardless of how much the caller has left. */
 export function allow<T>(work: number, run: () => T): T {
   return within(work, run, false);
 }
 
-/**
- * Like `allow`, but for a part of a larger task. The work that the part spends also counts towards the larger task's
- * limit.
- */
+/** Like `allow`, but for one part of a larger task. The work also counts towards the larger task's budget. */
 export function allowPart<T>(work: number, run: () => T): T {
   return within(work, run, true);
 }
@@ -97,7 +94,7 @@ function within<T>(work: number, run: () => T, isPart: boolean): T {
   }
 }
 
-/** Measures how long a call takes, and spends that much work. For calls whose cost is not known in advance. */
+/** Times a call and charges that time to the work budget. For calls whose cost is not known in advance. */
 export function timed<T>(run: () => T): T {
   const startMs = clock();
   const result = run();
@@ -107,16 +104,16 @@ export function timed<T>(run: () => T): T {
 
 /** Longer strings are not allowed. */
 const longestText = 4 * 1024 * 1024;
-/** Shorter strings cost too little to count. */
+/** Shorter strings are too cheap to be worth counting. */
 const shortText = 1024;
 
-/** Spends work for a string that a user's expression has created, and returns the string. */
+/** Charges the work budget for a string created by a user's expression, and returns the string. */
 export function countText(text: string): string {
   if (text.length > shortText) countTextOf(text.length);
   return text;
 }
 
-/** Spends work for a string before it is created. */
+/** Charges the work budget for a string before it is created. */
 export function countTextOf(length: number): void {
   if (length > longestText)
     throw new TooMuchWork(
@@ -126,8 +123,8 @@ export function countTextOf(length: number): void {
 }
 
 /**
- * Says why a user's script or template could not be completed, if it needed too much work or was nested too deeply.
- * Undefined for other errors.
+ * Explains why a user's script or template failed, if it exceeded the work budget or was nested too deeply. Undefined
+ * for other errors.
  */
 export function sizeProblem(thrown: unknown): string | undefined {
   if (thrown instanceof TooMuchWork) return thrown.message;

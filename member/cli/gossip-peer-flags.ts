@@ -1,4 +1,4 @@
-/** The flags of gossip-peer. They are the same as memberlist-peer's, in the style of Go's `flag` package. */
+/** Flags for gossip-peer. They are the same as memberlist-peer's, in the style of Go's `flag` package. */
 import { parseGoDuration } from '../base/duration.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import type { Endpoint } from '../gossip/input.ts';
@@ -13,7 +13,7 @@ export interface GossipPeerFlags {
   readonly join: readonly string[];
   /** 0 means a single attempt. */
   readonly joinRetryMs: number;
-  /** The first key encrypts. */
+  /** The first key is used for encryption. */
   readonly keys: readonly Uint8Array[];
   readonly meta: Uint8Array;
   readonly userState: Uint8Array;
@@ -27,7 +27,9 @@ export interface GossipPeerFlags {
 
 type FlagKind = 'text' | 'duration' | 'count' | 'boolean';
 
-/** Name, example value and purpose of each flag. The defaults are the LAN values unless the text says otherwise. */
+/**
+ * Name, example value and purpose of each flag. The defaults are the LAN values unless the help text says otherwise.
+ */
 const flagTable: readonly (readonly [name: string, kind: FlagKind, help: string])[] = [
   ['name', 'text', 'member name (required)'],
   ['bind', 'text', 'IP address to bind, UDP and TCP (default 127.0.0.1)'],

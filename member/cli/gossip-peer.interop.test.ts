@@ -1,6 +1,6 @@
 /**
  * Tests clusters that mix our gossip-peer with a program based on the real memberlist library. That program takes the
- * same flags and prints the same lines. We can't ship the library. Without it, the suite is skipped and says so.
+ * same flags and prints the same lines. We can't ship the library. Without it, the suite is skipped with a message.
  */
 import { randomInt } from 'node:crypto';
 import { spawn, type ChildProcess } from 'node:child_process';
@@ -91,8 +91,8 @@ class Peer {
 }
 
 /**
- * The other program picks a free TCP port, and exits if the UDP port with the same number is taken. It is then started
- * again.
+ * The other program picks a free TCP port, and exits if the UDP port with the same number is in use. In that case it is
+ * restarted.
  */
 async function startPeer(kind: 'ours' | 'theirs', name: string, flags: readonly string[] = []): Promise<Peer> {
   for (let attempt = 1; ; attempt++) {
@@ -145,7 +145,7 @@ function found(
 
 const isOnAll = (lines: readonly unknown[]): boolean => !lines.includes(undefined);
 
-/** Kills one peer. Returns how many milliseconds later each survivor reported this. */
+/** Kills one peer. Returns how many milliseconds each survivor took to report its death. */
 async function detection(number: number, victimName: string): Promise<readonly number[]> {
   const peers = await startMixed(number);
   const victim = named(peers, victimName);

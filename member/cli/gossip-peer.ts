@@ -1,8 +1,8 @@
 #!/usr/bin/env node
 /**
- * gossip-peer runs only our gossip, as a program. Its flags, its commands on stdin and its JSON lines on stdout are the
- * same as memberlist-peer's, which runs the real library. So both can be mixed in one cluster and compared. Additional
- * commands: `cut NAME in|out|both` and `heal`.
+ * gossip-peer runs our gossip layer as a standalone program. Its flags, stdin commands and JSON lines on stdout match
+ * those of memberlist-peer, which runs the real library. The two can therefore be mixed in one cluster and compared.
+ * Additional commands: `cut NAME in|out|both` and `heal`.
  */
 import { randomBytes } from 'node:crypto';
 import { createInterface } from 'node:readline';
@@ -25,13 +25,13 @@ import { healthyLink } from '../api/link-settings.ts';
 
 const defaultWaitMs = 5_000;
 
-/** Prints one line. `t` is Unix time in milliseconds with a fraction. */
+/** Prints one line. `t` is Unix time in fractional milliseconds. */
 function emit(ev: string, fields: Readonly<Record<string, unknown>> = {}): void {
   const t = Math.round((performance.timeOrigin + performance.now()) * 1_000) / 1_000;
   process.stdout.write(`${JSON.stringify({ ev, t, ...fields })}\n`);
 }
 
-/** Ends the process once all lines have been written. */
+/** Exits once all lines have been written. */
 function exit(code: number): void {
   process.stdout.write('', () => process.exit(code));
 }

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 /**
- * kapacitorctl: the cluster tool. Lists, adds and removes members, and replaces their keys, through the API of one
- * member. The output of `member list` matches the original's layout exactly, including spaces.
+ * kapacitorctl: the cluster tool. Uses one member's API to list, add and remove members, and to rotate their keys. The
+ * output of `member list` matches the original's layout exactly, including spaces.
  */
 import { main } from './client/program.ts';
 import { exit } from './client/failure.ts';

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-/** kapacitord: starts the program next to this file, from its bytecode if there is any. */
+/** kapacitord: runs the program located next to this file, using its bytecode if available. */
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { tuneRuntime } from '../daemon/tune-runtime.ts';

@@ -1,8 +1,7 @@
 /**
  * Runs a bundled program from bytecode. A member has two megabytes of source, and parsing it took a quarter of the
- * start time. So the build stores V8's compiled form (`.tools/bytecode.mjs`). V8 rejects bytecode that was created by
- * another V8 version, with other settings, or for a source of a different length. It then compiles the source, as if
- * there were no bytecode.
+ * startup time, so the build stores V8's compiled form (`.tools/bytecode.mjs`). V8 rejects bytecode created by another
+ * V8 version, with different settings, or for source of a different length. It then falls back to compiling the source.
  */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -18,7 +17,7 @@ export function runProgram(file: string): void {
   const bytecode = readIfThere(file.replace(/\.js$/, '.bytecode'));
   const script = new Script(head + readFileSync(file, 'utf8') + tail, {
     filename: file,
-    // Makes errors show the file's own lines and columns.
+    // Keeps line and column numbers in errors aligned with the file.
     columnOffset: -head.length,
     ...(bytecode === undefined ? {} : { cachedData: bytecode }),
   });

@@ -1,6 +1,6 @@
 /**
- * `kapacitord user` manages the users of a member without a meta service. A password comes from the keyboard or from
- * standard input. It never comes from the command line, because every user of the computer can read that.
+ * `kapacitord user` manages users on a member that has no meta service. Passwords are read from the keyboard or
+ * standard input, never from the command line, which every user on the machine can see.
  */
 import { createInterface } from 'node:readline';
 import { text as readAll } from 'node:stream/consumers';
@@ -75,7 +75,7 @@ function granted<T>(result: Result<T, string>): T {
   return result.value;
 }
 
-/** Checks a user name by Kapacitor's rules. */
+/** Validates a user name against Kapacitor's rules. */
 function checkedName(name: string): string {
   if (/^[-._@\p{L}0-9]+$/u.test(name)) return name;
   throw new Failure(1, `the name must consist of letters, digits, ".", "-", "_" and "@", not ${JSON.stringify(name)}`);
@@ -111,8 +111,8 @@ function shownPermissions({ permissions }: User): string {
 }
 
 /**
- * On a terminal, asks for the password twice without showing it. Otherwise reads all of standard input except the final
- * line break.
+ * On a terminal, prompts for the password twice without echoing it. Otherwise reads all of standard input except the
+ * trailing newline.
  */
 async function readPassword(name: string): Promise<string> {
   if (!process.stdin.isTTY) return (await readAll(process.stdin)).replace(/\r?\n$/, '');

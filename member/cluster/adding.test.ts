@@ -138,7 +138,7 @@ describe('adding a member', () => {
       world.command(a, add(b));
       world.runFor(20_000);
       world.beforeStep = () => undefined;
-      // There must be no state in between: b lists either both members or only itself.
+      // There must be no intermediate state: b lists either both members or only itself.
       expect([1, 2]).toContain(b.list().length);
       if (a.core === undefined) world.start('a');
       world.runFor(40_000);
@@ -171,7 +171,7 @@ describe('adding a member', () => {
     const world = new CoreWorld();
     const { a, b } = pair(world);
     let isLossy = true;
-    // Nothing that `b` sends arrives, so `a` must retry by itself.
+    // Everything `b` sends is lost, so `a` must retry on its own.
     world.fate = (from, _to, call) => {
       if (from === b) return 'lose-request';
       return isLossy && call.request.kind === 'invite' ? 'lose-answer' : 'deliver';

@@ -1,7 +1,7 @@
 /**
- * Runs `member add` on the member that adds the new one (rule D8). First it sends a hello, which changes nothing
- * anywhere. Then it stores the invitation durably, and only then sends it. If the response is lost, the invitation
- * stays until the new member has said whether it accepted.
+ * Runs `member add` on the inviting member (rule D8). It first sends a hello, which has no side effects. It then stores
+ * the invitation durably before sending it. If the response is lost, the invitation is kept until the new member
+ * reports whether it accepted.
  */
 import { earliest, never, type Millis } from '../base/deadline.ts';
 import { randomBelow } from '../base/random.ts';
@@ -16,17 +16,17 @@ import type { ClusterResponse, HelloReply, InviteReply, InviteRefusal } from './
 import type { RpcFailure } from './rpc-port.ts';
 import { describeVersionMismatch, findVersionMismatch } from './versions.ts';
 
-/** One running `member add`. Further requests for the same address share it. */
+/** A `member add` in progress. Further requests for the same address share it. */
 export interface Adding {
   readonly address: string;
   readonly requests: number[];
-  /** The latest time at which the user gets a response. */
+  /** The deadline for responding to the user. */
   readonly deadlineMs: Millis;
   phase: 'hello' | 'sync' | 'invite' | 'retry' | 'yield' | 'greet';
   member: MemberId | null;
   /** The epoch of the last invitation that was sent. */
   epoch: number;
-  /** When to continue a phase that is not waiting for a call. */
+  /** When to resume a phase that is not waiting for a call. */
   resumeAtMs: Millis;
   hellos: number;
   handlersSetAside: readonly string[];
@@ -36,8 +36,8 @@ export interface Adding {
 const answerWithinMs = 9_000;
 const helloTimeoutMs = 4_000;
 /**
- * A new member usually appears in gossip at once. `member add` waits for that before it responds, but no longer than
- * this.
+ * The longest that `member add` waits for the new member to appear in gossip before responding. It usually appears
+ * immediately.
  */
 const greetMs = 2_000;
 const helloLimit = 5;
@@ -53,8 +53,8 @@ export class Adder {
   }
 
   /**
-   * Whether a call with an invitation to this new member is running. If so, only the result of that call shows whether
-   * the new member accepts.
+   * Whether an invitation to this new member is in flight. If so, only that call's result shows whether the new member
+   * accepts.
    */
   isInviting(member: MemberId): boolean {
     return [...this.#addings].some((adding) => adding.member === member && adding.phase === 'invite');
@@ -108,7 +108,7 @@ export class Adder {
     return earliest(...[...this.#addings].map((adding) => Math.min(adding.resumeAtMs, adding.deadlineMs)));
   }
 
-  /** Call this after every input. Continues operations that were waiting to retry, or for the new member to join. */
+  /** Call this after every input. Resumes operations that were waiting to retry, or for the new member to join. */
   progress(): void {
     const { nowMs } = this.#context;
     for (const adding of this.#addings) {
@@ -119,7 +119,7 @@ export class Adder {
     }
   }
 
-  /** This member has left its cluster, so all its `member add` operations there end. */
+  /** Aborts all `member add` operations, because this member has left its cluster. */
   abort(): void {
     for (const adding of this.#addings)
       this.#error(adding, 'conflict', 'this member was removed from its cluster meanwhile');
@@ -179,8 +179,8 @@ export class Adder {
   }
 
   /**
-   * The new member says that it is in this cluster, but this member has no record of that, or an outdated one. Compares
-   * what both members know, then sends another hello.
+   * The new member says it is in this cluster, but this member's record of it is missing or outdated. Syncs the two
+   * members, then sends another hello.
    */
   #sync(adding: Adding): void {
     const context = this.#context;
@@ -287,8 +287,8 @@ export class Adder {
   }
 
   /**
-   * Both members have invited each other, and the other one's cluster ID is lower. So this member waits until the other
-   * one's invitation has been accepted here.
+   * The two members have invited each other, and the peer's cluster ID is lower, so this member waits until it has
+   * accepted the peer's invitation.
    */
   #yield(adding: Adding): void {
     const { member } = adding;
@@ -303,7 +303,7 @@ export class Adder {
   #failed(adding: Adding, failure: RpcFailure): void {
     if (failure.kind === 'refused' && adding.phase === 'sync') {
       this.#keeper.refused(adding.member, failure.refusal);
-      // This operation has already ended if the refusal has shown that this member was removed from the cluster.
+      // If the refusal revealed that this member was removed from the cluster, the operation has already ended.
       if (this.#addings.has(adding)) this.#hello(adding);
       return;
     }
@@ -345,7 +345,7 @@ export class Adder {
     );
   }
 
-  /** The response to an invitation arrived after the user's time limit. It still counts. */
+  /** The response to an invitation arrived after the user's request timed out. It still counts. */
   #endedLate(adding: Adding, result: Result<ClusterResponse, RpcFailure>): void {
     if (!result.ok || result.value.kind !== 'invite' || adding.member === null) return;
     if (result.value.outcome.kind === 'joined') this.#keeper.complete(result.value.outcome.record);

@@ -1,7 +1,7 @@
 import { formatGoDuration } from '../base/duration.ts';
 import type { MemberId } from '../base/ids.ts';
 
-/** Clocks count as different if they differ by more than this. */
+/** The maximum tolerated clock skew. */
 const toleranceMs = 600_000;
 
 /** Another member's wall clock, compared with this member's when the response arrived. */
@@ -12,9 +12,9 @@ export interface ClockSeen {
 }
 
 /**
- * Changes to handlers are ordered by time, so a member with a wrong clock must not make any. Its clock counts as right
- * if more than half of the members, including itself, have about the same time. Returns undefined if this member's
- * clock is right. Otherwise returns the closest of the clocks that differ from it.
+ * Handler changes are ordered by time, so a member whose clock is off must not make any. A clock counts as correct if a
+ * majority of members, including this one, roughly agree with it. Returns undefined if this member's clock is correct.
+ * Otherwise returns the closest clock that disagrees with it.
  */
 export function findClockFault(clocks: readonly ClockSeen[]): ClockSeen | undefined {
   const others = clocks

@@ -37,9 +37,9 @@ export class ClusterContext {
   readonly departed: Map<string, Departure>;
   readonly invitations = new Map<MemberId, Invitation>();
   identity: Identity;
-  /** The last cluster that this process has left. The names of files with data from that cluster contain its ID. */
+  /** The cluster that this process most recently left. Files holding that cluster's data have its ID in their names. */
   departure: { readonly clusterId: ClusterId; readonly epoch: number } | undefined;
-  /** The address that this member announced in its last run. Undefined at its first start. */
+  /** The address that this member advertised in its previous run. Undefined on first start. */
   formerRpc: string | undefined;
   startedMs: Millis = 0;
   nowMs: Millis = 0;
@@ -90,7 +90,7 @@ export class ClusterContext {
     return { clusterId, key, member: this.self, epoch: this.selfRecord().epoch };
   }
 
-  /** Creates a request that says who this member is. It changes nothing on either side. */
+  /** Creates a request that identifies this member. It changes nothing on either side. */
   hello(): HelloRequest {
     const { identity, options } = this;
     return {
@@ -102,7 +102,7 @@ export class ClusterContext {
     };
   }
 
-  /** Can fail only before the start. The member then does not start. */
+  /** Can fail only before startup, in which case the member does not start. */
   metadata(): Result<Uint8Array, string> {
     const record = this.selfRecord();
     return encodeMetadata({
@@ -128,15 +128,15 @@ export class ClusterContext {
     );
   }
 
-  /** A record that says that a member has left this cluster. Other members can verify it. */
+  /** A record stating that a member has left this cluster. Other members can verify it. */
   removal(of: Omit<RemovedRecord, 'clusterId' | 'proof'>): RemovedRecord {
     const { clusterId, key } = this.identity;
     return { ...of, clusterId, proof: this.options.mac(key, endText(clusterId, of.id, of.epoch)) };
   }
 
   /**
-   * Checks a claim that a membership has ended. Only members of the cluster can create the proof, so the claim can be
-   * trusted even if it comes from a stranger.
+   * Verifies a claim that a membership has ended. Only cluster members can create the proof, so the claim can be
+   * trusted even if it comes from an outsider.
    */
   isProvenEnd(member: MemberId, epoch: number, proof: string): boolean {
     const { clusterId, keys } = this.identity;
@@ -154,7 +154,7 @@ export class ClusterContext {
     this.write(departedWrite(clusterId, { epoch, proof }));
   }
 
-  /** A proof that this key was replaced. Members that still use the key can verify it. */
+  /** Proof that this key was replaced. Members that still use the key can verify it. */
   replacementProof({ secret }: ClusterKey): string {
     return this.options.mac(secret, `a key of ${this.identity.clusterId} was replaced`);
   }
@@ -221,7 +221,7 @@ export class ClusterContext {
     return purpose;
   }
 
-  /** Ignores the results of all running calls. */
+  /** Ignores the results of all in-flight calls. */
   forgetCalls(): void {
     this.#calls.clear();
   }

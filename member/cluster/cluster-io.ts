@@ -22,21 +22,21 @@ export interface ClusterOptions {
   readonly versions: VersionRanges;
   readonly redundancy: number;
   readonly delayPerMemberMs: Millis;
-  /** Members compare their data at least this often. Invariant 3 in resources/docs/cluster.md depends on that. */
+  /** Members compare their data at least this often. Invariant 3 in resources/docs/cluster.md relies on it. */
   readonly fullSyncIntervalMs: Millis;
   /** A secret that both the adding member and the new member must know (rule D28). Empty means none. */
   readonly joinSecret: string;
-  /** What a stranger would get access to by adding this member. Strangers may add it only if the result is null. */
+  /** What an outsider would gain access to by adding this member. Outsiders may add it only if the result is null. */
   readonly belongings: () => string | null;
-  /** Returns a keyed hash as text. Nobody can create it without the key. */
+  /** Returns a keyed hash as text. It can't be forged without the key. */
   readonly mac: (key: string, text: string) => string;
-  /** True if the service listens on more than loopback. An empty join secret is then worth a warning. */
+  /** True if the service listens on a non-loopback address. In that case an empty join secret warrants a warning. */
   readonly isReachableFromOutside: boolean;
-  /** How many alerts this member still has to send. Called when the member is to be removed. */
+  /** How many alerts this member still has to send. Called when the member is about to be removed. */
   readonly backlog: () => { readonly undelivered: number; readonly isDone: boolean };
   /** Why this member may not join a cluster, or null (rule D5). */
   readonly clusteringRefusal: string | null;
-  /** IDs taken over from an original installation. Used only if the store has no identity yet (rule D1). */
+  /** IDs imported from an original installation. Used only if the store has no identity yet (rule D1). */
   readonly importedIds: { readonly memberId: string; readonly clusterId: string } | null;
   /** In production this must be the system's random source, because keys are created from it. */
   readonly random: Random;
@@ -55,7 +55,7 @@ export type ClusterTable =
 
 export type HandlerChange =
   | { readonly kind: 'create'; readonly definition: HandlerDefinition }
-  /** Replaces the complete handler `topic/id`. The new one may have a different ID. */
+  /** Replaces the entire handler `topic/id`. The new one may have a different ID. */
   | { readonly kind: 'replace'; readonly topic: string; readonly id: string; readonly definition: HandlerDefinition }
   | { readonly kind: 'delete'; readonly topic: string; readonly id: string };
 
@@ -74,7 +74,7 @@ export type ClusterReply =
       readonly handlersSetAside: readonly string[];
     }
   /**
-   * `wasTold`: whether the removed member knows of its removal. `undelivered`: how many alerts were still in its queue
+   * `wasTold`: whether the removed member knows it was removed. `undelivered`: how many alerts were still in its queue
    * when it last reported.
    */
   | { readonly kind: 'removed'; readonly wasTold: boolean; readonly undelivered: number }
@@ -82,7 +82,7 @@ export type ClusterReply =
   | { readonly kind: 'keys-rotated'; readonly waitingFor: readonly MemberId[] }
   | { readonly kind: 'handler-changed' };
 
-/** Programs react to the code. The message is for people. */
+/** The code is machine-readable. The message is for people. */
 export interface ClusterError {
   readonly code: 'bad-request' | 'not-found' | 'conflict' | 'unreachable' | 'failed';
   readonly message: string;
@@ -102,7 +102,7 @@ export type ClusterEvent =
       readonly request: ClusterRequest;
     }
   | { readonly kind: 'called'; readonly call: number; readonly result: Result<ClusterResponse, RpcFailure> }
-  /** A member has refused a call that another core of this process made. */
+  /** A member refused a call made by another core in this process. */
   | { readonly kind: 'refused'; readonly member: MemberId; readonly refusal: Refusal }
   | { readonly kind: 'gossip-event'; readonly event: GossipEvent }
   /** The result of `join-gossip`. */
@@ -126,7 +126,7 @@ export type ClusterOutput =
        * respond.
        */
       readonly joinSecret?: string | undefined;
-      /** Opens a new connection, because the host name may resolve to another IP address by now. */
+      /** Opens a new connection, because the host name may now resolve to a different IP address. */
       readonly reconnects?: boolean;
       readonly timeoutMs: Millis;
     }
@@ -135,7 +135,7 @@ export type ClusterOutput =
   /** Respond with `gossip-joined`. */
   | { readonly kind: 'join-gossip'; readonly member: MemberId; readonly address: string }
   | { readonly kind: 'update-metadata'; readonly meta: Uint8Array }
-  /** Leave gossip, and start it again without knowing any other member. */
+  /** Leave gossip, then restart it with no known peers. */
   | { readonly kind: 'restart-gossip'; readonly meta: Uint8Array }
   /** The keys that this member accepts, or the key that it uses, have changed. */
   | { readonly kind: 'keys-changed' }

@@ -1,6 +1,6 @@
 /**
- * The keys of a cluster (rule D28). Whoever knows a key counts as a member, because the secrets that protect calls and
- * gossip are derived from it. A cluster has one key, or two while the key is being replaced.
+ * A cluster's keys (rule D28). Anyone who knows a key counts as a member, because the secrets that protect calls and
+ * gossip are derived from it. A cluster has one key, or two during a rotation.
  */
 import type { Random } from '../base/random.ts';
 

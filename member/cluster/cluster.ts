@@ -64,7 +64,7 @@ export interface SeenMember {
   readonly seen: StatusSeen;
 }
 
-/** The error is a line for the log. It says what in the stored state or the configuration prevents the start. */
+/** The error is a log line explaining which part of the stored state or configuration prevents startup. */
 export function createCluster(options: ClusterOptions): Result<Cluster, string> {
   const stored = readStoredState(options.rows);
   if (!stored.ok) return stored;
@@ -116,8 +116,7 @@ export class Cluster implements Core<ClusterEvent, ClusterOutput> {
     context.nowMs = nowMs;
     context.wallMs = wallMs;
     this.#take(event);
-    // Outputs for gossip events that arrive before the start are returned later, because the state may be only partly
-    // loaded.
+    // Outputs for gossip events that arrive before startup are deferred, because the state may be only partly loaded.
     if (!this.#isStarted) return [];
     // A member that runs on a copy of another member's data must not act under that member's ID.
     if (this.#namesake.isSettled) this.#progress();
@@ -154,7 +153,7 @@ export class Cluster implements Core<ClusterEvent, ClusterOutput> {
     return this.#context.identity.state;
   }
 
-  /** The last cluster that this process has left. */
+  /** The cluster that this process most recently left. */
   get departure(): ClusterContext['departure'] {
     return this.#context.departure;
   }
@@ -205,8 +204,8 @@ export class Cluster implements Core<ClusterEvent, ClusterOutput> {
   }
 
   /**
-   * Returns why a call is refused, or null if it may be accepted (rules D28, D10). `request` is null for calls from
-   * other cores, which only members may make.
+   * Returns the reason to refuse a call, or null if it may be accepted (rules D28, D10). `request` is null for calls
+   * from other cores, which only members may make.
    */
   admit(credentials: Credentials | null, request: ClusterRequest | null): Refusal | null {
     if (request !== null && isOpenToStrangers(request)) return null;
@@ -230,7 +229,7 @@ export class Cluster implements Core<ClusterEvent, ClusterOutput> {
     return { kind: 'departed', clusterId: credentials.clusterId, member: self, epoch: departure.epoch };
   }
 
-  /** Returns why a gossip record is rejected, or null (rule D29). */
+  /** Returns the reason to reject a gossip record, or null (rule D29). */
   vetoGossip(offered: OfferedMember): string | null {
     const { identity, membership, options } = this.#context;
     const metadata = decodeMetadata(offered.meta);

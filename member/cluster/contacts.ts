@@ -69,7 +69,7 @@ export class Contacts {
     this.#isInviting = parts.isInviting;
   }
 
-  /** The member seems to be alive, so the next attempt can start at once. */
+  /** The member seems to be alive, so the next attempt can start immediately. */
   hurry(member: MemberId): void {
     const contact = this.#contacts.get(member);
     if (contact === undefined) return;
@@ -87,7 +87,7 @@ export class Contacts {
     for (const settling of this.#settlings.values()) hurry(settling, this.#context.nowMs);
   }
 
-  /** This member's data may differ from the peer's, so both are compared soon. */
+  /** This member's data may differ from the peer's, so a comparison is scheduled soon. */
   compareSoon(member: MemberId): void {
     const contact = this.#contacts.get(member);
     if (contact !== undefined)
@@ -160,16 +160,13 @@ export class Contacts {
     this.#settlings.clear();
   }
 
-  /** The interval varies at random, so that members don't all compare their data at the same moment. */
+  /** The interval is jittered, so that members don't all compare their data at the same moment. */
   #untilNextSyncMs(): Millis {
     const intervalMs = Math.min(longestSyncIntervalMs, this.#context.options.fullSyncIntervalMs);
     return intervalMs * (0.6 + 0.4 * randomFloat(this.#context.random));
   }
 
-  /**
-   * Keeps one contact for each other member. If this member's membership data has changed, syncs with all of them at
-   * once.
-   */
+  /** Keeps one contact per peer. If this member's membership data has changed, syncs with all peers immediately. */
   #follow(): void {
     const { membership, nowMs } = this.#context;
     const peers = this.#context.peers();

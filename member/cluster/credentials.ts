@@ -4,7 +4,7 @@ import type { VersionRange } from './versions.ts';
 /** What a member sends with every call to another (rule D28). */
 export interface Credentials {
   readonly clusterId: ClusterId;
-  /** The secret of one of that cluster's keys. It is never sent. The connection proves that the caller knows it. */
+  /** The secret for one of the cluster's keys. It is never sent; the connection proves that the caller knows it. */
   readonly key: string;
   readonly member: MemberId;
   /**

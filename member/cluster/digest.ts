@@ -12,7 +12,7 @@ export function digest(texts: Iterable<string>): string {
   };
   for (const text of texts) {
     for (let i = 0; i < text.length; i++) add(text.charCodeAt(i));
-    // Marks the end of a text. No UTF-16 unit has this value, so ['ab'] and ['a', 'b'] get different digests.
+    // Marks the end of a string. No UTF-16 unit has this value, so ['ab'] and ['a', 'b'] get different digests.
     add(0x10000);
   }
   b = Math.imul(b ^ (b >>> 16), 0xc2b2ae35);

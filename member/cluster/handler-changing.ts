@@ -1,7 +1,7 @@
 /**
- * Creates, changes and deletes standalone handlers for a user. First every owner of the topic must respond, and this
- * member's clock must be right (rule D24). Then the change is stored durably on this member and sent to the others.
- * Before this member responds to the user, it waits a moment for the live members to confirm.
+ * Creates, changes and deletes standalone handlers for a user. First, every owner of the topic must respond, and this
+ * member's clock must be correct (rule D24). The change is then stored durably on this member and sent to the others.
+ * This member waits briefly for the live members to confirm before responding to the user.
  */
 import { earliest, type Millis } from '../base/deadline.ts';
 import type { MemberId } from '../base/ids.ts';
@@ -20,7 +20,7 @@ import type { RpcFailure } from './rpc-port.ts';
 export interface HandlerChanging {
   readonly request: number;
   readonly change: HandlerChange;
-  /** The topic's owners, which must all respond. Other members are asked only for their time. */
+  /** The topic's owners, which must all respond. Other members are asked only for their clock readings. */
   readonly owners: ReadonlySet<MemberId>;
   phase: 'probing' | 'spreading';
   /** Members that have not responded yet. */
@@ -99,7 +99,7 @@ export class HandlerChanger {
     this.#changings.clear();
   }
 
-  /** Why the change is impossible, worded as in 1.5.4. Null if it is possible. */
+  /** Why the change can't be made, worded as in 1.5.4. Null if it can. */
   #problem(change: HandlerChange): { readonly code: 'failed' | 'not-found'; readonly message: string } | null {
     const { handlers } = this.#context;
     if (change.kind === 'delete') return null;
@@ -143,7 +143,7 @@ export class HandlerChanger {
     this.#replication.changeHere(this.#entries(changing.change), changing);
   }
 
-  /** Gossip may still list a member as alive although it does not respond. The error message then says `suspect`. */
+  /** Gossip may still list an unresponsive member as alive. In that case the error message says `suspect`. */
   #statusOf(member: MemberId): string {
     const { status } = this.#context.statuses.of(member);
     return status === 'alive' ? 'suspect' : status;

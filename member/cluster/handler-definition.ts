@@ -2,7 +2,7 @@ import type { JsonValue } from '../base/store.ts';
 
 /** A standalone handler as defined by a user. Has the same shape as `HandlerSpec` in the alerts core. */
 export interface HandlerDefinition {
-  /** Unique in its topic. */
+  /** Unique within its topic. */
   readonly id: string;
   readonly topic: string;
   readonly kind: string;

@@ -3,8 +3,7 @@ import type { HandlerDefinition } from './handler-definition.ts';
 import { compareStamps, type Stamp } from './hybrid-clock.ts';
 
 /**
- * One replicated handler, or a mark that it was deleted. If there are two entries with the same key, the one with the
- * later stamp applies.
+ * One replicated handler, or a deletion marker. If two entries have the same key, the one with the later stamp wins.
  */
 export interface HandlerEntry {
   /** `topic/id`. */

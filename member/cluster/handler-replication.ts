@@ -1,5 +1,5 @@
 /**
- * Replicates handlers to all members. It sends changes at once, and compares all entries when two members' digests
+ * Replicates handlers to all members. It sends changes immediately, and compares all entries when two members' digests
  * differ.
  */
 import type { MemberId } from '../base/ids.ts';
@@ -63,8 +63,8 @@ export class HandlerReplication {
     const own = this.#ownMembership();
     const collected = summary
       .filter((item) => item.isDeleted && item.acks.includes(own) && handlers.get(item.key) === undefined)
-      // After a restore from a backup, this member may lack tombstones that it has not dropped. It then lacks all later
-      // ones as well, so `droppable` excludes them.
+      // After a restore from backup, this member may be missing tombstones that it never dropped. If so, it is missing
+      // all newer ones too, so `droppable` excludes them.
       .filter(handlers.droppable())
       .map(({ key }) => key);
     for (const item of summary) if (item.isDeleted) this.#acknowledgeSame(item.key, item);

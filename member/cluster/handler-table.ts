@@ -1,6 +1,6 @@
 /**
- * The replicated standalone handlers. Every member has all of them. After concurrent changes, the one with the latest
- * stamp applies. Deleted handlers leave tombstones (rule D12).
+ * The replicated standalone handlers. Every member has all of them. If changes are concurrent, the one with the latest
+ * stamp wins. Deleted handlers leave tombstones (rule D12).
  */
 import { digest } from './digest.ts';
 import { isLaterEntry, type HandlerEntry, type HandlerSummary, type TombstoneAcks } from './handler-entry.ts';
@@ -45,7 +45,7 @@ export class HandlerTable {
     return this.entries().flatMap(({ definition }) => (definition === null ? [] : [definition]));
   }
 
-  /** The digest is equal on members with the same entries. It does not include acknowledgements. */
+  /** Members with the same entries have the same digest. It does not include acknowledgements. */
   digest(): string {
     this.#digest ??= digest(
       this.entries().map(
@@ -56,8 +56,8 @@ export class HandlerTable {
   }
 
   /**
-   * Stores a peer's entry if it is later than the known one. Returns true if it was stored. A time far in the future is
-   * accepted, because every stamp created afterwards is later still. So a wrong clock never blocks later changes.
+   * Stores a peer's entry if it is newer than the known one. Returns true if it was stored. A far-future timestamp is
+   * accepted, because every subsequent stamp is even later, so a bad clock never blocks later changes.
    */
   apply(entry: HandlerEntry): boolean {
     this.#clock.observe(entry.stamp);

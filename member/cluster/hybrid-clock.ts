@@ -1,6 +1,6 @@
 /**
- * Hybrid logical time: close to the wall clock, but never behind any known stamp. If a member knows of one change when
- * it makes another, the new change always has a later stamp, whatever the clocks say.
+ * Hybrid logical time: close to the wall clock, but never behind any known stamp. A new change always gets a later
+ * stamp than any change the member has already seen, regardless of clock skew.
  */
 import type { MemberId } from '../base/ids.ts';
 

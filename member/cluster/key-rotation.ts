@@ -1,7 +1,7 @@
 /**
- * Replaces the cluster's key without interrupting the cluster (rule D28). Each member takes three steps on its own. It
- * accepts a new key as soon as the key arrives. It uses the new key once all others accept it. It drops the old key
- * once all others use the new one. So if a member is down, the others wait until it returns or is removed.
+ * Rotates the cluster's key without downtime (rule D28). Each member goes through three steps independently. It accepts
+ * a new key as soon as the key arrives. It uses the new key once all others accept it. It drops the old key once all
+ * others use the new one. So if a member is down, the others wait until it returns or is removed.
  */
 import { present } from '../base/assert.ts';
 import { earliest, never, type Millis } from '../base/deadline.ts';
@@ -44,7 +44,7 @@ export class KeyRotation {
     this.#requests.add({ request, deadlineMs: this.#context.nowMs + answerWithinMs });
   }
 
-  /** Accepts only keys later than the current one. Earlier ones were dropped and must not return. */
+  /** Accepts only keys newer than the current one. Older ones were dropped and must not be reinstated. */
   take(offered: readonly ClusterKey[]): void {
     const { identity } = this.#context;
     const fresh = offered.filter(
@@ -87,7 +87,7 @@ export class KeyRotation {
   }
 
   /**
-   * Earlier versions sent this key unencrypted. Once all members can replace keys, one of them replaces it.
+   * Earlier versions sent the original key unencrypted. Once all members support key rotation, one of them replaces it.
    */
   #replaceOriginal(): void {
     const { identity, isInitialized, self, membership } = this.#context;
@@ -124,7 +124,7 @@ export class KeyRotation {
     const context = this.#context;
     context.setIdentity({ ...context.identity, ...changed });
     context.emit({ kind: 'keys-changed' });
-    // Makes sure that the other members are told about the keys at once.
+    // Ensures that the other members learn about the keys immediately.
     context.membership.touch();
   }
 

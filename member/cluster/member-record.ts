@@ -3,38 +3,38 @@ import type { VersionRanges } from './versions.ts';
 
 /** What a member announces about itself. This is part of its record and of its gossip metadata. */
 export interface MemberProfile {
-  /** The announced `host:port` of each service. */
+  /** The advertised `host:port` for each service. */
   readonly gossip: string;
   readonly rpc: string;
   readonly api: string;
   readonly roles: readonly string[];
   readonly versions: VersionRanges;
-  /** The member's own settings. The values that actually apply are calculated from all members' settings (rule D6). */
+  /** The member's own settings. The effective values are calculated from all members' settings (rule D6). */
   readonly redundancy: number;
   readonly delayPerMemberMs: number;
   /** The member has the current state of the topics that it will own (rule D20). */
   readonly mayOwn: boolean;
 }
 
-/** A durable membership. If there are two records for a member, the one with the greater (epoch, revision) applies. */
+/** A durable membership. If there are two records for a member, the one with the greater (epoch, revision) wins. */
 export interface MemberRecord extends MemberProfile {
   readonly id: MemberId;
-  /** Increases with each new membership of this member, in any cluster. */
+  /** Increases each time this member starts a new membership, in any cluster. */
   readonly epoch: number;
   /** Increases with each change to the profile. Only the member itself changes it. */
   readonly revision: number;
   readonly addedBy: MemberId;
 }
 
-/** Says that a membership has ended, and all earlier ones of that member too. Remembered forever (rule D10). */
+/** Records the end of a membership and of all that member's earlier ones. Kept forever (rule D10). */
 export interface RemovedRecord {
   readonly id: MemberId;
   readonly epoch: number;
   readonly clusterId: ClusterId;
   readonly by: MemberId;
-  /** The address at which the removed member can be told of its removal. */
+  /** The address for notifying the member that it was removed. */
   readonly rpc: string;
-  /** The removed member knows of its removal. */
+  /** True once the member knows it was removed. */
   readonly isTold: boolean;
   /**
    * Created with the key that the cluster was using at that time. Records from earlier versions have an empty proof.

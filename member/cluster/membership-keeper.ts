@@ -1,4 +1,4 @@
-/** Changes the durable membership, and does everything that follows from a change. */
+/** Updates the durable membership and handles all side effects of a change. */
 import { clusterId, randomUuid, type MemberId } from '../base/ids.ts';
 import type { Result } from '../base/result.ts';
 import type { ClusterContext } from './cluster-context.ts';
@@ -46,8 +46,7 @@ export class MembershipKeeper {
     }
     for (const removal of change.removed) this.#removed(removal, before.get(removal.id));
     for (const record of change.added) this.#added(record);
-    // The other member's copy of this member's profile is later than the stored one. So this member creates an even
-    // later one.
+    // The peer's copy of this member's profile is newer than the stored one, so this member creates an even newer one.
     if (context.selfRecord().revision !== revision) {
       this.#namesake.ask(context.selfRecord().rpc);
       context.reviseSelf(context.profile(context.selfRecord().mayOwn));
@@ -56,7 +55,7 @@ export class MembershipKeeper {
     this.afterChange();
   }
 
-  /** Ends the invitation: the new member has accepted it, so it now belongs to the cluster. */
+  /** Completes the invitation: the new member has accepted and now belongs to the cluster. */
   complete(record: MemberRecord): void {
     const context = this.#context;
     if (context.membership.put(record)) {
@@ -118,10 +117,9 @@ export class MembershipKeeper {
   }
 
   /**
-   * A member does not know this cluster's current key. Perhaps that member has left the cluster. Or this member was
-   * removed while it was down, and the key has been replaced since. Or this member's data is from an old backup. Asks
-   * the other member which of these is true. Any answer can be trusted, because only members can create the proof in
-   * it.
+   * A peer does not know this cluster's current key. Either the peer has left the cluster, this member was removed
+   * while down and the key has since been rotated, or this member's data is from an old backup. Asks the peer which is
+   * the case. Any response can be trusted, because only members can create the proof it contains.
    */
   askWhetherOver(member: MemberId, rpc: string): void {
     const context = this.#context;
@@ -252,7 +250,7 @@ export class MembershipKeeper {
     if (invitation !== undefined && invitation.epoch <= removal.epoch) this.dropInvitation(removal.id);
     if (record === undefined || record.epoch > removal.epoch) return;
     context.observe({ kind: 'member-removed', member: removal.id, by: removal.by });
-    // The same message may have added the member again. The row of its new membership must then stay.
+    // The same message may have re-added the member. If so, the row for its new membership must be kept.
     if (context.membership.get(removal.id) !== undefined) return;
     context.write(deletion('cluster-members', removal.id), deletion('cluster-statuses', removal.id));
   }

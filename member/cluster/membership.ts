@@ -12,9 +12,9 @@ export interface MembershipChange {
   /** New members, and members that returned with a higher epoch. */
   readonly added: readonly MemberRecord[];
   readonly updated: readonly MemberRecord[];
-  /** Removals that were not known before, even if the member was not known either. */
+  /** Newly discovered removals, including those of unknown members. */
   readonly removed: readonly RemovedRecord[];
-  /** Removed members that are now known to have learned of their removal. */
+  /** Removed members that are now confirmed to know they were removed. */
   readonly told: readonly RemovedRecord[];
 }
 
@@ -26,12 +26,15 @@ export class Membership {
   readonly #removed = new Map<MemberId, RemovedRecord>();
   #generation = 0;
 
-  /** Increases with every change that other members must learn of. The number has no meaning outside this process. */
+  /**
+   * Increases with every change that must be propagated to other members. The number has no meaning outside this
+   * process.
+   */
   get generation(): number {
     return this.#generation;
   }
 
-  /** Call this if something else has changed that the other members must learn of. */
+  /** Call this after any other change that must be propagated to the other members. */
   touch(): void {
     this.#generation++;
   }
@@ -121,7 +124,7 @@ export class Membership {
     return told;
   }
 
-  /** Reduces the membership to this member, at its first start or when it is alone again. Known removals are kept. */
+  /** Resets the membership to just this member, on first start or when it is alone again. Known removals are kept. */
   reset(self: MemberRecord): void {
     this.#members.clear();
     this.#members.set(self.id, self);

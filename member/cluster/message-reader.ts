@@ -1,7 +1,7 @@
 /**
- * Defines the messages between members: the number and the valid values of each field. Incoming messages and rows from
- * the store are checked, so that the core never gets a value of the wrong shape. If any part is invalid, the whole
- * message is refused. The error says where the message is wrong and what is allowed there.
+ * Defines the messages between members: each field's number and valid values. Incoming messages and stored rows are
+ * validated, so the core never gets a value of the wrong shape. If any part is invalid, the whole message is rejected.
+ * The error says which part is invalid and what is allowed there.
  */
 import { present } from '../base/assert.ts';
 import { isUuid } from '../base/ids.ts';
@@ -32,7 +32,7 @@ import type { MemberRecord, MembershipState, RemovedRecord } from './member-reco
 import type { ClusterRequest, ClusterResponse, InviteReply } from './messages.ts';
 import type { VersionRange, VersionRanges } from './versions.ts';
 
-/** Maximum number of members and removals in one message. No real cluster comes near this. */
+/** Maximum number of members and removals in one message. No real cluster comes close. */
 const memberLimit = 16_384;
 const handlerLimit = 100_000;
 const maxEpoch = 2 ** 31;
@@ -43,7 +43,7 @@ const uuid = matching(isUuid, 'a UUID in lower case');
 const address = matching(isHostPort, 'host:port');
 const text = (limit: number): Check =>
   matching((value) => value.length <= limit, `text of at most ${limit} characters`);
-/** Members of earlier versions send an empty address. */
+/** Members running earlier versions send an empty address. */
 const callerAddress = text(512);
 const epoch = integer(0, maxEpoch);
 const range = message<VersionRange>({ min: [1, integer(0, 255)], max: [2, integer(0, 255)] });

@@ -11,7 +11,7 @@ export type ClusterState = 'uninitialized' | 'initialized';
 export interface HelloRequest {
   readonly kind: 'hello';
   readonly member: MemberId;
-  /** The caller's announced RPC address. It distinguishes the caller from another member with the same ID. */
+  /** The caller's advertised RPC address. It distinguishes the caller from another member with the same ID. */
   readonly rpc: string;
   readonly clusterId: ClusterId;
   readonly versions: VersionRanges;
@@ -25,14 +25,14 @@ export interface HelloReply {
   readonly upMs: number;
   readonly clusterId: ClusterId;
   readonly state: ClusterState;
-  /** The epoch of the member's membership in that cluster. */
+  /** The member's epoch in that cluster. */
   readonly epoch: number;
   /** The highest epoch that the member has ever had. The epoch in an invitation must be higher. */
   readonly lastEpoch: number;
   /** The epoch of the membership that ended when the member left the caller's cluster. 0 if there is none. */
   readonly departedEpoch: number;
   readonly departedProof: string;
-  /** Proofs that keys of its cluster were replaced, newest last. */
+  /** Proofs that the member's cluster keys were replaced, newest last. */
   readonly replacedKeys: readonly string[];
   /** Set if the caller was removed from the cluster whose ID it sent. */
   readonly removal: RemovedRecord | null;
@@ -62,7 +62,7 @@ export type InviteRefusal =
   | { readonly kind: 'other-cluster'; readonly clusterId: ClusterId }
   /** The invited member has itself just invited the caller, and its cluster ID is lower (rule D8). */
   | { readonly kind: 'invites-adder'; readonly clusterId: ClusterId }
-  /** The invited member is adding another member at this moment. */
+  /** The invited member is currently adding another member. */
   | { readonly kind: 'busy'; readonly reason: string }
   /** The invited member has already seen a later invitation. */
   | { readonly kind: 'stale' }
@@ -79,7 +79,7 @@ export interface InviteReply {
 /** Asks: "Did you accept my invitation? If not, never accept it." */
 export interface SettleRequest {
   readonly kind: 'settle-invitation';
-  /** The member that was invited. By now, another member may have its address. */
+  /** The member that was invited. Its address may now belong to another member. */
   readonly member: MemberId;
   readonly clusterId: ClusterId;
   readonly epoch: number;
@@ -117,7 +117,7 @@ export interface SyncHandlersRequest {
 
 export interface SyncHandlersReply {
   readonly kind: 'sync-handlers';
-  /** Entries that the caller does not have or has in an older version, at most 1 MiB. */
+  /** Entries that the caller lacks or has an older version of, up to 1 MiB. */
   readonly newer: readonly HandlerEntry[];
   readonly hasMore: boolean;
   /** Keys of the entries that the caller should send. */
@@ -136,7 +136,7 @@ export interface PushHandlersReply {
   readonly kind: 'push-handlers';
 }
 
-/** Tells a member that its membership is over (rule D10). */
+/** Notifies a member that its membership has ended (rule D10). */
 export interface TellRemovedRequest {
   readonly kind: 'tell-removed';
   readonly clusterId: ClusterId;
@@ -152,7 +152,7 @@ export interface TellRemovedReply {
 }
 
 /**
- * Asks a member that is to be removed to send all alerts in its queue, and to report how many are left. Repeated until
+ * Asks a member that is about to be removed to send all its queued alerts and report how many are left. Repeated until
  * the queue is empty.
  */
 export interface DrainRequest {
@@ -163,7 +163,7 @@ export interface DrainReply {
   readonly kind: 'drain';
   /** The number of alerts that the member still has to send. */
   readonly undelivered: number;
-  /** All alerts have been sent, and the other owners have been told. */
+  /** All alerts have been sent, and the other owners have been notified. */
   readonly isDone: boolean;
 }
 
@@ -200,7 +200,7 @@ export type ClusterResponse =
   | DrainReply
   | ProbeReply;
 
-/** Requests that strangers may make. All others need the cluster's credentials. */
+/** Requests that outsiders may make. All others need the cluster's credentials. */
 export function isOpenToStrangers(request: ClusterRequest): boolean {
   return request.kind === 'hello' || request.kind === 'invite' || request.kind === 'settle-invitation';
 }

@@ -1,7 +1,7 @@
 /**
- * What a member announces about itself in gossip. memberlist limits this to 512 bytes, so the format is binary. After
- * the magic bytes come cluster ID, epoch and revision, then the profile. Numbers are in LEB128, and strings are
- * preceded by their length. An RPC or API host that equals the gossip host is omitted.
+ * What a member announces about itself in gossip. memberlist limits this to 512 bytes, so the format is binary: magic
+ * bytes, cluster ID, epoch, revision, then the profile. Numbers use LEB128, and strings are length-prefixed. An RPC or
+ * API host that equals the gossip host is omitted.
  */
 import { clusterId, uuidBytes, type ClusterId } from '../base/ids.ts';
 import { err, ok, type Result } from '../base/result.ts';
@@ -21,7 +21,7 @@ export const metadataLimitBytes = 512;
 /** The letters "KL" and the version of this format. */
 const magic = Uint8Array.of(0x4b, 0x4c, 0x01);
 
-/** The error says what is too long. The member then does not start (rule D29). */
+/** The error says what is too long, and prevents the member from starting (rule D29). */
 export function encodeMetadata({ clusterId, epoch, revision, profile }: Metadata): Result<Uint8Array, string> {
   const writer = new MetadataWriter();
   writer.bytes(magic);

@@ -1,8 +1,8 @@
 /**
- * Finds out whether another member has this member's ID. This happens if a backup is restored on a second host while
- * the first one is running. The two members then announce different addresses under one ID. The member that started
- * later calls the other address, gets a response, and stays out of the cluster. The other member learns of the copy
- * from this call, and continues to run with a warning.
+ * Detects whether another member has this member's ID. This happens if a backup is restored on a second host while the
+ * first is still running. The two members then advertise different addresses under one ID. The one that started later
+ * calls the other address, gets a response, and stays out of the cluster. The other learns about the copy from that
+ * call, and keeps running with a warning.
  */
 import type { Millis } from '../base/deadline.ts';
 import type { Result } from '../base/result.ts';
@@ -11,7 +11,7 @@ import type { ClusterResponse, HelloRequest } from './messages.ts';
 import type { RpcFailure } from './rpc-port.ts';
 import { memberWrite } from './stored-state.ts';
 
-/** Long enough for a busy member to respond. If the other host is off, this member starts this much later. */
+/** Long enough for a busy member to respond. If the other host is down, startup is delayed by this long. */
 const askTimeoutMs = 5_000;
 /**
  * How long a member remembers the address of another member with its ID. While both run, each learns the other's
@@ -19,15 +19,15 @@ const askTimeoutMs = 5_000;
  */
 const rememberedMs = 120_000;
 /**
- * A member stays out of the cluster only if it finds another one with its ID this soon after its own start. Later, both
- * continue to run.
+ * A member stays out of the cluster only if it finds a duplicate of its ID this soon after startup. After that, both
+ * keep running.
  */
 const startingMs = 60_000;
 
 export class Namesake {
   readonly #context: ClusterContext;
   #seen: { readonly rpc: string; readonly untilMs: Millis } | undefined;
-  /** While this is false, the member calls nobody, because it may run on a copy of another member's data. */
+  /** While this is false, the member makes no calls, because it may be running on a copy of another member's data. */
   isSettled = false;
 
   constructor(context: ClusterContext) {
@@ -35,8 +35,8 @@ export class Namesake {
   }
 
   /**
-   * `formerRpc` is the address that this member had in its last run. If a member with the same ID still responds there,
-   * this one runs on a copy of its data.
+   * `formerRpc` is this member's address from its previous run. If a member with the same ID still responds there, this
+   * one is running on a copy of its data.
    */
   start(formerRpc: string | undefined): void {
     if (formerRpc === undefined || formerRpc === this.#context.options.addresses.rpc) this.#settle();
@@ -44,7 +44,8 @@ export class Namesake {
   }
 
   /**
-   * This member's own record contains another address. Either this member has moved, or another member has the same ID.
+   * This member's own record contains a different address. Either this member has moved, or another member has the same
+   * ID.
    */
   ask(rpc: string): void {
     if (rpc === this.#context.options.addresses.rpc) return;
@@ -58,7 +59,7 @@ export class Namesake {
     const isYounger = rival !== null && (rival.upMs === 0 || rival.upMs >= context.upMs);
     if (rival !== null && isYounger && this.#isStarting()) {
       this.isSettled = false;
-      // If this member is started again, it asks at this address first.
+      // If this member is restarted, it checks this address first.
       context.write(memberWrite({ ...context.selfRecord(), rpc: rival.rpc }));
       context.emit({ kind: 'stay-out', reason: describeStayingOut(rival.rpc) });
       return;

@@ -1,6 +1,6 @@
 /**
- * Handles an invitation on the invited member. It stores the cluster ID, keys, member list and epoch in one
- * transaction, and only then responds. So the member joins either completely or not at all (rule D8).
+ * Handles an invitation on the invited member. It stores the cluster ID, keys, member list and epoch in one transaction
+ * before responding, so joining is atomic (rule D8).
  */
 import { present } from '../base/assert.ts';
 import { clusterId as toClusterId } from '../base/ids.ts';
@@ -15,7 +15,7 @@ import { describeVersionMismatch, findVersionMismatch } from './versions.ts';
 /** If an invitation's epoch is this much higher than the member's last one, the invitation can't be genuine. */
 const epochStep = 1_000;
 
-/** Anybody can add a member without a join secret for this long after its start. */
+/** For this long after startup, anyone can add a member that has no join secret. */
 const openForMs = 3_600_000;
 
 const secretAdvice = 'Set [rpc] join-secret to the same text on both members and restart them';
@@ -33,7 +33,7 @@ export class Newcomer {
     this.#settleSoon = settleSoon;
   }
 
-  /** Whether strangers can reach this member and could add it now. This is worth a warning. */
+  /** Whether outsiders can reach this member and could add it right now, which warrants a warning. */
   isOpenToStrangers(): boolean {
     const { options, isInitialized } = this.#context;
     return options.isReachableFromOutside && options.joinSecret === '' && !isInitialized && this.#belongings() === null;
@@ -73,7 +73,7 @@ export class Newcomer {
     this.#context.answer(token, reply);
   }
 
-  /** Says whether the invitation with that epoch was accepted. If not, it can't be accepted later either. */
+  /** Reports whether the invitation with the given epoch was accepted. If not, it can't be accepted later either. */
   settle(token: number, request: SettleRequest): void {
     const context = this.#context;
     const record = context.selfRecord();
@@ -111,8 +111,8 @@ export class Newcomer {
   }
 
   /**
-   * What a stranger would get access to by adding this member. Null if there is nothing to protect. Only then may
-   * strangers add a member without a join secret (rule D28).
+   * What an outsider would gain access to by adding this member. Null if there is nothing to protect. Only then may
+   * outsiders add a member that has no join secret (rule D28).
    */
   #belongings(): string | null {
     const { options, handlers, upMs } = this.#context;
@@ -144,7 +144,7 @@ export class Newcomer {
       revision: 1,
       addedBy: request.adder,
     };
-    // Records that this member leaves its old cluster. A member that it invited there earlier may not know that.
+    // Records that this member is leaving its old cluster, because a member it invited there earlier may not know.
     context.depart(context.selfRecord().epoch);
     context.setIdentity({
       memberId: context.self,

@@ -1,6 +1,6 @@
 /**
  * Detects problems that gossip can't see but that delay or duplicate alerts: members that can't be called, addresses
- * that lead to a different member, and clocks that differ. Each problem is reported when it begins and when it ends.
+ * that point to a different member, and clock skew. Each problem is reported when it starts and when it clears.
  */
 import { formatGoDuration } from '../base/duration.ts';
 import type { Millis } from '../base/deadline.ts';
@@ -23,8 +23,8 @@ const silenceLimitMs = 5_000;
 /** Clocks may differ by this much without a warning. */
 const clockToleranceMs = 5_000;
 /**
- * A clock warning ends when the difference is below this. The value is lower than the limit above, so that a clock near
- * the limit does not fill the log.
+ * A clock warning clears when the skew drops below this. The value is lower than the limit above, so that a clock near
+ * the limit does not flood the log.
  */
 const clockRestoredMs = 3_000;
 const checkIntervalMs = 15_000;
@@ -79,8 +79,8 @@ export class PeerHealth {
   }
 
   /**
-   * If the address was wrong, opens a new connection. An open one would still lead to the old host after somebody has
-   * corrected the host name.
+   * If the address was wrong, opens a new connection. An existing one would still go to the old host after the host
+   * name is fixed.
    */
   #checkAddress(member: MemberId, rpc: string, wasWrong: boolean): void {
     const hello = this.#context.hello();
@@ -108,8 +108,8 @@ export class PeerHealth {
   clockCompared({ member, askedWallMs }: Extract<CallPurpose, { kind: 'comparing-clocks' }>, result: Ended): void {
     const record = this.#context.membership.get(member);
     if (record === undefined || !result.ok || result.value.kind !== 'probe' || result.value.wallMs === null) return;
-    // The other member read its clock at some time between the request and now. On a busy host, that can be a long
-    // time. So if its time is between these two, the difference counts as 0.
+    // The peer read its clock at some point between the request and now, which can be a long interval on a busy host.
+    // Any reading within that interval counts as a difference of 0.
     const theirs = result.value.wallMs;
     const aheadMs = Math.max(0, askedWallMs - theirs) + Math.min(0, this.#context.wallMs - theirs);
     const peer = this.#peerOf(member);
@@ -126,7 +126,7 @@ export class PeerHealth {
     return peer;
   }
 
-  /** If `text` is null, the problem is over. */
+  /** A null `text` means the problem is resolved. */
   #tell({ warnings }: Peer, trouble: Trouble, text: string | null): void {
     const before = warnings.get(trouble);
     if (before === (text ?? undefined)) return;

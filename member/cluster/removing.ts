@@ -1,8 +1,8 @@
 /**
- * Runs `member remove`. If the member can be reached, it first sends the alerts in its queue, for up to 10 s. Then the
- * removal is stored durably on the member that received the command. It spreads like every other change, and the
- * removed member is notified repeatedly until it confirms. The member that received the command waits a moment for the
- * others before it responds, so that all member lists are correct right afterwards.
+ * Runs `member remove`. If the target member is reachable, it first gets up to 10 s to send its queued alerts. The
+ * removal is then stored durably on the member that received the command. It propagates like any other change, and the
+ * removed member is notified repeatedly until it confirms. The member that received the command waits briefly for the
+ * others before responding, so that all member lists are correct right afterwards.
  */
 import { earliest, never, type Millis } from '../base/deadline.ts';
 import { isUuid, memberId, type MemberId } from '../base/ids.ts';
@@ -14,17 +14,17 @@ import type { RemovedRecord } from './member-record.ts';
 import type { ClusterResponse, DrainReply, TellRemovedRequest } from './messages.ts';
 import type { RpcFailure } from './rpc-port.ts';
 
-/** One running `member remove`. */
+/** A `member remove` in progress. */
 export interface Removing {
   readonly request: number;
   readonly member: MemberId;
-  /** The epoch of the membership that ends. */
+  /** The epoch of the membership being ended. */
   readonly epoch: number;
   readonly rpc: string;
   phase: 'draining' | 'spreading';
-  /** The latest time at which the current phase ends. */
+  /** The deadline for the current phase. */
   deadlineMs: Millis;
-  /** When to ask the member again how many alerts are left in its queue. `never` while a request is running. */
+  /** When to next ask the member how many alerts are left in its queue. `never` while a request is in flight. */
   askAtMs: Millis;
   undelivered: number;
   /** Members that have not responded yet. */
@@ -47,8 +47,8 @@ const tellTimeoutMs = 2_000;
 const firstBackoffMs = 500;
 const longestBackoffMs = 30_000;
 /**
- * If a different member now has the removed member's address, the removed one may still return there. So this member
- * keeps trying to notify it, but only this rarely.
+ * Even if a different member now has the removed member's address, the removed one may still come back there. This
+ * member keeps trying to notify it, but only at this long interval.
  */
 const strangerBackoffMs = 600_000;
 
@@ -97,7 +97,7 @@ export class Remover {
     if (member !== context.self && (status === 'dead' || status === 'left')) this.#remove(removing);
   }
 
-  /** Handles the drain response of the member that is to be removed. Null if it did not respond. */
+  /** Handles the drain response from the member being removed. `reply` is null if it did not respond. */
   drained(removing: Removing, reply: DrainReply | null): void {
     if (!this.#removings.has(removing)) return;
     const { nowMs } = this.#context;
@@ -149,7 +149,7 @@ export class Remover {
     this.askedWhetherTold(member);
   }
 
-  /** Stops waiting for the removed member to confirm that it knows of its removal. */
+  /** Stops waiting for the removed member to acknowledge its removal. */
   askedWhetherTold(member: MemberId): void {
     const isTold = this.#context.membership.removal(member)?.isTold === true;
     for (const removing of this.#removings) {
@@ -219,8 +219,8 @@ export class Remover {
   }
 
   /**
-   * Removes this member itself. Tells the others, using the credentials of the membership that has ended. Members that
-   * can't be reached now learn of the removal when they call this one.
+   * Handles this member's own removal. Notifies the others, using the credentials of the membership that just ended.
+   * Members that are unreachable now find out when they call this one.
    */
   #leave(removing: Removing, removal: RemovedRecord): void {
     const context = this.#context;

@@ -1,6 +1,6 @@
 /**
  * How members call each other. The cores decide what is sent and who may send it. An adapter only sends the request,
- * returns the response, and enforces the time limit.
+ * returns the response, and enforces the timeout.
  */
 import type { Millis } from '../base/deadline.ts';
 import type { Result } from '../base/result.ts';
@@ -17,7 +17,7 @@ export interface RpcCall<Request> {
    * respond.
    */
   readonly joinSecret?: string | undefined;
-  /** Replaces open connections to this address, because the host name may resolve to another IP address by now. */
+  /** Replaces open connections to this address, because the host name may now resolve to a different IP address. */
   readonly reconnects?: boolean;
   readonly timeoutMs: Millis;
 }
@@ -27,7 +27,7 @@ export interface RpcCall<Request> {
  * secret.
  */
 export interface KnownSecrets {
-  /** The current keys of its cluster. */
+  /** The cluster's current keys. */
   keys(): readonly string[];
   readonly joinSecret: string;
 }
@@ -69,6 +69,6 @@ export interface RpcPort<Request, Response> {
     handler: (call: IncomingCall<Request>, answer: (answer: RpcAnswer<Response>) => void) => void,
     known: KnownSecrets,
   ): void;
-  /** Ends all calls in both directions. Running calls fail. */
+  /** Aborts all incoming and outgoing calls. In-flight calls fail. */
   close(done: () => void): void;
 }

@@ -1,6 +1,6 @@
 /**
- * This member's view of which members are alive. For members that gossip knows, the status from gossip applies. For all
- * others, the last known status applies, so that a dead or stopped member stays in the list until it is removed.
+ * This member's view of which members are alive. Members known to gossip get their status from gossip. All others keep
+ * their last known status, so that a dead or stopped member stays in the list until it is removed.
  */
 import type { MemberId } from '../base/ids.ts';
 import type { MemberStatus } from '../base/observation.ts';
@@ -11,7 +11,7 @@ export interface StatusSeen {
   readonly incarnation: number;
   /** When the member got this status, by the wall clock. */
   readonly sinceWallMs: number;
-  /** Gossip has a record of the member and contacts it by itself. */
+  /** Gossip has a record of the member and contacts it automatically. */
   readonly isInGossip: boolean;
 }
 

@@ -33,7 +33,7 @@ export interface Departure {
   readonly proof: string;
 }
 
-/** An invitation that this member has sent and whose result it does not know yet (rule D8). */
+/** An invitation sent by this member whose outcome is not yet known (rule D8). */
 export interface Invitation {
   readonly member: MemberId;
   readonly address: string;
@@ -126,7 +126,7 @@ export function handlerJson({ key, stamp, definition, acks }: HandlerEntry): Jso
   return { key, stamp: { ...stamp }, definition: definition === null ? null : { ...definition }, acks };
 }
 
-/** Row keys are limited to 1024 bytes, so long keys are shortened and get a digest at the end. */
+/** Row keys are limited to 1024 bytes, so long keys are truncated and a digest is appended. */
 export function handlerRowKey(key: string): string {
   return key.length <= 300 ? key : `${key.slice(0, 250)}#${digest([key])}`;
 }

@@ -28,7 +28,7 @@ export interface VersionMismatch {
   readonly theirs: VersionRange;
 }
 
-/** Returns an error for the first service for which two members have no common version. */
+/** Returns an error for the first service where the two members have no version in common. */
 export function findVersionMismatch(ours: VersionRanges, theirs: VersionRanges): Result<void, VersionMismatch> {
   for (const service of ['rpc', 'metadata', 'store'] as const) {
     const ranges = { ours: ours[service], theirs: theirs[service] };

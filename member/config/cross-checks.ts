@@ -1,7 +1,7 @@
 /**
- * Checks that involve several options. Each returns null, or one line that names the options and says what is allowed.
- * There are three groups, as in 1.5.4: some checks run on every change to an element, some on every change to a list,
- * and some only when the file is read.
+ * Checks that involve several options. Each returns null, or a one-line error that names the options and says what is
+ * allowed. There are three groups, as in 1.5.4: some checks run on every change to an element, some on every change to
+ * a list, and some only when the file is read.
  */
 import { formatGoDuration } from '../base/duration.ts';
 import { isEmpty } from '../base/config-fields.ts';
@@ -11,9 +11,9 @@ import { udfFunctions } from './udf-functions.ts';
 
 type ConfigCheck = (config: MemberConfig) => string | null;
 
-/** Checks each element separately. If this finds a problem, the API refuses the change with status 400. */
+/** Checks each element separately. On failure, the API rejects the change with status 400. */
 export const elementProblem = firstOf(neededOptions, httppost, unnamedWorkspace, dns, kubernetes);
-/** Checks all elements of a section together. If this finds a problem, the API refuses the change with status 500. */
+/** Checks all elements of a section together. On failure, the API rejects the change with status 500. */
 export const listProblem = firstOf(influxdb, uniqueEndpoints, mqtt);
 /**
  * Runs only when the file is read. For example, the file must not contain a named element next to an unnamed one, but
@@ -31,7 +31,7 @@ function firstOf(...checks: readonly ConfigCheck[]): ConfigCheck {
   };
 }
 
-/** Finds options that are missing from an enabled element although the schema requires them. */
+/** Finds required options that are missing from an enabled element. */
 function neededOptions(config: MemberConfig): string | null {
   for (const [name, { fields, repeats, elementKey }] of Object.entries(sections)) {
     const needed = Object.entries(fields).filter(([, field]) => field.needed);
@@ -63,7 +63,7 @@ function workspaces(config: MemberConfig): string | null {
   return workspaceProblem(config, () => true);
 }
 
-/** The API checks only the workspace without a name, as 1.5.4 does. */
+/** The API checks only the unnamed workspace, as 1.5.4 does. */
 function unnamedWorkspace(config: MemberConfig): string | null {
   return workspaceProblem(config, (name) => name === '');
 }

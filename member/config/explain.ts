@@ -1,6 +1,6 @@
 /**
- * Finds out where the value of each option comes from, and which line of the file a message refers to. Used by editors
- * and comparisons. Options are named by their path, such as `alert.redundancy` or `influxdb.0.urls`.
+ * Determines where each option's value comes from, and which line of the file a message refers to. Used by editors and
+ * comparisons. Options are named by their path, such as `alert.redundancy` or `influxdb.0.urls`.
  */
 import { isEmpty, type Field } from '../base/config-fields.ts';
 import { tomlEntries, tomlEntry, valueText, type TomlEntry } from '../base/toml-text.ts';
@@ -20,13 +20,13 @@ export interface ExplainedValue {
 export type ExplainedValues = Readonly<Record<string, ExplainedValue>>;
 
 export interface PlacedMessage {
-  /** Counted from 1. Null if the message does not refer to a line of the file. */
+  /** 1-based. Null if the message does not refer to a line of the file. */
   readonly line: number | null;
   readonly message: string;
 }
 
 export interface ExplainedConfig {
-  /** Why a member would refuse this file. Null if the member would start with it. */
+  /** Why a member would reject this file. Null if the member would start with it. */
   readonly problem: PlacedMessage | null;
   readonly warnings: readonly PlacedMessage[];
   /** Empty if there is a problem. */
@@ -42,7 +42,7 @@ export function explainConfig(file: string, environment: Environment): Explained
   const variables = Object.keys(environment).filter((name) => !isEmpty(environment[name]));
   const sourceOf = (path: string): ExplainedValue['source'] => {
     const variable = variableOf(path);
-    // The items of a list have their own variables.
+    // Each list item has its own variable.
     if (variables.some((name) => name === variable || name.startsWith(`${variable}_`))) return 'environment';
     return written.has(path) ? 'file' : 'default';
   };
@@ -97,7 +97,7 @@ function shownText(field: Field<unknown>, value: WireValue | undefined): string 
 }
 
 /**
- * Finds the line that a message refers to. Most messages of `loadConfig` begin with the position or the option: `line
+ * Finds the line that a message refers to. Most messages from `loadConfig` begin with the position or the option: `line
  * 3, column 4:`, `[alert] redundancy = …`, `[[influxdb]] number 2 name = …`, `[[slack]] "ops" default: …` or `hostname
  * = …`. Messages about unknown keys name them later in the text.
  */

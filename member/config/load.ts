@@ -2,8 +2,8 @@
  * Builds a member's effective configuration from the defaults, the file, the environment and the flags, in this order.
  * Has no side effects: the caller reads the file and passes in the environment.
  *
- * An invalid value gives a one-line error that names the key, the value and what is allowed. An unknown key gives a
- * warning that names the most similar known key (rule D3).
+ * An invalid value produces a one-line error that names the key, the value and what is allowed. An unknown key produces
+ * a warning that suggests the closest known key (rule D3).
  */
 import toml from '@iarna/toml';
 import { err, ok, type Result } from '../base/result.ts';
@@ -109,8 +109,8 @@ function withKnownKeys(table: RawConfig, known: readonly string[]): RawConfig {
 }
 
 /**
- * Adds the elements that 1.5.4 has by default. If the file has a single element, it changes only those options of the
- * default that it sets.
+ * Adds the elements that 1.5.4 has by default. A single element in the file overrides only the options it sets, and
+ * inherits the rest from the default element.
  */
 function withBuiltInElements(file: RawConfig): RawConfig {
   const raw: RawConfig = { ...file };
@@ -235,7 +235,7 @@ function readField(field: Field<unknown>, raw: unknown, start: unknown): Result<
   return checkValue(field, field.zeroIsDefault && isEmpty(value.value) ? field.default : value.value);
 }
 
-/** 1.5.4 accepts any text as a level. If it does not know the level, it logs everything. */
+/** 1.5.4 accepts any string as a level, and logs everything if it doesn't recognize it. */
 function unknownLevel({ logging: { level } }: MemberConfig): readonly string[] {
   const { choices } = sections.logging.fields.level;
   if (choices.includes(level.toUpperCase())) return [];

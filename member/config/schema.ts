@@ -71,7 +71,7 @@ export function isAlertService(name: string): name is keyof typeof handlerSectio
 }
 
 export interface OptionPlace {
-  /** The section's name. Empty for the options above all sections. */
+  /** The section's name. Empty for top-level options. */
   readonly section: SectionName | '';
   readonly key: string;
   readonly field: Field<unknown>;

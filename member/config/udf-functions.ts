@@ -1,5 +1,5 @@
 /**
- * The tables `[udf.functions.NAME]`. Each describes a program that the member starts, or a socket to which it connects.
+ * The `[udf.functions.NAME]` tables. Each describes a program that the member starts, or a socket that it connects to.
  */
 import { formatGoDuration, parseGoDuration } from '../base/duration.ts';
 import { err, ok, type Result } from '../base/result.ts';
@@ -13,7 +13,7 @@ export interface UdfFunction {
   readonly args: readonly string[];
   /** Environment variables for the program, in addition to the member's own. */
   readonly env: Readonly<Record<string, string>>;
-  /** How long the function may be silent before it is considered dead. */
+  /** How long the function may be unresponsive before it is considered dead. */
   readonly timeoutNs: bigint;
 }
 

@@ -3,7 +3,7 @@ import { hidePasswords } from '../base/hide-passwords.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import type { Field, FieldKind } from '../base/config-fields.ts';
 
-/** Describes in words what a value of each kind must be. */
+/** A human-readable description of the expected value for each kind. */
 export const wanted: Readonly<Record<FieldKind, string>> = {
   string: 'a string in quotes',
   bool: 'true or false',

@@ -1,4 +1,6 @@
-/** Configured alert services in a real member: they are configured through the API, tested, and added to every task. */
+/**
+ * Tests alert services on a real member: configuring them through the API, testing them, and adding them to every task.
+ */
 import { createServer } from 'node:net';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { standIn, type StandIn } from '../shell/autoscale/testing/stand-in.ts';

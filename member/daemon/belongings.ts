@@ -3,7 +3,7 @@ import type { DurableStore } from '../shell/store/lmdb-store.ts';
 import { taskTable, templateTable } from '../tasks/task.ts';
 
 /**
- * What a stranger could get access to by adding this member to another cluster (rule D28). Null if there is nothing.
+ * What an outsider could gain access to by adding this member to another cluster (rule D28). Null if there is nothing.
  */
 export function belongingsOf(store: Pick<DurableStore, 'rows'>, config: Pick<MemberConfig, 'http'>): string | null {
   const hasRows = (table: string): boolean => [...store.rows(table)].length > 0;

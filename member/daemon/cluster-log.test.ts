@@ -16,7 +16,7 @@ afterEach(() => void vi.useRealTimers());
 const event = { topic: 'cpu', event: 'host=a', level: 'CRITICAL', eventTime: '2026-01-01T00:00:00Z', key: 'k' };
 const takeover: Observation = { kind: 'owner-took-over', ...event, rank: 1, waitedMs: 10_000, silent: ['b'] };
 
-/** The log lines for observations by member a, without their times. */
+/** The log lines for member a's observations, without timestamps. */
 function told(): { readonly tell: (observation: Observation) => void; readonly lines: string[] } {
   const lines: string[] = [];
   const log = createLog({
@@ -164,7 +164,7 @@ test("a member on a copy of a running one's data ends at every start and says wh
   cpSync(join(original.folder.dir, 'data'), join(copy.dir, 'data'), { recursive: true });
   const member = await members.start(original.folder);
   const address = member.listening.rpc;
-  // The status tells systemd not to start the copy again.
+  // The exit status tells systemd not to restart the copy.
   const reason = new RegExp(`ended with 3:[^]*run: the member at ${address} is running and has the same member ID`);
   await expect(members.start(copy)).rejects.toThrow(reason);
   await expect(members.start(copy)).rejects.toThrow(reason);

@@ -1,4 +1,4 @@
-/** Finds kapacitor.conf (command-lines.md#where-the-configuration-comes-from), reads and loads it. */
+/** Finds, reads and loads kapacitor.conf (command-lines.md#where-the-configuration-comes-from). */
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';

@@ -25,7 +25,7 @@ function write(n: number): { readonly path: string; readonly body: object; reado
 test('after SIGKILL at random moments, every acknowledged task and handler exists after the restart', async () => {
   const folder = await members.folder();
   const { api } = folder;
-  /** The answer's status. Undefined if the member was killed before it answered, so the write was not acknowledged. */
+  /** The response status. Undefined if the member was killed before responding, so the write was not acknowledged. */
   const post = (path: string, body: object): Promise<number | undefined> =>
     api.ask('POST', path, body).then(
       ({ status }) => status,
@@ -38,8 +38,8 @@ test('after SIGKILL at random moments, every acknowledged task and handler exist
   let kills = 0;
   while (next < writes) {
     const running = await members.start(folder);
-    // The member is killed during one of the next writes and not after a fixed time, so that slow and fast machines run
-    // the same number of rounds.
+    // The member is killed during one of the next writes rather than after a fixed time, so that slow and fast machines
+    // run the same number of rounds.
     const killedAfter = next + 10 + randomBelow(random, 40);
     let timer: NodeJS.Timeout | undefined;
     while (next < writes && running.process.exitCode === null && running.process.signalCode === null) {

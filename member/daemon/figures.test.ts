@@ -1,4 +1,4 @@
-/** The figures that a member offers for monitoring: `/health`, `/metrics`, `debug/vars` and `[stats]`. */
+/** The metrics that a member exposes for monitoring: `/health`, `/metrics`, `debug/vars` and `[stats]`. */
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -58,7 +58,7 @@ interface TelegrafObject {
 }
 
 /**
- * Reads the same values as Telegraf's plugin `inputs.kapacitor`, and checks their types. If one has the wrong type, the
+ * Reads the same values as Telegraf's `inputs.kapacitor` plugin, and checks their types. If one has the wrong type, the
  * plugin drops the whole response. If `avg_exec_time_ns` is not a string, Telegraf crashes.
  */
 function readAsTelegraf(vars: DebugVars): readonly TelegrafObject[] {

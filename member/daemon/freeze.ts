@@ -1,13 +1,13 @@
 /**
- * Replaces SIGSTOP on systems without it. It blocks the main thread, and so every socket and timer of the member, until
- * a helper thread finds the file that ends the freeze.
+ * Emulates SIGSTOP on systems that lack it. Blocks the main thread, and with it all the member's sockets and timers,
+ * until a helper thread finds the thaw file.
  */
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { thawFileName } from '../api/private-channel.ts';
 
-/** The lab's channel belongs to the blocked thread, so the order to thaw must arrive another way. */
+/** The lab's channel belongs to the blocked thread, so the thaw command must arrive another way. */
 const helper = `
 const { workerData } = require('node:worker_threads');
 const { existsSync, rmSync } = require('node:fs');
@@ -26,7 +26,7 @@ export function freeze(): void {
   const path = join(tmpdir(), thawFileName(process.pid));
   const worker = new Worker(helper, { eval: true, workerData: { flag, path } });
   worker.unref();
-  // Waits until the helper runs, because nothing else could wake this thread.
+  // Waits until the helper is running, because nothing else could wake this thread.
   worker.once('online', () => {
     Atomics.wait(new Int32Array(flag), 0, 0);
   });

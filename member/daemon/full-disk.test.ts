@@ -10,8 +10,8 @@ const members = useMembers();
 const canMount = process.getuid?.() === 0 && spawnSync('unshare', ['-m', 'true']).status === 0;
 
 /**
- * Starts a member on a small file system that only this member can see. So the test reaches the data folder through the
- * member's entry in /proc.
+ * Starts a member on a small file system that only it can see, so the test accesses the data folder through the
+ * member's /proc entry.
  */
 async function startOnSmallDisk() {
   const folder = await members.folder();

@@ -1,6 +1,6 @@
 /**
- * Finds options that are read and checked but have no effect in this member. An existing installation may depend on
- * them. So each one that is enabled is logged at startup, with what to use instead.
+ * Finds options that are parsed and validated but have no effect in this member. An existing installation may depend on
+ * them, so each enabled one is logged at startup, along with what to use instead.
  */
 import { sections, type MemberConfig } from '../config/config.ts';
 

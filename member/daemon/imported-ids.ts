@@ -1,6 +1,6 @@
 /**
- * Reads `server.id` and `cluster.id`, which an original installation left in the data folder, for a store without an
- * identity (rule D1).
+ * For a store with no identity, reads the `server.id` and `cluster.id` that an original installation left in the data
+ * folder (rule D1).
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

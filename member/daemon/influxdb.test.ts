@@ -29,8 +29,8 @@ describe.skipIf(!hasInfluxd)('with a real influxd (skipped when none is on PATH)
     ({ folder, api, member } = await members.startNew(influxSection([influxd.url], subscribing)));
     await api.define({ id: 'cpu', script, dbrps: [{ db: 'telegraf', rp: 'autogen' }] });
     await until(subscriptions, (shown) => shown.includes(`kapacitor-${member.listening.memberId}`));
-    // InfluxDB lists a new subscription slightly before it starts to use it. So this writes points until the first one
-    // arrives. The test's tasks ignore these points.
+    // InfluxDB lists a new subscription slightly before it starts using it, so keep writing points until one arrives.
+    // The test's tasks ignore these points.
     await until(
       async () => {
         await influxd.write('telegraf', 'probe value=1 1700000000000000000');
@@ -46,7 +46,7 @@ describe.skipIf(!hasInfluxd)('with a real influxd (skipped when none is on PATH)
     const stats = /"http_out2": \{[^}]*"collected": (\d+)/.exec(await api.text('/tasks/cpu'));
     return Number(stats?.[1] ?? -1);
   };
-  /** Writes points repeatedly, because points written while nobody listens are lost. */
+  /** Writes points repeatedly, because points written while nothing is listening are lost. */
   const pointsArrive = (before: number): Promise<number> =>
     until(
       async () => {
@@ -177,7 +177,7 @@ describe.skipIf(!hasInfluxd)('with a real influxd (skipped when none is on PATH)
   });
 });
 
-/** All non-zero counters of failed writes, for all subscriptions. */
+/** The non-zero write failure counters for all subscriptions. */
 function subscriberFailures(stats: string): readonly string[] {
   const parsed = JSON.parse(stats) as { results: { series?: { columns: string[]; values: number[][] }[] }[] };
   return parsed.results.flatMap((result) =>

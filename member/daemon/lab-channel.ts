@@ -1,6 +1,6 @@
 /**
- * The member's end of the private channel to its lab. A member that was started by hand has no channel, so nothing here
- * has any effect. If the channel closes, the lab is no longer running, and the member exits at once.
+ * The member's end of the private channel to its lab. A member started manually has no channel, so nothing here has any
+ * effect. If the channel closes, the lab is no longer running, and the member exits immediately.
  */
 import type { AlertRedirect, FromMember, LinkFault, ToMember } from '../api/private-channel.ts';
 
@@ -15,9 +15,9 @@ export interface LabOrders {
 export interface LabChannel {
   readonly isOpen: boolean;
   tell(message: FromMember): void;
-  /** Starts to follow the lab's orders. */
+  /** Starts handling commands from the lab. */
   obey(orders: LabOrders): void;
-  /** Closes the channel. While it is open, the process keeps running. */
+  /** Closes the channel, which would otherwise keep the process alive. */
   close(): void;
 }
 
@@ -25,7 +25,7 @@ export function openLabChannel(): LabChannel {
   if (process.send === undefined) {
     return { isOpen: false, tell: () => undefined, obey: () => undefined, close: () => undefined };
   }
-  // If the lab dies, its members must exit too. Otherwise they would keep their ports in use.
+  // If the lab dies, its members must exit too. Otherwise they would hold on to their ports.
   process.on('disconnect', () => process.exit(1));
   return {
     isOpen: true,
@@ -63,7 +63,7 @@ function perform(message: ToMember, orders: LabOrders): void {
       orders.redirectAlerts(message);
       break;
     case 'thaw':
-      // Nothing to do here. A frozen main thread receives no messages, so the thread that blocks it handles this order.
+      // Nothing to do here. A frozen main thread receives no messages, so the helper thread handles this command.
       break;
   }
 }
@@ -77,7 +77,7 @@ const orderKinds: ReadonlySet<unknown> = new Set<ToMember['kind']>([
   'redirect-alerts',
 ]);
 
-/** The lab is our own program of the same version, so only `kind` is checked. */
+/** The lab is our own program and runs the same version, so only `kind` is checked. */
 function isOrder(message: unknown): message is ToMember {
   return typeof message === 'object' && message !== null && orderKinds.has(Reflect.get(message, 'kind'));
 }

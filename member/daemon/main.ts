@@ -1,7 +1,7 @@
 /**
- * `kapacitord run`: the process around a member. It reads the configuration, opens the log and runs the member. It
- * stops the member after a signal, a request from the lab, or a fatal error. A clean shutdown takes at most 30 s. A
- * second signal ends the process at once.
+ * `kapacitord run`: the process that hosts a member. It reads the configuration, opens the log and runs the member. It
+ * stops the member on a signal, a request from the lab, or a fatal error. A clean shutdown takes at most 30 s. A second
+ * signal terminates the process immediately.
  */
 import type { LinkFault } from '../api/private-channel.ts';
 import { errorStack } from '../base/error-text.ts';
@@ -30,7 +30,9 @@ export interface DaemonOptions {
 }
 
 const stopLimitMs = 30_000;
-/** `RestartPreventExitStatus` in `kapacitor.service` names this status, so that systemd does not start the member again. */
+/**
+ * This status is listed in `RestartPreventExitStatus` in `kapacitor.service`, so systemd does not restart the member.
+ */
 const stayOutStatus = 3;
 
 export async function runDaemon(options: DaemonOptions): Promise<void> {
@@ -42,7 +44,7 @@ export async function runDaemon(options: DaemonOptions): Promise<void> {
   channel.tell({ kind: 'failed', reason: started.error });
   process.exitCode = 1;
   channel.close();
-  // Open handles of a partly started member must not keep the process alive.
+  // Handles left open by a partly started member must not keep the process alive.
   setImmediate(() => process.exit(1));
 }
 
@@ -170,7 +172,7 @@ class Life {
     void this.end();
   }
 
-  /** Exits at once with the same exit status as 1.5.4. */
+  /** Exits immediately with the same exit status as 1.5.4. */
   private quit(): void {
     this.log.error('signal received, ending at once', ['signal', 'SIGQUIT']);
     process.exit(2);

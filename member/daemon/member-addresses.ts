@@ -1,11 +1,11 @@
-/** Which addresses a member listens on, and which it announces to others (rule D2). */
+/** Which addresses a member listens on, and which it advertises to others (rule D2). */
 import type { MemberConfig } from '../config/config.ts';
 import { formatHostPort, isLoopback, parseListenAddress, type ListenAddress } from '../shell/http/listen-address.ts';
 import { err, ok, type Result } from '../base/result.ts';
 
 export interface ServiceAddress {
   readonly bind: ListenAddress;
-  /** The host and port announced to others. Port 0 means the port that was bound. */
+  /** The host and port advertised to others. Port 0 means the port that was bound. */
   readonly advertise: ListenAddress;
 }
 
@@ -44,7 +44,7 @@ function service(
   });
 }
 
-/** The `host:port` announced to others, once the bound port is known. */
+/** The `host:port` advertised to others, once the bound port is known. */
 export function advertised(address: ServiceAddress, boundPort: number): string {
   const { host, port } = address.advertise;
   return formatHostPort(host, port === 0 ? boundPort : port);

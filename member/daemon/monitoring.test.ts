@@ -1,4 +1,4 @@
-/** Tests the scripts in `resources/monitoring`, with which a cluster monitors itself. */
+/** Tests the scripts in `resources/monitoring` that a cluster uses to monitor itself. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';

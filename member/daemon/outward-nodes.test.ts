@@ -1,6 +1,6 @@
 /**
- * Tests nodes that affect something outside their task, in a real member: points written back, files, and a cluster to
- * scale.
+ * Tests nodes with side effects outside their task, on a real member: writing points back, files, and scaling a
+ * cluster.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

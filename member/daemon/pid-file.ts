@@ -13,7 +13,7 @@ function writePid(path: string): void {
   }
 }
 
-/** Writes this process's ID to a file, and removes the file when the process ends. Creates the folder if necessary. */
+/** Writes this process's ID to a file, and removes the file on exit. Creates the folder if necessary. */
 export function keepPidFile(path: string): Result<void, string> {
   try {
     mkdirSync(dirname(path), { recursive: true });

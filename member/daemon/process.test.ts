@@ -98,7 +98,7 @@ test('the lab can stop the member; if the channel closes, the member exits at on
   const left = new Promise((resolve) => second.process.once('exit', resolve));
   const started = Date.now();
   second.process.disconnect();
-  // The process ended at once. A clean shutdown would have given exit status 0 and a message.
+  // The process exited immediately. A clean shutdown would have produced exit status 0 and a message.
   expect(await left).toBe(1);
   expect(Date.now() - started).toBeLessThan(1_000);
   expect(second.log()).not.toContain('msg=stopped');

@@ -44,7 +44,7 @@ async function defineAlerts({ api, dir }: MemberFolder, real: StandIn): Promise<
   });
 }
 
-/** The path of each request, and the kind of handler whose request was redirected. */
+/** Each redirected request's path, and the kind of handler that sent it. */
 const asked = ({ asked: requests }: StandIn): readonly string[] =>
   requests.map(({ path, headers }) => `${path} ${String(headers['x-kapacitor-handler'])}`).sort();
 
@@ -87,7 +87,7 @@ test('the lab can redirect the alerts of a running member', async () => {
 test('each alert arrives exactly once while the lab turns the redirection on and off under load', async () => {
   const [inbox, outside] = [await receiver(), await receiver()];
   const folder = await members.folder();
-  // The proxy stands for everything outside this computer.
+  // The proxy stands in for everything outside this machine.
   const member = await members.start(folder, [], { HTTP_PROXY: outside.url, NO_PROXY: '' });
   const { api } = folder;
   await api.post('/alerts/topics/cpu/handlers', {

@@ -1,7 +1,7 @@
 /**
- * Starts a member from its configuration. Everything is opened in an order that leaves nothing behind after a failure.
- * The ports come first (if one is in use, the member exits before it has written anything), then the store, the member
- * and its tasks. Finally the API begins to answer. Shutdown uses the reverse order.
+ * Starts a member from its configuration. Resources are opened in an order that leaves nothing behind after a failure.
+ * The ports come first (if one is in use, the member exits before writing anything), then the store, the member and its
+ * tasks. Finally the API starts serving requests. Shutdown uses the reverse order.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -33,7 +33,7 @@ export interface RunOptions {
   readonly commandLine: readonly string[];
   /** Called if the store has failed or the code has broken an invariant. The process must exit. */
   readonly onFatal: (reason: string) => void;
-  /** Called if the member must not run on this data. Starting it again would not help. */
+  /** Called if the member must not run on this data. Restarting it would not help. */
   readonly onStayOut: (reason: string) => void;
 }
 
@@ -49,7 +49,7 @@ export interface RunningDaemon {
   stop(): Promise<void>;
 }
 
-/** What has been opened so far, to close it in reverse order. */
+/** The resources opened so far, so they can be closed in reverse order. */
 interface Opened {
   readonly api: ApiServer;
   readonly gossip: GossipSockets;
@@ -91,7 +91,7 @@ export async function runMember(options: RunOptions): Promise<Result<RunningDaem
     await closeAll(opened.value, 0);
     return services;
   }
-  // A new member's ID must be on disk before anybody learns it.
+  // A new member's ID must be on disk before anyone else sees it.
   await opened.value.store.commit({ durability: 'sync', writes: [] });
   begun.services = services.value;
   isReady();
@@ -115,7 +115,7 @@ export async function runMember(options: RunOptions): Promise<Result<RunningDaem
   });
 }
 
-/** Replaced once the services have started. Earlier requests wait for `ready`, so they never see these. */
+/** A placeholder until the services have started. Earlier requests wait for `ready`, so they never reach it. */
 const noRoutes: Router = { find: () => undefined, list: () => new Map() };
 const notReady = err({ status: 503, message: 'the member is starting' } as const);
 

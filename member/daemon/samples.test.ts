@@ -26,8 +26,8 @@ describe('stream samples', () => {
   });
 
   // Sends points at their original pace, because a deadman depends on the clock. If the machine paused for more than
-  // half of the deadman's interval, a host would seem silent although the data has no gap. So the test is repeated
-  // after such a pause.
+  // half the deadman's interval, a host would seem silent even though the data has no gap, so the test is retried after
+  // such a pause.
   test('deadman', async () => {
     const sample = readSample('deadman');
     let played = await playStream(api, sample, inbox, true);

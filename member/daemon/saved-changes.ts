@@ -3,8 +3,8 @@ import type { EnduringStore } from '../shell/store/enduring-store.ts';
 import type { Member, OperationError } from './compose/member.ts';
 
 /**
- * Wraps the operations that change a cluster and its handlers. They are refused while nothing can be saved. Otherwise,
- * a crash would undo the change, but only on this member. Alerts continue in the meantime.
+ * Wraps the operations that change a cluster and its handlers, rejecting them while data can't be saved. Otherwise, a
+ * crash would undo the change on this member only. Alerting continues in the meantime.
  */
 export function savedChanges(
   member: Member,

@@ -1,6 +1,6 @@
 /**
- * Tells systemd when the member is ready (`Type=notify`), and then regularly that it still works (`WatchdogSec=`). Node
- * can't send to systemd's socket, so this runs systemd's own command.
+ * Notifies systemd when the member is ready (`Type=notify`), then sends regular heartbeats (`WatchdogSec=`). Node can't
+ * send to systemd's socket, so this runs systemd's own command.
  */
 import { execFile } from 'node:child_process';
 import type { Logger } from '../shell/log/log.ts';

@@ -1,4 +1,7 @@
-/** The services of a member with open ports: cluster and alerts, tasks, inputs, InfluxDB, and the routes for them. */
+/**
+ * The services that a member runs once its ports are open: cluster and alerts, tasks, inputs, InfluxDB, and their
+ * routes.
+ */
 import { randomUUID } from 'node:crypto';
 import { hostname } from 'node:os';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -84,9 +87,9 @@ import { systemClock } from '../shell/time/system-clock.ts';
 import { TaskService } from '../shell/tasks/task-service.ts';
 import { createWakeTimer, type WakeTimer } from '../shell/tasks/wake-timer.ts';
 
-/** How long a member that joins a cluster waits for InfluxDB. `member add` gives up after 9 s. */
+/** How long a member waits for InfluxDB when joining a cluster. `member add` gives up after 9 s. */
 const subscriptionsLimitMs = 3_000;
-/** How long shutdown waits until tasks have processed the points that have already arrived. */
+/** How long shutdown waits for tasks to process the points that have already arrived. */
 const lastPointsLimitMs = 1_000;
 /** How long shutdown waits for the last requests, such as alerts and points for InfluxDB. */
 const lastRequestsLimitMs = 3_000;
@@ -217,7 +220,7 @@ export async function startServices(options: ServicesOptions): Promise<Result<Se
   return err(`open server: failed to reload tasks/templates/handlers: ${loaded.error}`);
 }
 
-/** Applies configuration changes made through the API to alert handlers at once. */
+/** Immediately applies configuration changes made through the API to the alert handlers. */
 function followConfig({ live, handlers }: Pick<Base, 'live' | 'handlers'>): void {
   for (const section of [...alertServices.keys(), 'alert'].filter(isSectionName))
     live.onChange(section, { apply: handlers.reload });
@@ -403,7 +406,9 @@ function allTopics(member: Member): readonly { readonly id: string; readonly col
   return listed.ok ? listed.value : [];
 }
 
-/** Deletes the state of the task's inline topics (`main:TASK:NODE`). It is kept when the task only stops. */
+/**
+ * Deletes the state of the task's inline topics (`main:TASK:NODE`). The state is kept if the task is merely stopped.
+ */
 function deleteInlineTopics(member: Member, task: Task, language: TaskLanguage): void {
   const definition = defineTask(task.script, task.vars, { language, nowNs: systemClock.wallNs() });
   if (!definition.ok) return;
@@ -412,8 +417,8 @@ function deleteInlineTopics(member: Member, task: Task, language: TaskLanguage):
 }
 
 /**
- * The subscription of an earlier member may still send points to this member's address. This member then gets every
- * point twice, and in a cluster it would send each alert twice. So it drops that subscription before it joins.
+ * An earlier member's subscription may still be sending points to this member's address. This member then gets every
+ * point twice, and in a cluster it would send each alert twice, so it drops that subscription before joining.
  */
 function followCluster(member: Member, keepers: InfluxKeepers): void {
   member.beforeJoining(() => Promise.race([keepers.sync(), delay(subscriptionsLimitMs, undefined, { ref: false })]));

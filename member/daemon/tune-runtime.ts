@@ -1,7 +1,7 @@
 /**
- * Configures V8 before any other code runs. A member's hot paths are a few loops over columns that are compiled once.
- * With V8's default limit, the optimizing compiler copies the same functions into each of them, which costs more CPU in
- * the first seconds than it ever saves (performance.md).
+ * Configures V8 before any other code runs. A member's hot paths are a few column loops, each compiled once. With V8's
+ * default limit, the optimizing compiler inlines the same functions into each of them, which costs more CPU in the
+ * first few seconds than it ever saves (performance.md).
  */
 import { setFlagsFromString } from 'node:v8';
 
@@ -10,6 +10,7 @@ const inlinedBytecodeLimit = 300;
 
 export function tuneRuntime(): void {
   setFlagsFromString(`--max-inlined-bytecode-size-cumulative=${inlinedBytecodeLimit}`);
-  // When a member becomes idle, V8 normally collects garbage twice to free memory. The second time frees nothing.
+  // When a member becomes idle, V8 normally runs garbage collection twice to free memory. The second pass frees
+  // nothing.
   setFlagsFromString('--memory-reducer-single-gc');
 }

@@ -31,7 +31,7 @@ export function warningsOf(parts: WarningParts): readonly string[] {
   return [...healthProblems(parts), ...member.warnings(), ...mistakes, ...keepers.warnings()];
 }
 
-/** Why nobody should rely on this member at the moment. */
+/** Reasons why this member can't be relied on right now. */
 export function healthProblems({ enduring, memory }: Pick<WarningParts, 'enduring' | 'memory'>): readonly string[] {
   return [...enduring.warnings(), ...memory.warnings()];
 }

@@ -1,6 +1,6 @@
 /**
- * Lifeguard's local health score. If a member misses expected responses or has to refute a suspicion, the fault may be
- * its own. So it probes more slowly before it accuses others.
+ * Lifeguard's local health score. A member that misses expected responses or has to refute a suspicion may itself be
+ * the problem, so it probes more slowly before accusing others.
  */
 export interface Awareness {
   readonly score: number;

@@ -1,7 +1,6 @@
 /**
- * Messages that are added to outgoing packets, each a limited number of times. Those that were sent the fewest times go
- * first. Among these, the longest go first, so that packets are well filled. Among equally long ones, the newest go
- * first.
+ * Messages that piggyback on outgoing packets, each a limited number of times. Those sent the fewest times go first.
+ * Ties go to the longest, to fill packets efficiently, and then to the newest.
  */
 import { assert } from '../base/assert.ts';
 
@@ -68,9 +67,7 @@ export class BroadcastQueue {
     return { messages: taken.map((entry) => entry.message), finished: tokensOf(finished) };
   }
 
-  /**
-   * Removes messages until `retained` are left: first those sent the most times, and of these the shortest and oldest.
-   */
+  /** Drops messages until `retained` are left. The most-sent go first, and among those, the shortest and oldest. */
   prune(retained: number): readonly BroadcastToken[] {
     assert(retained >= 0, 'a queue cannot retain less than nothing');
     this.#sort();

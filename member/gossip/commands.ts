@@ -87,7 +87,7 @@ function updateMeta(state: GossipState, request: number, meta: Uint8Array, timeo
   }
 }
 
-/** Replies once the broadcast made by `send` has finished. If there are no other members, replies at once. */
+/** Replies once the broadcast created by `send` has finished. If there are no other members, replies immediately. */
 function announce(
   state: GossipState,
   request: number,

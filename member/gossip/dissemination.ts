@@ -17,7 +17,7 @@ import { broadcastBudget, writePacket } from './wire/packet-codec.ts';
 const userTypeBytes = 1;
 
 /**
- * Broadcasts a message under the name of the member that it is about, so that only the latest news about each member
+ * Broadcasts a message keyed by the name of the member it is about, so that only the latest update for each member
  * spreads.
  */
 export function broadcast(
@@ -86,7 +86,7 @@ function fillPacket(state: GossipState, usedBytes: number): readonly Uint8Array[
   return [...own.messages, ...user.messages.map((payload) => concatBytes(Uint8Array.of(typeByte.user), payload))];
 }
 
-/** A single message is sent as it is. Otherwise, the messages are combined into one or more compound messages. */
+/** A single message is sent as is. Multiple messages are combined into one or more compound messages. */
 function inCompounds(messages: readonly Uint8Array[]): readonly Uint8Array[] {
   if (messages.length === 1) return messages;
   const compounds: Uint8Array[] = [];

@@ -12,7 +12,7 @@ import { findIncompatibility, parseVersions, versionBytes, type VersionedRecord 
 import type { FullSync, SyncRecord } from './wire/message.ts';
 import { writeStreamMessage } from './wire/message-codec.ts';
 
-/** In the order of their numbers in the protocol. */
+/** Ordered by their numeric values in the protocol. */
 const statuses: readonly MemberStatus[] = ['alive', 'suspect', 'dead', 'left'];
 
 const rangeByteCount = 5;
@@ -42,7 +42,7 @@ export function ourState(state: GossipState, isJoin: boolean): Uint8Array {
   return writeStreamMessage({ kind: 'full-sync', isJoin, records, userState: state.userState });
 }
 
-/** Merges the state received from another member. Returns null on success, or why nothing was merged. */
+/** Merges the state received from another member. Returns null on success, or the reason nothing was merged. */
 export function mergeState(state: GossipState, from: Endpoint, sync: FullSync): string | null {
   const remote = sync.records.map((record) => versioned(record.name, record.state === 0, record.versions));
   const local = state.members
@@ -58,7 +58,7 @@ export function mergeState(state: GossipState, from: Endpoint, sync: FullSync): 
   return null;
 }
 
-/** If the other side considers a member dead, it only becomes suspect here, so that it can still refute this. */
+/** A member that the peer considers dead is only marked suspect here, so that it can still refute the claim. */
 function mergeRecord(state: GossipState, record: SyncRecord): string | null {
   const { name: node, incarnation, address, port, meta, versions } = record;
   const status = statuses[record.state];

@@ -1,6 +1,6 @@
 /**
- * Tests clusters in virtual time. The time limits are what clusters with the real library need on loopback with LAN
- * settings.
+ * Tests clusters in virtual time. The time limits are how long clusters running the real library take on loopback with
+ * LAN settings.
  */
 import { describe, expect, test } from 'vitest';
 import { present } from '../base/assert.ts';
@@ -27,7 +27,7 @@ function allAlive(members: readonly VirtualMember[], size: number): boolean {
   });
 }
 
-/** Creates a cluster that has become stable and whose timers are at random points. */
+/** Creates a stable cluster whose timers are at random phases. */
 function settled(seed: number, size: number, loss = 0): { network: VirtualNetwork; members: readonly VirtualMember[] } {
   const network = new VirtualNetwork({ seed, loss });
   const members = network.startCluster(size);
@@ -406,8 +406,8 @@ describe('the state machine', () => {
       }
     }
     expect(gossip.members().map((member) => member.name)).toEqual(['me']);
-    // A packet that starts with 8 is a message for the application, and 00 80 is a ping. Only the first rejections in
-    // each second are recorded.
+    // A packet that starts with 8 is an application message, and 00 80 is a ping. Only the first few rejections each
+    // second are recorded.
     expect([...kinds.keys()].sort()).toEqual(['observation', 'send-packet', 'user-message']);
     expect(kinds.get('observation')).toBeLessThanOrEqual(20);
     expect(kinds.get('send-packet')).toBeLessThanOrEqual(20);

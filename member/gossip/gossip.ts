@@ -1,12 +1,11 @@
 /**
- * Membership by gossip: who is in the cluster and who is alive. It uses the wire format and behaviour of
+ * Gossip-based membership: who is in the cluster and who is alive. It uses the wire format and behaviour of
  * hashicorp/memberlist (SWIM with the Lifeguard refinements), so our members and real memberlist nodes can share one
  * cluster. `resources/docs/gossip.md` describes the files.
  *
- * It guarantees that every member learns of every change within a limited time, through gossip or, if gossip missed the
- * member, through a full sync. A member that responds to its probes is never declared dead. Nothing from the network
- * can make this code throw or use unlimited memory. It must not depend on sockets, clocks, or the meaning of its
- * members' metadata.
+ * It guarantees that every member learns of every change in bounded time, through gossip or, failing that, a full sync.
+ * A member that responds to probes is never declared dead. No network input can make this code throw or use unbounded
+ * memory. It must not depend on sockets, clocks, or the meaning of its members' metadata.
  *
  * The caller's loop is the same for every core (`base/core.ts`). Outputs must be processed in order, and none of them
  * waits for a disk. To rejoin after leaving, or to join as another member, create a new instance.
@@ -55,7 +54,7 @@ export interface Gossip extends Core<GossipInput, GossipOutput> {
    */
   members(): readonly GossipMember[];
   readonly name: string;
-  /** How much this member doubts its own health, from 0 (healthy) to 7. */
+  /** This member's local health score, from 0 (healthy) to 7. */
   healthScore(): number;
 }
 
@@ -159,8 +158,8 @@ function start(state: GossipState): void {
 }
 
 /**
- * Ticks happen at whole multiples of their interval after the start. Missed ticks are not made up for. An interval of 0
- * disables the ticks.
+ * Ticks fire at whole multiples of their interval after startup. Missed ticks are skipped. An interval of 0 disables
+ * them.
  */
 function nextTick(state: GossipState, intervalMs: number): Millis {
   if (intervalMs <= 0) return never;
@@ -180,8 +179,8 @@ function isAlone(state: GossipState): boolean {
 }
 
 /**
- * Does everything that is due. Probes are ended before new ones start, so if a probe ends at the time of a tick, the
- * next one can start at once.
+ * Runs everything that is due. Probes finish before new ones start, so if a probe ends exactly on a tick, the next one
+ * can start immediately.
  */
 function wake(state: GossipState): void {
   for (const outcome of expireStreams(state)) handleStreamOutcome(state, outcome);

@@ -1,6 +1,6 @@
 /**
- * Handles incoming packets. Pings are answered at once. News about members waits until the whole packet has been read,
- * and is then handled in order of importance.
+ * Handles incoming packets. Pings are answered immediately. Membership updates are queued until the whole packet has
+ * been read, then handled in priority order.
  */
 import { sendMessage, sourceEndpoint } from './dissemination.ts';
 import type { Endpoint } from './input.ts';
@@ -16,8 +16,8 @@ import { readPacket } from './wire/packet-codec.ts';
 type News = Alive | Suspect | Dead | UserMessage;
 
 /**
- * Two stacks of limited size. Alive messages are handled before all other news. In each stack, the latest message is
- * handled first.
+ * Two bounded stacks. Alive messages are handled before all other updates. In each stack, the latest message is handled
+ * first.
  */
 class NewsQueue {
   readonly #alive: News[] = [];

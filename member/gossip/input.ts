@@ -17,7 +17,7 @@ export type GossipCommand =
    */
   | { readonly kind: 'join'; readonly addresses: readonly string[] }
   /**
-   * Finishes once other members have been told, or after the timeout. This can't be undone: to rejoin, create a new
+   * Finishes once other members have been notified, or after the timeout. This can't be undone: to rejoin, create a new
    * instance.
    */
   | { readonly kind: 'leave'; readonly timeoutMs: number }

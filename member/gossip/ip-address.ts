@@ -12,7 +12,7 @@ export function isIpAddress(address: Uint8Array): boolean {
   return address.length === 4 || address.length === 16;
 }
 
-/** Formats 4 or 16 bytes as Go does: IPv4 in IPv6 form as IPv4, and everything else as RFC 5952 says. */
+/** Formats 4 or 16 bytes as Go does: IPv4-mapped IPv6 addresses as IPv4, and everything else per RFC 5952. */
 export function formatIp(address: Uint8Array): string {
   if (address.length === 4) return address.join('.');
   if (isMappedIpv4(address)) return address.subarray(12).join('.');

@@ -7,7 +7,7 @@ export interface JoinAddress {
   readonly member: string;
 }
 
-/** Reads `host`, `host:port`, `[v6]:port` or a bare IPv6 address, each with an optional `name/` in front. */
+/** Parses `host`, `host:port`, `[v6]:port` or a bare IPv6 address, each with an optional `name/` prefix. */
 export function parseJoinAddress(text: string, defaultPort: number): Result<JoinAddress, string> {
   const slash = text.indexOf('/');
   const member = slash < 0 ? '' : text.slice(0, slash);

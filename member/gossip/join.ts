@@ -1,4 +1,4 @@
-/** Joins a cluster by doing a full sync with each address in turn. It is enough if one of them responds. */
+/** Joins a cluster by doing a full sync with each address in turn. Only one of them needs to respond. */
 import type { Endpoint } from './input.ts';
 import { formatEndpoint, formatIp, parseIp } from './ip-address.ts';
 import { parseJoinAddress, type JoinAddress } from './join-address.ts';
@@ -8,9 +8,9 @@ import { dialStream } from './streams.ts';
 
 export interface JoinOperation {
   readonly request: number;
-  /** The addresses to join that have not been parsed yet. */
+  /** Join addresses that have not been parsed yet. */
   readonly entries: string[];
-  /** The IP addresses of the current entry that have not been tried yet. */
+  /** The current entry's untried IP addresses. */
   readonly targets: Endpoint[];
   /** The host name that the shell is currently resolving, if any. */
   resolving: { readonly query: number; readonly address: JoinAddress } | null;
@@ -49,7 +49,7 @@ export function handleResolved(
   }
 }
 
-/** Call this when a full sync with an address has ended. `failure` says why it failed. Null means success. */
+/** Call this when a full sync with an address has finished. `failure` is the reason it failed, or null on success. */
 export function concludeJoinAttempt(state: GossipState, request: number, to: Endpoint, failure: string | null): void {
   const operation = state.joins.get(request);
   if (operation === undefined) return;

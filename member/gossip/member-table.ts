@@ -90,7 +90,7 @@ export class MemberTable {
     return forgotten.map((record) => record.name);
   }
 
-  /** Picks up to `count` different eligible records, each with the same probability. */
+  /** Picks up to `count` distinct eligible records, uniformly at random. */
   pick(count: number, isEligible: (record: MemberRecord) => boolean): readonly MemberRecord[] {
     const eligible = this.#probeOrder.filter(isEligible);
     const picked: MemberRecord[] = [];

@@ -1,4 +1,4 @@
-/** The rules by which alive, suspect and dead messages change what we believe about each member. */
+/** How alive, suspect and dead messages update our view of each member. */
 import { formatEndpoint, formatIp, isIpAddress } from './ip-address.ts';
 import { broadcast, endpointOf } from './dissemination.ts';
 import type { BroadcastToken } from './broadcast-queue.ts';
@@ -182,8 +182,8 @@ function newRecord(state: GossipState, alive: Alive): MemberRecord {
 }
 
 /**
- * Whether a member may return with the same name at another address. A member that left the cluster may do so at once.
- * A dead member may do so only after `deadNodeReclaimMs` (0 means never).
+ * Whether a member may return with the same name at a different address. A member that left the cluster may do so
+ * immediately. A dead member may do so only after `deadNodeReclaimMs` (0 means never).
  */
 function mayMove(state: GossipState, known: MemberRecord): boolean {
   const { deadNodeReclaimMs } = state.settings;
@@ -229,7 +229,7 @@ function refute(state: GossipState, accusedIncarnation: number): void {
   broadcast(state, { kind: 'alive', incarnation, node, address, port, meta, versions: versionBytes(ours.versions) });
 }
 
-/** Stops at the largest 32-bit number. If it started again at 0, our messages would look outdated. */
+/** Saturates at the largest 32-bit number. If it wrapped to 0, our messages would look outdated. */
 function nextIncarnation(state: GossipState): number {
   state.incarnation = Math.min(maxIncarnation, state.incarnation + 1);
   return state.incarnation;

@@ -12,7 +12,7 @@ export type OfferedMember = Pick<
 export interface GossipOptions {
   /** Unique in the cluster: the member ID. Not empty. */
   readonly name: string;
-  /** The address announced to other members: an IP address as text and a port. */
+  /** The address advertised to other members: an IP address as text and a port. */
   readonly advertise: { readonly host: string; readonly port: number };
   /** Replaces port 0 in messages from others, and a missing port in join addresses. Default: the advertised port. */
   readonly bindPort?: number;
@@ -23,13 +23,13 @@ export interface GossipOptions {
   /** At most 255 bytes in UTF-8. Empty (the default) means no label. memberlist 0.2.2 does not support labels. */
   readonly label?: string;
   /**
-   * Each key has 16, 24 or 32 bytes. The first one encrypts outgoing messages. Incoming messages may use any of the
+   * Each key is 16, 24 or 32 bytes long. The first one encrypts outgoing messages. Incoming messages may use any of the
    * keys.
    */
   readonly encryption?: { readonly keys: readonly Uint8Array[]; readonly aesGcm: AesGcm };
   /**
-   * Can reject a single alive record, whoever sent it. Returns a reason, or null to accept. Must be pure. Not called
-   * when we start or update our own record.
+   * Can reject an individual alive record, regardless of who sent it. Returns a reason, or null to accept. Must be
+   * pure. Not called when we start or update our own record.
    */
   readonly aliveVeto?: (offered: OfferedMember) => string | null;
 }

@@ -21,7 +21,7 @@ export interface GossipMember {
 export type GossipEvent =
   /** A new member, or one that has returned after it died or left. The first such event is about ourselves. */
   | { readonly kind: 'join'; readonly member: GossipMember }
-  /** The member died or left, as its status says. */
+  /** The member died or left; its status says which. */
   | { readonly kind: 'leave'; readonly member: GossipMember }
   /** The metadata changed. */
   | { readonly kind: 'update'; readonly member: GossipMember }
@@ -52,9 +52,9 @@ export type GossipOutput =
       readonly to: Endpoint | null;
       readonly bytes: Uint8Array;
     }
-  /** Sends the data written so far, then closes the stream. No further input about the stream follows. */
+  /** Flushes the data written so far, then closes the stream. No further inputs arrive for it. */
   | { readonly kind: 'close-stream'; readonly stream: StreamId }
-  /** Closes the stream at once and drops unsent data. No further input about the stream follows. */
+  /** Closes the stream immediately and drops unsent data. No further inputs arrive for it. */
   | { readonly kind: 'abort-stream'; readonly stream: StreamId }
   /** Respond to this with `host-resolved`. */
   | { readonly kind: 'resolve-host'; readonly query: number; readonly host: string }

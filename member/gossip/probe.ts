@@ -62,7 +62,7 @@ function probe(state: GossipState, member: MemberRecord): void {
     sendMessage(state, endpointOf(member), ping);
     return;
   }
-  // The suspect is told about the suspicion, so that it can refute it at once.
+  // Notifies the suspect, so that it can refute the suspicion immediately.
   const suspect: Suspect = { kind: 'suspect', incarnation: member.incarnation, node: member.name, from: state.name };
   sendToMember(state, member, [writePacketMessage(ping), writePacketMessage(suspect)]);
 }

@@ -47,11 +47,11 @@ export const lanSettings: GossipSettings = {
   protocolVersion: 2,
 };
 
-/** Fixed limits on what an instance stores or reads, whatever other members send. */
+/** Hard limits on what an instance stores or reads, regardless of what other members send. */
 export const limits = {
   metaBytes: 512,
   labelBytes: 255,
-  /** Maximum number of records in the member table. Further names are refused. */
+  /** Maximum number of records in the member table. Additional names are rejected. */
   members: 16_384,
   inboundQueue: 1_024,
   userBroadcasts: 1_024,

@@ -20,7 +20,7 @@ import { createEncryption } from './wire/encryption.ts';
 import type { Envelope } from './wire/envelope.ts';
 import type { MessageSource } from './wire/message.ts';
 
-/** A command that waits until our broadcast has finished. */
+/** A command waiting for our broadcast to finish. */
 interface BroadcastWait {
   readonly request: number;
   readonly deadlineMs: Millis;
@@ -42,7 +42,7 @@ export interface GossipState {
   outputs: GossipOutput[];
 
   readonly members: MemberTable;
-  /** The suspicion about each suspect, by name. */
+  /** Active suspicions, by member name. */
   readonly suspicions: Map<string, Suspicion>;
   readonly broadcasts: BroadcastQueue;
   readonly userBroadcasts: BroadcastQueue;
@@ -152,8 +152,8 @@ function reply(state: GossipState, request: number, result: Result<GossipReply, 
 const rejectionsPerSecond = 10;
 
 /**
- * Reports that something was dropped. Only the first reports in each second are kept, because observations are stored
- * and could otherwise fill the memory.
+ * Reports that something was dropped. Only the first few reports each second are kept, because observations are stored
+ * and could otherwise exhaust memory.
  */
 export function observeRejection(state: GossipState, from: Endpoint, reason: string): void {
   const window = state.rejectionWindow;

@@ -1,5 +1,6 @@
 /**
- * Streams carry at most one message in each direction. Each has a deadline, and their number and buffers are limited.
+ * Streams carry at most one message in each direction. Each has a deadline, and both the number of streams and their
+ * buffer sizes are limited.
  */
 import type { Millis } from '../base/deadline.ts';
 import type { Endpoint, StreamId } from './input.ts';
@@ -37,7 +38,7 @@ export type StreamSession = DialledStream | AcceptedStream;
 
 /** The final result of a stream. */
 export type StreamOutcome =
-  /** A request from another member. Answer it if necessary, and then close the stream. */
+  /** A request from another member. Respond if necessary, then close the stream. */
   | {
       readonly kind: 'request';
       readonly stream: StreamId;
@@ -149,7 +150,7 @@ export function expireStreams(state: GossipState): readonly StreamOutcome[] {
   return outcomes;
 }
 
-/** Answers a request. `message` is a complete message with its type byte. */
+/** Responds to a request. `message` is a complete message with its type byte. */
 export function answerStream(
   state: GossipState,
   stream: StreamId,
@@ -169,7 +170,7 @@ function dropStream(state: GossipState, stream: StreamId): void {
   state.outputs.push({ kind: 'abort-stream', stream });
 }
 
-/** Whether the incomplete messages in accepted streams are within the limits, in number and in bytes. */
+/** Whether the incomplete messages in accepted streams are within the count and size limits. */
 function isAffordable(state: GossipState): boolean {
   let bytes = 0;
   let fullSyncs = 0;

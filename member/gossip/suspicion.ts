@@ -1,13 +1,13 @@
 /**
- * How long a suspect has to refute the suspicion. This time is long at first, because a single accuser may be wrong. It
- * gets shorter as more members confirm the suspicion.
+ * How long a suspect has to refute the suspicion. The timeout starts out long, because a single accuser may be wrong,
+ * and shrinks as more members confirm the suspicion.
  */
 import type { Millis } from '../base/deadline.ts';
 import type { GossipSettings } from './settings.ts';
 
 export interface Suspicion {
   readonly startedMs: Millis;
-  /** The number of confirmations that reduces the time to its minimum. */
+  /** The number of confirmations needed to reduce the timeout to its minimum. */
   readonly wanted: number;
   readonly minMs: number;
   readonly maxMs: number;

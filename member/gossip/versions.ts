@@ -1,7 +1,4 @@
-/**
- * A member's six version bytes. They say which versions of the protocol and of its application the member understands,
- * and which it uses.
- */
+/** A member's six version bytes: which protocol and application versions it understands, and which it uses. */
 export interface ProtocolVersions {
   readonly protocolMin: number;
   readonly protocolMax: number;
@@ -46,7 +43,7 @@ export function parseVersions(bytes: Uint8Array): ProtocolVersions {
   return { protocolMin, protocolMax, protocolCurrent, delegateMin, delegateMax, delegateCurrent };
 }
 
-/** The fields that the version check in a full sync uses. */
+/** The fields used by the version check during a full sync. */
 export interface VersionedRecord {
   readonly name: string;
   readonly isAlive: boolean;

@@ -23,9 +23,9 @@ interface ServiceDefinition<Name extends string, S extends Section<Fields>, O ex
   readonly section: S;
   /** True if 1.5.4 does not have this handler. */
   readonly isNew?: boolean;
-  /** The options in the configuration section that say where the service is. */
+  /** The options in the configuration section that specify the service's address. */
   readonly address: readonly (keyof S['fields'] & string)[];
-  /** Example values for options that the service needs and that have no useful default. */
+  /** Example values for required options that have no useful default. */
   readonly example?: { readonly [Name in keyof S['fields']]?: JsonValue };
   readonly options: O;
   readonly form: FormText<NoInfer<O>>;
@@ -38,22 +38,22 @@ interface ServiceDefinition<Name extends string, S extends Section<Fields>, O ex
     environment: HandlerEnvironment,
     service: Service<S>,
   ) => Result<RequestOf<S>, string>;
-  /** Set if the service does not accept events of level INFO. */
+  /** Set if the service does not accept INFO events. */
   readonly ignoresInfo?: boolean;
   /**
-   * The options of the service test with their defaults. They become the options of a handler and the parts of an event,
-   * which is then sent like any other.
+   * The service test's options and their defaults. They are mapped to handler options and event fields, and the event
+   * is then sent like any other.
    */
   readonly testOptions: (service: Service<S>) => TestOptions;
-  /** The test's options that have another name in the handler's options or in the event. */
+  /** Test options that have a different name in the handler's options or in the event. */
   readonly testNames?: { readonly [option: string]: (keyof O & string) | keyof AlertEvent };
-  /** Returns further parts of the event, which must be converted from the test's options. */
+  /** Returns additional event fields that have to be converted from the test's options. */
   readonly testEvent?: (options: TestOptions) => Partial<AlertEvent>;
-  /** The error while the service is disabled, if the original has a special text for it. */
+  /** The error to report while the service is disabled, if the original has a specific message for that case. */
   readonly notEnabled?: string;
   /** HTTP statuses that mean success. Default: 200. */
   readonly accepted?: readonly number[];
-  /** For services that report errors in a special form. Returns the error, or null. */
+  /** For services with their own error format. Returns the error, or null. */
   readonly judge?: (answer: Answer) => string | null;
   /** For a section with several elements: returns the one whose `global` option applies. */
   readonly global?: (service: Service<S>) => Element | undefined;
@@ -72,7 +72,7 @@ export function alertService<const Name extends string, S extends Section<Fields
   definition: ServiceDefinition<Name, S, O>,
 ): ServiceKind<Name, S> {
   const { kind, section, options: schema, script } = definition;
-  // This part of the configuration was read with the fields of `section`, so it has this type.
+  // The cast is safe because this part of the configuration was parsed using the fields in `section`.
   const serviceOf = (config: HandlerEnvironment['config']): Service<S> => config[kind] as Service<S>;
   const prepareRequest = (given: ScriptOptions | null, current: HandlerEnvironment) => {
     const options = readOptions(`*${kind}.HandlerConfig`, schema, definition.ignoresOptions === true ? null : given);
@@ -109,8 +109,8 @@ export function alertService<const Name extends string, S extends Section<Fields
       const configured = serviceOf(config);
       const element = definition.global === undefined ? elementsOf(configured)[0] : definition.global(configured);
       if (element?.['enabled'] !== true || element['global'] !== true) return null;
-      // As in 1.5.4, if a section can have several elements, only changes of state are sent, whatever
-      // `state-changes-only` says.
+      // As in 1.5.4, if a section can have several elements, only state changes are sent, regardless of
+      // `state-changes-only`.
       return { isStateChangesOnly: section.repeats || element['state-changes-only'] === true };
     },
   };
@@ -142,11 +142,11 @@ function testAlert(
     if (schema[name]?.shape === 'duration') options[name] = Number(parseGoDuration(textOf(value)) ?? 0n);
     else if (name in schema) options[name] = value;
     else if (name === 'timeNs') event[name] = parseRfc3339(textOf(value)) ?? nowNs;
-    // Some services call the level of a recovered event `RECOVERY`.
+    // Some services use the level name `RECOVERY` for a recovered event.
     else if (name === 'level' && value === 'RECOVERY') event[name] = 'OK';
     else if (name in event) event[name] = value;
   }
-  // The level may be any text that the user has entered, hence the cast.
+  // The level can be any string the user entered, hence the cast.
   return { options, event: event as unknown as AlertEvent };
 }
 
@@ -166,8 +166,8 @@ function secretsOf(fields: Fields, element: Element): readonly string[] {
 }
 
 /**
- * The secret parts of a URL: path, last path element and query values. Each is hidden separately, because a response
- * may quote only one of them.
+ * The secret parts of a URL: the path, the last path segment and the query values. Each is masked separately, because a
+ * response might quote just one of them.
  */
 function keysOfUrl(value: string): readonly string[] {
   const [, path = '', query = ''] = /^\w+:\/\/[^/?]*\/([^?]*)\??(.*)$/.exec(value) ?? [];
@@ -184,7 +184,7 @@ function judge(answer: Answer, { kind, section, address, accepted = [200] }: Jud
   const { status } = answer;
   const reason = reasonOf(answer);
   const suspects = status === 404 ? [...new Set([...address, ...credentials])] : credentials;
-  // Statuses from 500 on mean that the service itself has failed, so changing options would not help.
+  // A status of 500 or above means that the service itself has failed, so changing options would not help.
   return `${kind} answered with status ${status}${reason === '' ? '' : `: ${reason}`}${status < 500 ? check(kind, suspects) : ''}`;
 }
 
@@ -195,7 +195,7 @@ function check(section: string, options: readonly string[]): string {
   return options.length === 0 ? '' : `; check ${options.join(' and ')} in [${section}] of the configuration`;
 }
 
-/** Services put the error message under one of these names. */
+/** Services put the error message under one of these keys. */
 const reasons = ['message', 'error', 'description', 'errors'];
 
 function reasonOf({ body }: HttpAnswer): string {

@@ -24,7 +24,7 @@ export function describeRequest(request: OutgoingRequest, secrets: readonly stri
   };
 }
 
-/** The hosts to which a request goes, without ports. Empty for a program or a file on this computer. */
+/** A request's destination hosts, without ports. Empty for a local program or file. */
 export function hostsOf(request: OutgoingRequest): readonly string[] {
   switch (request.port) {
     case 'http':
@@ -111,7 +111,7 @@ function httpParts({ method, url, headers, body }: HttpRequest): Described {
   };
 }
 
-/** The part of a URL before the path, without login data. */
+/** The part of a URL before the path, without credentials. */
 function originOf(url: string): string {
   const [, scheme = ''] = /^(\w+:\/\/)/.exec(url) ?? [];
   return `${scheme}${addressOf(url)}`;

@@ -18,12 +18,12 @@ export interface HandlerEnvironment {
   readonly inbox: Inbox | null;
 }
 
-/** The inbox of a lab, which gets requests instead of their targets. */
+/** A lab's inbox, which receives requests in place of their real targets. */
 export interface Inbox {
   readonly url: string;
   /**
-   * Whether a host is this computer. Requests to programs on this computer are sent as usual. Null means that
-   * everything goes to the inbox, whatever its kind and target.
+   * Whether a host is the local machine. Requests to local programs are sent as usual. Null means that everything goes
+   * to the inbox, regardless of kind or target.
    */
   readonly isHere: ((host: string) => boolean) | null;
 }
@@ -38,6 +38,6 @@ export interface HttpPostEndpoint {
   readonly password: string;
   /** The text of `alert-template`, or of the file that it names. Empty if there is none. */
   readonly alertTemplate: string;
-  /** Whether the template comes from a file. In such templates, 1.5.4 has no `json` function. */
+  /** Whether the template comes from a file. In 1.5.4, template files can't use the `json` function. */
   readonly isTemplateFile: boolean;
 }

@@ -5,9 +5,9 @@ import type { Options, OptionShape } from './options.ts';
 export interface HandlerForm {
   /** The name of the service or action, such as `Slack`. */
   readonly title: string;
-  /** Says in a few words where the alerts go, such as `Slack, #ops`. */
+  /** A short description of where the alerts go, such as `Slack, #ops`. */
   readonly about: (options: JsonObject) => string;
-  /** In the order of the form. */
+  /** In the order they appear on the form. */
   readonly fields: readonly FormField[];
 }
 
@@ -16,7 +16,7 @@ export interface FormField {
   readonly name: string;
   readonly label: string;
   readonly help: string | null;
-  /** Most handlers do not need this option, so the form hides it at first. */
+  /** Most handlers do not need this option, so the form hides it by default. */
   readonly isRare: boolean;
   readonly shape: OptionShape;
   readonly isSecret: boolean;

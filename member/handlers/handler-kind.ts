@@ -9,17 +9,17 @@ import type { HandlerForm } from './form.ts';
 import type { ScriptHandler } from './script.ts';
 
 /**
- * Everything about one kind of handler. To add a kind, create a folder with such a value and add a line to `kinds.ts`.
- * Its options, form, configuration section, script method and service test follow from that.
+ * Fully describes one kind of handler. To add a kind, define one of these in a new folder and add a line to `kinds.ts`.
+ * Its options, form, configuration section, script method and service test are all derived from the definition.
  */
 export interface HandlerKind {
   readonly kind: string;
   /**
-   * Checks the options when a handler is defined, with the same rules and messages as in 1.5.4. Returns a handler that
-   * can run.
+   * Validates the options when a handler is defined, with the same rules and messages as in 1.5.4. Returns a runnable
+   * handler.
    */
   readonly prepare: (spec: HandlerSpec, environment: HandlerEnvironment) => Result<RunnableHandler, string>;
-  /** Null if only topics can have this handler, not scripts. */
+  /** Null if the handler is only available on topics, not in scripts. */
   readonly script: ScriptHandler | null;
   readonly form: HandlerForm;
   readonly service?: AlertService;
@@ -33,16 +33,16 @@ export interface ServiceKind<Name extends string, S extends Section<Fields>> ext
 export interface AlertService {
   readonly name: string;
   readonly section: Section<Fields>;
-  /** The options in the configuration section that say where the service is. */
+  /** The options in the configuration section that specify the service's address. */
   readonly address: readonly string[];
-  /** Example values for options that the service needs and that have no useful default. */
+  /** Example values for required options that have no useful default. */
   readonly example: Readonly<Record<string, JsonValue | undefined>>;
   /**
    * Whether the service is in the list of service tests. Services that 1.5.4 lacks are listed only while they are
    * enabled.
    */
   readonly isListed: (config: HandlerEnvironment['config']) => boolean;
-  /** The options of the service test with their defaults, in the order in which the API prints them. */
+  /** The service test's options and their defaults, in the order the API prints them. */
   readonly testOptions: (config: HandlerEnvironment['config']) => TestOptions;
   /** Creates the test message. Every option has a value of the right type. */
   readonly test: (options: TestOptions, environment: HandlerEnvironment, nowNs: bigint) => Result<Delivery, string>;
@@ -56,7 +56,7 @@ export interface TestOptions {
 
 /** How to interpret a response, or the lack of one. */
 export interface Verdict {
-  /** Returns what is wrong according to the response. Null if the message counts as sent. */
+  /** Returns the error that the response indicates, or null if the message counts as sent. */
   readonly judge: (answer: Answer) => string | null;
   /** The error message if there was no response. It includes the reason. */
   readonly failed: (reason: string) => string;

@@ -1,9 +1,9 @@
 /**
  * Alert handlers: which definitions are valid, what an event looks like to each receiver, and how it is sent.
  *
- * Guarantees: definitions are accepted or refused as in 1.5.4, with the same messages. Rendering is pure. Sending uses
- * the ports. It returns a string or null, and never throws. This module knows nothing about topics, owners or queues.
- * They belong to the alerts core, which uses `prepareForCore`.
+ * Guarantees: definitions are accepted or rejected as in 1.5.4, with the same messages. Rendering is pure. Sending goes
+ * through the ports, returns a string or null, and never throws. This module knows nothing about topics, owners or
+ * queues. Those belong to the alerts core, which uses `prepareForCore`.
  */
 import { errorStack } from '../base/error-text.ts';
 import { err, ok, type Result } from '../base/result.ts';
@@ -36,7 +36,7 @@ export function checkHandlerSpec(spec: HandlerSpec): Result<null, string> {
 const handlerWork = 100_000_000;
 
 /**
- * Catches everything that user-written parts of a handler throw, so that only this handler fails. Ports report their
+ * Catches anything thrown by the user-written parts of a handler, so that only that handler fails. Ports report their
  * own errors.
  */
 function contained<T>(run: () => Result<T, string>): Result<T, string> {
@@ -48,7 +48,7 @@ function contained<T>(run: () => Result<T, string>): Result<T, string> {
 }
 
 /**
- * Checks the content of a definition. The API returns these errors with status 500, after the text `failed to create
+ * Validates a definition's contents. The API returns these errors with status 500, prefixed with `failed to create
  * handler: `.
  */
 export function prepareHandler(spec: HandlerSpec, environment: HandlerEnvironment): Result<RunnableHandler, string> {
@@ -58,8 +58,8 @@ export function prepareHandler(spec: HandlerSpec, environment: HandlerEnvironmen
 }
 
 /**
- * Combines `prepareHandler` with the compiled `match`, in the format that the core needs. Also used as the complete
- * check of a definition.
+ * Combines `prepareHandler` with the compiled `match`, in the format that the core needs. Also used to fully validate a
+ * definition.
  */
 export function prepareForCore(environment: () => HandlerEnvironment, compileMatch: CompileMatch): PrepareHandler {
   return (spec) => {
@@ -75,7 +75,7 @@ export function prepareForCore(environment: () => HandlerEnvironment, compileMat
 export class HandlerRunner {
   readonly #ports: HandlerPorts;
   #usual: Preparation;
-  /** Has example values for services that are not set up. Used only for requests to the inbox. */
+  /** Fills in example values for services that are not configured. Used only for requests to the inbox. */
   #trial: Preparation;
 
   constructor(ports: HandlerPorts, environment: HandlerEnvironment) {
@@ -106,8 +106,8 @@ export class HandlerRunner {
   }
 
   /**
-   * The requests to send for an event, in order. All of them are created at once, so a configuration change never
-   * affects only half of an attempt.
+   * The requests to send for an event, in order. They are all created up front, so a configuration change never takes
+   * effect partway through an attempt.
    */
   #deliveries(spec: HandlerSpec, event: AlertEvent): Result<readonly Delivery[], string> {
     const { inbox, memberId } = this.#usual.environment;
@@ -175,7 +175,9 @@ export class HandlerRunner {
 
 const longestProblem = 1_000;
 
-/** Shortens the message and removes secrets, because receivers may send megabytes and repeat what they received. */
+/**
+ * Truncates the message and removes secrets, because a receiver may respond with megabytes of data or echo the request.
+ */
 function shown(problem: string, secrets: readonly string[]): string {
   const text = hideSecrets(problem, secrets, '***');
   return text.length > longestProblem ? `${text.slice(0, longestProblem)} …` : text;

@@ -1,6 +1,6 @@
 const shortSecret = 6;
 
-/** Replaces secrets in a text, even where they are percent-encoded. */
+/** Masks secrets in a string, even where they are percent-encoded. */
 export function hideSecrets(text: string, secrets: readonly string[], mask: string): string {
   const forms = new Set(secrets.flatMap((secret) => [secret, encodeURIComponent(secret)]));
   // Longer secrets come first, because they may contain shorter ones.

@@ -1,6 +1,6 @@
 /**
- * Decides which requests go to a lab's inbox instead of their targets, and creates the posts for the inbox. The
- * definitions of handlers stay unchanged.
+ * Decides which requests go to a lab's inbox instead of their targets, and creates the posts for the inbox. Handler
+ * definitions are not modified.
  */
 import type { CaughtRequest } from '../api/caught-request.ts';
 import { eventJson } from '../alerts/event-json.ts';
@@ -14,8 +14,8 @@ import type { OutgoingRequest } from './ports.ts';
 import { alertServices } from './registry.ts';
 
 /**
- * `both` is for log files: the lines are written as usual, and the inbox gets a copy, because the lab shows them
- * nowhere else.
+ * `both` is for log files: the lines are written as usual, and the inbox gets a copy, because the lab doesn't show them
+ * anywhere else.
  */
 export type Way = 'target' | 'inbox' | 'both';
 
@@ -81,8 +81,8 @@ export function testToInbox(request: OutgoingRequest, inbox: string): OutgoingRe
 type Config = HandlerEnvironment['config'];
 
 /**
- * The configuration as if every service were set up. Services that are disabled get example values for the options that
- * they need. So the inbox can show what a handler would send, even if nobody has an account with the service yet.
+ * The configuration as if every service were set up. Disabled services get example values for their required options.
+ * This lets the inbox show what a handler would send, even before the user has an account with the service.
  */
 export function withExamples(config: Config): Config {
   const services = Array.from(alertServices.values(), ({ name, section, example }) => {

@@ -1,4 +1,4 @@
-/** Reads parts of JSON that has already been validated, such as options of service tests. */
+/** Reads values from already validated JSON, such as service test options. */
 import type { JsonValue } from '../base/store.ts';
 
 export type JsonObject = Readonly<Record<string, JsonValue>>;
@@ -21,7 +21,7 @@ export function listed(values: readonly string[]): JsonValue {
   return values.length === 0 ? null : values;
 }
 
-/** Returns a service's name and the place where its alerts go, such as `Slack, #ops`. */
+/** Returns a service's name and the destination of its alerts, such as `Slack, #ops`. */
 export function withTarget(service: string, target: JsonValue | undefined): string {
   return textOf(target) === '' ? service : `${service}, ${textOf(target)}`;
 }

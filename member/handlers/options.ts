@@ -1,6 +1,6 @@
 /**
- * Reads handler options as 1.5.4 does. Names are not case-sensitive. Unknown names and wrong types are refused. A
- * single message lists all mistakes, worded as in the original.
+ * Reads handler options as 1.5.4 does. Names are case-insensitive. Unknown names and incorrect types are rejected. A
+ * single message lists all errors, worded as in the original.
  */
 import { byteOrder } from '../base/byte-order.ts';
 import { ownOf } from '../base/own-members.ts';
@@ -8,8 +8,8 @@ import { err, ok, type Result } from '../base/result.ts';
 import type { JsonValue } from '../base/store.ts';
 
 /**
- * The option's value before it is read. To collect all mistakes, reading continues after the first one, so every option
- * needs a value.
+ * The option's initial value. Parsing continues after the first error to collect them all, so every option needs a
+ * value.
  */
 export interface Option<Value> {
   readonly initial: Value;

@@ -1,8 +1,8 @@
 /**
- * What handlers may do outside the member: requests (plain values, created by pure functions) and the ports that carry
- * them out. The shell provides the real ports. Errors are messages for people, and nothing here throws.
+ * How handlers interact with the outside world: requests (plain values, created by pure functions) and the ports that
+ * execute them. The shell provides the real ports. Errors are human-readable messages, and nothing here throws.
  *
- * If a server needs a login, the login data is in `server`, separate from `message`, which may be shown.
+ * If a server requires a login, the credentials go in `server` rather than in `message`, which may be displayed.
  */
 import type { Result } from '../base/result.ts';
 
@@ -25,7 +25,7 @@ export interface HttpRequest {
   /** Each name appears at most once. Headers are sent in this order. */
   readonly headers: readonly (readonly [name: string, value: string])[];
   readonly body: string;
-  /** The handler's own time limit. Null if it has none. */
+  /** The handler's own timeout. Null if it has none. */
   readonly timeoutMs: number | null;
   readonly tls?: TlsOptions;
 }
@@ -59,7 +59,7 @@ export interface AppendRequest {
   readonly body: string;
 }
 
-/** Runs a program with `input` as its standard input, and waits until it ends. */
+/** Runs a program with `input` as its standard input, and waits for it to exit. */
 export interface ExecRequest {
   readonly port: 'exec';
   readonly program: string;
@@ -67,7 +67,7 @@ export interface ExecRequest {
   readonly input: string;
 }
 
-/** The result of a program. Null if it could not be started. */
+/** The result of running a program. Null if it could not be started. */
 export interface ExecAnswer {
   /** What went wrong, such as `exit status 3` or `signal: killed`. Empty on success. */
   readonly failure: string;
@@ -141,15 +141,15 @@ export interface TrapVariable {
 
 /** The response from a server that uses a protocol other than HTTP. */
 export interface DeliveryAnswer {
-  /** Why the server refused the login or the message. Null if it accepted the message. */
+  /** Why the server rejected the login or the message. Null if it accepted the message. */
   readonly refusal: string | null;
 }
 
 export type Answer = HttpAnswer | TcpAnswer | ExecAnswer | DeliveryAnswer | null;
 
 /**
- * `limitMs` limits the time for a request. If it is null, programs have no time limit, and all other requests use the
- * limit of their port. Connections are kept open for the next request.
+ * `limitMs` is the request timeout. If it is null, programs never time out, and all other requests use their port's
+ * timeout. Connections are kept open for the next request.
  */
 export interface HandlerPorts {
   http(request: HttpRequest, limitMs: number | null): Promise<Result<HttpAnswer, string>>;

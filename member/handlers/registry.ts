@@ -1,4 +1,4 @@
-/** Gives the configuration, scripts, service tests and topics access to the handlers in `kinds.ts`. */
+/** Exposes the handlers in `kinds.ts` to the configuration, scripts, service tests and topics. */
 import type { Fields } from '../base/config-fields.ts';
 import type { Section } from '../base/config-section.ts';
 import type { AlertService, HandlerKind } from './handler-kind.ts';
@@ -12,10 +12,7 @@ export function handlerKind(name: string): HandlerKind | undefined {
   return byName.get(name);
 }
 
-/**
- * Handlers with a configuration section and a service test. The section and the test have the same name, which is the
- * key.
- */
+/** Handlers that have a configuration section and a service test, keyed by the name that the two share. */
 export const alertServices: ReadonlyMap<string, AlertService & { readonly kind: string }> = new Map(
   handlerKinds.flatMap(({ kind, service }) => (service === undefined ? [] : [[service.name, { ...service, kind }]])),
 );

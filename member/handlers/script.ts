@@ -17,7 +17,7 @@ export interface ScriptHandler {
   readonly help: HelpTable;
   readonly create: ScriptCall;
   readonly properties: Readonly<Record<string, ScriptProperty>>;
-  /** Returns an error if the options do not fit together, worded as in the original. */
+  /** Returns an error if the combination of options is invalid, worded as in the original. */
   readonly problem?: (options: ScriptOptions) => string | undefined;
 }
 
@@ -36,7 +36,7 @@ export interface ScriptCall {
   readonly args: readonly ScriptType[];
   /** The type of any additional arguments. */
   readonly rest: ScriptType | undefined;
-  /** Returns the options as they are after the call. */
+  /** Returns the updated options after the call. */
   readonly set: (args: readonly JsonValue[], options: ScriptOptions) => ScriptOptions;
 }
 

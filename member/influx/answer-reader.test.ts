@@ -36,7 +36,7 @@ test('a series that continues in the next chunk is one batch', () => {
           { name: 'w', values: [null, 'y'] },
         ],
       },
-      // Rows without a value are skipped. If no row is left, the batch has no time.
+      // Rows without a value are skipped. If no rows remain, the batch has no timestamp.
       {
         name: 'b',
         tags: {},

@@ -1,7 +1,7 @@
 /**
- * Converts InfluxDB's answer to a SELECT into batches, one for each series. Each line of the answer is a JSON document
- * with some of the rows. If it says `partial`, the series continues in the next line. As in 1.5.4, rows without any
- * value are skipped, and a batch has the time of its newest row.
+ * Converts InfluxDB's response to a SELECT into batches, one per series. Each line of the response is a JSON document
+ * with some of the rows. If it is marked `partial`, the series continues on the next line. As in 1.5.4, rows with no
+ * values are skipped, and a batch takes the timestamp of its newest row.
  */
 import { err, ok } from '../base/result.ts';
 import type { Result } from '../base/result.ts';
@@ -10,13 +10,13 @@ import { isObject } from '../base/shape.ts';
 import { listOf, parseObject, tagsOf, textOf, valueOf, type JsonObject } from './json-object.ts';
 import type { QueriedBatch, QueriedField, QueriedValue } from './queried-batch.ts';
 
-/** `query`: InfluxDB refused the query or failed. `content`: the answer does not have the form of a SELECT's result. */
+/** `query`: InfluxDB rejected the query or failed. `content`: the response is not a well-formed SELECT result. */
 export interface AnswerError {
   readonly kind: 'query' | 'content';
   readonly message: string;
 }
 
-/** Go's `time.Time{}`, which marks rows without a time. */
+/** Go's `time.Time{}`, which marks rows without a timestamp. */
 const zeroTimeNs = -62_135_596_800_000_000_000n;
 
 export class AnswerReader {
@@ -43,7 +43,7 @@ export class AnswerReader {
     return ok(complete);
   }
 
-  /** Returns the last batches if the answer ended in the middle of a series. */
+  /** Returns the remaining batches if the response ended in the middle of a series. */
   finish(): readonly QueriedBatch[] {
     const left = this.open;
     this.open = undefined;
@@ -102,7 +102,7 @@ class SeriesBuilder {
     );
   }
 
-  /** Adds a row. Returns what is wrong with it, if anything. */
+  /** Adds a row. Returns an error message if the row is invalid. */
   addRow(row: readonly unknown[]): string | undefined {
     let timeNs: bigint | undefined = zeroTimeNs;
     if (this.timeIndex >= 0) {

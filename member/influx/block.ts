@@ -2,8 +2,8 @@
  * Points as they pass through the member: rows of one measurement, stored in columns. A block never changes after it
  * has been passed on, so windows may keep it.
  *
- * Arrays may be longer than the block: only rows 0 to `length - 1` count. A time consists of whole seconds since 1970
- * (rounded down) and nanoseconds from 0 to 999,999,999. A single double would not be exact.
+ * Arrays may be longer than the block: only rows 0 to `length - 1` are valid. A timestamp consists of whole seconds
+ * since 1970 (rounded down) and nanoseconds from 0 to 999,999,999. A single double would lose precision.
  */
 import type { TagTable } from './tag-table.ts';
 
@@ -14,13 +14,13 @@ export interface FieldColumn {
    * One entry per row. A Float64Array for floats and safe integers, and a plain array once an integer needs a bigint.
    */
   readonly values: ArrayLike<FieldValue>;
-  /** 1 where the row has a value. Missing if every row has one. */
+  /** 1 where the row has a value. Omitted if every row has one. */
   readonly present?: Uint8Array;
 }
 
 export type FieldType = 'float' | 'int' | 'string' | 'bool';
 
-/** Integers are numbers while they are safe, and bigints beyond that. */
+/** Integers are numbers within the safe range, and bigints outside it. */
 export type FieldValue = number | bigint | string | boolean;
 
 export interface Field {
@@ -36,7 +36,7 @@ export interface Block {
   readonly length: number;
   readonly seconds: Float64Array;
   readonly nanos: Int32Array;
-  /** The table to which the numbers in `tagIds` refer. */
+  /** The table that the IDs in `tagIds` refer to. */
   readonly tagTable: TagTable;
   readonly tagIds: Uint32Array;
   readonly fields: readonly Field[];

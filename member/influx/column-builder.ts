@@ -10,9 +10,9 @@ export class ColumnBuilder<Type extends string = FieldType> {
   private readonly filler: FieldValue;
   /** For numbers, as long as all integers are safe. Undefined for strings and booleans. */
   private numbers: Float64Array | undefined;
-  /** Strings, booleans, or integers of which at least one is not safe. */
+  /** Holds strings or booleans, or integers if any of them is outside the safe range. */
   private cells: FieldValue[] | undefined;
-  /** While there is no `present`, rows 0 to `filled - 1` have values. */
+  /** As long as `present` is unset, rows 0 to `filled - 1` all have values. */
   private filled = 0;
   private present: Uint8Array | undefined;
 

@@ -1,6 +1,5 @@
 /**
- * Reads JSON from InfluxDB and recordings without trusting it. An unexpected value becomes the empty value of the
- * expected type.
+ * Reads untrusted JSON from InfluxDB and recordings. An unexpected value becomes the empty value of the expected type.
  */
 import { isObject } from '../base/shape.ts';
 import type { QueriedValue } from './queried-batch.ts';

@@ -1,4 +1,4 @@
-/** Batches from InfluxDB's answers and from recordings, before they enter a pipeline. */
+/** Batches from InfluxDB responses and from recordings, before they enter a pipeline. */
 export type QueriedValue = number | string | boolean | null;
 
 export interface QueriedField {
@@ -12,11 +12,11 @@ export interface QueriedBatch {
   readonly tags: Readonly<Record<string, string>>;
   /** Whether batches of different measurements are separate groups. */
   readonly byName: boolean;
-  /** Nanoseconds since 1970. Null if the batch has no time yet. */
+  /** Nanoseconds since 1970. Null if the batch has no timestamp yet. */
   readonly timeNs: bigint | null;
-  /** The time of each point. */
+  /** Each point's timestamp. */
   readonly timesNs: readonly bigint[];
   readonly fields: readonly QueriedField[];
-  /** The tags of each point. Set only if the points of a recording have different tags from their batch. */
+  /** Each point's tags. Set only if a recording's points have different tags from their batch. */
   readonly pointTags?: readonly Readonly<Record<string, string>>[];
 }

@@ -1,4 +1,7 @@
-/** Writes results as Go's JSON encoder does: without empty parts, with tags in byte order and times in RFC 3339. */
+/**
+ * Writes results as Go's JSON encoder does: empty parts are omitted, tags are in byte order and timestamps use RFC
+ * 3339.
+ */
 import { byteOrder } from '../base/byte-order.ts';
 import { jsonFloat, jsonText } from '../base/json-text.ts';
 import { err, ok, type Result } from '../base/result.ts';

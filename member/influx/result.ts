@@ -1,6 +1,9 @@
 /** InfluxQL results as the original prints them. `httpOut`, `httpPost` and alert data share this format. */
 
-/** A value in a result row. Integers are bigints, so a time is an object with nanoseconds since 1970. */
+/**
+ * A value in a result row. Bigints already represent integers, so a timestamp is an object holding nanoseconds since
+ * 1970.
+ */
 export type ResultValue = number | bigint | string | boolean | null | ResultTime;
 
 export interface ResultTime {

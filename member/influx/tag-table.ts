@@ -4,7 +4,7 @@ import { setOwn } from '../base/own-members.ts';
 
 /** The tags of a series. Keys are unique and in byte order. Only nodes can create empty values. */
 export class TagSet {
-  /** Its number in the table. */
+  /** The tag set's ID in the table. */
   readonly id: number;
   readonly keys: readonly string[];
   readonly values: readonly string[];
@@ -30,25 +30,25 @@ export class TagSet {
 }
 
 /**
- * Gives each set of tags a number. Rows store only this number, and nodes can keep data about series in arrays. Blocks
- * of one measurement share a table. Anything cached by number must be dropped when the table changes. The sets are in a
- * hash table with open addressing. A `Map` with text keys would need a string for each set. Growing that `Map` took a
- * seventh of the time spent on points from new series.
+ * Assigns an ID to each tag set. Rows store only this ID, and nodes can keep per-series data in arrays. Blocks from the
+ * same measurement share a table. Anything cached by ID must be dropped when the table changes. The sets are stored in
+ * an open-addressing hash table. A `Map` with string keys would need a string for each set, and growing that `Map` took
+ * a seventh of the time spent on points from new series.
  */
 export class TagTable {
-  /** Keys and values, by number. Sets with the same keys share one list of keys. */
+  /** Keys and values, indexed by tag set ID. Sets with the same keys share one key list. */
   readonly #keysOf: (readonly string[])[] = [];
   readonly #valuesOf: (readonly string[])[] = [];
-  /** Created when first requested, because most series need only the number. */
+  /** Created lazily, because most series need only the ID. */
   readonly #sets: (TagSet | undefined)[] = [];
-  /** Every distinct list of keys. Sets with the same keys share it. */
+  /** All distinct key lists. Sets with the same keys share one list. */
   readonly #shapes: (readonly string[])[] = [];
-  /** Finds the number of a list of keys by its text, once there are too many lists to search one by one. */
+  /** Maps a key list's text to its index. Used once there are too many lists for a linear search. */
   readonly #shapeNumbers = new Map<string, number>();
   #hashes = new Int32Array(64);
-  /** Numbers of sets, or -1 for a free slot. The size is a power of two, and at most half of the slots are used. */
+  /** Tag set IDs, or -1 for a free slot. The size is a power of two, and at most half of the slots are used. */
   #slots = new Int32Array(128).fill(-1);
-  /** For each requested key: its value in every set that existed at the last request. */
+  /** For each key requested so far, caches its value in every set that existed when it was last requested. */
   readonly #byKey = new Map<string, (string | undefined)[]>();
 
   get size(): number {
@@ -80,7 +80,7 @@ export class TagTable {
     return this.at(this.number(keys, values));
   }
 
-  /** The number of the set that `intern` would return. */
+  /** The ID of the set that `intern` would return. */
   number(keys: readonly string[], values: readonly string[]): number {
     const shape = this.#shapeOf(keys);
     const sharedKeys = this.#shapes[shape] ?? keys;
@@ -101,12 +101,12 @@ export class TagTable {
     return id;
   }
 
-  /** Whether any set can have this key. */
+  /** Whether any set might have this key. */
   mayHave(key: string): boolean {
     return this.#shapes.some((keys) => keys.includes(key));
   }
 
-  /** The key's value in every set, by number. Undefined where a set lacks it. Valid until the next `intern`. */
+  /** The key's value in every set, indexed by ID. Undefined for sets without the key. Valid until the next `intern`. */
   valuesBySet(key: string): readonly (string | undefined)[] {
     let values = this.#byKey.get(key);
     if (values === undefined) {
@@ -156,7 +156,7 @@ export class TagTable {
   }
 }
 
-/** The series of a measurement usually have the same keys. */
+/** Series in the same measurement usually have the same keys. */
 const fewShapes = 16;
 
 function noSet(id: number): never {
@@ -170,7 +170,8 @@ export function areEqual(a: readonly string[], b: readonly string[]): boolean {
 }
 
 /**
- * FNV-1a over the UTF-16 units and the ends of the values. The result is mixed, because the low bits select the slot.
+ * FNV-1a over the UTF-16 code units, with a terminator after each value. The result is mixed, because the low bits
+ * select the slot.
  */
 function hashOf(shape: number, values: readonly string[]): number {
   let hash = 0x811c9dc5 ^ shape;

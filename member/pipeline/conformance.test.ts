@@ -46,7 +46,7 @@ function wantedOf({ expected }: Packed): Recording {
   return wanted['taskError'] === undefined && dot !== undefined ? { ...wanted, dot } : wanted;
 }
 
-/** Cases in which the member, not the pipeline, refuses the task. */
+/** Cases in which the member, not the pipeline, rejects the task. */
 const refusedByMember = new Set(
   ['error-dbrp-none', 'error-dbrp-twice', 'error-empty-script'].map((name) => `language/${name}`),
 );

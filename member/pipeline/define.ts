@@ -39,15 +39,15 @@ import { startRun } from './start.ts';
 const scriptWork = 500_000_000;
 
 /**
- * The longest chain of nodes. Each node calls the next one to pass points on, so every node adds to the call stack. An
- * alert node also calls the alerts core, which needs stack space too.
+ * The maximum length of a chain of nodes. Each node calls the next one to pass points on, so every node adds to the
+ * call stack. An alert node also calls the alerts core, which needs stack space too.
  */
 const longestChain = 250;
 
 export const definePipeline: DefinePipeline = (script, options = {}) => limited(() => define(script, options));
 
 /**
- * For editors: the object at the end of an unfinished script, to which a following `|` or `.` would apply. Earlier
+ * For editors: the object at the end of an unfinished script, which the next `|` or `.` would apply to. Earlier
  * statements may contain errors.
  */
 export function objectAtEnd(script: string): ScriptObject | undefined {
@@ -196,7 +196,8 @@ const defaultDeadman: DeadmanSettings = {
 };
 
 /**
- * Determines the type from the statements that begin with `stream` or `batch`. Undefined if there are none, or both.
+ * Infers the task type from the statements that begin with `stream` or `batch`. Undefined if the script uses neither or
+ * both.
  */
 function typeOf(program: Program): TaskType | undefined {
   const words = new Set(program.statements.flatMap((statement) => sourceWord(statement)).map(({ word }) => word));

@@ -1,4 +1,7 @@
-/** The types of a compiled script. `definePipeline` (define.ts) creates it, and `startPipeline` (start.ts) runs it. */
+/**
+ * Types that describe a compiled script. `definePipeline` (define.ts) creates one, and `startPipeline` (start.ts) runs
+ * it.
+ */
 import type { Result } from '../base/result.ts';
 import type { TimeZone } from '../base/time-zone.ts';
 import type { Position, Program } from '../tick/syntax/node.ts';
@@ -57,9 +60,9 @@ export interface PipelineDefinition {
   readonly declaredVars: ReadonlyMap<string, Var>;
   /** Names of the nodes (`stream0`, `from1`, …), in the same order as in the Graphviz text. */
   readonly nodeNames: readonly string[];
-  /** For editors: where the script creates each node, by the node's name. */
+  /** For editors: where the script creates each node, keyed by node name. */
   readonly places: ReadonlyMap<string, Position>;
-  /** The measurements that the `from` nodes of a stream task read. An empty name means every measurement. */
+  /** The measurements read by a stream task's `from` nodes. An empty name means every measurement. */
   readonly measurements: readonly string[];
   /** The fields that the alert nodes check. */
   readonly watched: readonly WatchedField[];
@@ -87,8 +90,8 @@ export interface QueryPlan {
   readonly cluster: string;
   readonly isByMeasurement: boolean;
   /**
-   * True if the query groups by time. Each batch then has the time of its newest interval. Otherwise it has the end of
-   * the queried time range.
+   * True if the query groups by time. Each batch then takes its timestamp from its newest interval, rather than from
+   * the end of the queried time range.
    */
   readonly isGroupedByTime: boolean;
   readonly ranges: Iterable<QueryRange>;

@@ -1,6 +1,6 @@
 /**
- * Everything that a running pipeline needs from outside, as synchronous functions. None of them waits. Slow operations
- * respond later through a callback, never during the call.
+ * A running pipeline's external dependencies, as synchronous, non-blocking functions. Slow operations respond later
+ * through a callback, never during the call.
  */
 import type { Millis } from '../base/deadline.ts';
 import type { Result } from '../base/result.ts';
@@ -28,16 +28,16 @@ export interface PipelineEnvironment {
   readonly loopback: LoopbackPort;
   readonly sideload: SideloadPort;
   readonly autoscale: AutoscalePort;
-  /** Missing if there are no user-defined functions. */
+  /** Omitted if there are no user-defined functions. */
   readonly udf?: UdfPort;
   readonly log: (entry: LogEntry) => void;
-  /** Each node measures the time of one in this many executions. The inverse of `[stats] timing-sample-rate`. */
+  /** Each node times one in this many executions. The inverse of `[stats] timing-sample-rate`. */
   readonly timingInterval: number;
   /** Default: `generated`. Use `closures` on a web page whose content security policy forbids generated code. */
   readonly lambdaBackEnd?: 'generated' | 'closures';
 }
 
-/** What running lambdas need from outside. */
+/** The external dependencies that lambdas need at runtime. */
 export type LambdaWorld = Pick<PipelineEnvironment, 'clock' | 'lambdaBackEnd'>;
 
 export function lambdaOptions({ clock, lambdaBackEnd }: LambdaWorld): LambdaOptions {
@@ -46,7 +46,7 @@ export function lambdaOptions({ clock, lambdaBackEnd }: LambdaWorld): LambdaOpti
 
 export interface ServerInfo {
   readonly hostname: string;
-  /** Changes while tasks run, when this member joins or leaves a cluster. */
+  /** Can change while tasks are running, if this member joins or leaves a cluster. */
   readonly clusterId: string;
   readonly serverId: string;
 }
@@ -64,14 +64,14 @@ export interface Clock {
 
 export interface GlobalHandler {
   readonly kind: string;
-  /** True if this handler makes every alert node publish only changes of state. */
+  /** True if this handler makes every alert node publish only state changes. */
   readonly isStateChangesOnly: boolean;
 }
 
 export interface AlertPort {
   /**
    * Called once for each alert node with inline handlers, before the first point. Restores the topic's state from
-   * earlier runs. After an error, the task does not start.
+   * earlier runs. An error prevents the task from starting.
    */
   registerInlineTopic(topic: string, handlers: readonly HandlerSpec[]): Result<void, string>;
   /**
@@ -79,11 +79,11 @@ export interface AlertPort {
    * same kind.
    */
   globalHandlers(): readonly GlobalHandler[];
-  /** The task has ended. The topic's handlers are removed, but its state is kept for a later run. */
+  /** Called when the task stops. The topic's handlers are removed, but its state is kept for a later run. */
   closeInlineTopic(topic: string): void;
   /** An error means that the event was dropped. The alert node counts such errors. */
   publish(publication: Publication): Result<void, string>;
-  /** The event was held back because its category is inhibited. */
+  /** Called when an event is suppressed because its category is inhibited. */
   inhibited(publication: Publication): void;
   eventState(topic: string, event: string): EventState | undefined;
   /** Changes an event's state without calling handlers. */
@@ -120,7 +120,7 @@ export interface InfluxWrite {
   readonly database: string;
   readonly retentionPolicy: string;
   readonly consistency: string;
-  /** The unit of the times in `lines`: `n`, `u`, `ms`, `s`, `m`, `h` or empty. */
+  /** The unit of the timestamps in `lines`: `n`, `u`, `ms`, `s`, `m`, `h` or empty. */
   readonly precision: string;
   /** Line protocol. Each line ends with a newline. */
   readonly lines: string;
@@ -146,7 +146,7 @@ export interface AnswerReceiver {
 
 export interface InfluxPort {
   /**
-   * Checks whether the cluster is configured. After an error, the task does not start. An empty name means the default
+   * Checks whether the cluster is configured. An error prevents the task from starting. An empty name means the default
    * cluster.
    */
   check(cluster: string): Result<void, string>;

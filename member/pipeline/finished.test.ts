@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { never } from '../base/deadline.ts';
 import { RunningScript } from './testing/run-script.ts';
 
-// A run may continue long after its data has ended, for example because a user-defined function has not finished.
-// Meanwhile, nodes with a clock must not create more data.
+// A run may continue long after its input has ended, for example because a user-defined function has not finished.
+// Meanwhile, timer-driven nodes must not produce more data.
 test.each([
   ['stats', "stream|stats(1s)|httpOut('o')", 'stats1'],
   ['barrier, idle', "stream|from()|barrier().idle(1s)|httpOut('o')", 'barrier2'],

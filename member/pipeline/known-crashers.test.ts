@@ -1,6 +1,6 @@
 /**
- * Scripts and data that crash the original. Here, they are refused when the task is defined, or cause an error that the
- * node counts.
+ * Scripts and data that crash the original. Here, they are rejected when the task is defined, or cause an error that
+ * the node counts.
  */
 import { describe, expect, test } from 'vitest';
 import { definePipeline } from './define.ts';

@@ -28,8 +28,8 @@ const rowFunctions: Readonly<Record<string, readonly [type: ValueType, read: (co
 const compileWork = 50_000_000;
 const matchWork = 5_000_000;
 /**
- * How long an expression is paused after it has exceeded its work limit. One request may bring thousands of events, and
- * each would use up the limit again.
+ * How long an expression is paused after exceeding its work limit. One request may trigger thousands of events, and
+ * each would exhaust the limit again.
  */
 const pauseMs = 100;
 
@@ -37,13 +37,13 @@ export interface MatchRuntime {
   readonly nowMs: () => number;
   readonly wallNs: () => bigint;
   readonly zone: TimeZone;
-  /** `closures` is slower, but works where code may not be generated, such as in a web page. */
+  /** `closures` is slower, but works where code generation is forbidden, such as in a web page. */
   readonly backEnd?: LambdaOptions['backEnd'];
 }
 
 /**
- * Neither this function nor its result ever throws. The alerts core calls them, and an exception there would affect
- * every task.
+ * Neither this function nor the matcher it returns ever throws. The alerts core calls them, and an exception there
+ * would affect every task.
  */
 export function compileMatch(text: string, runtime: MatchRuntime): Result<Matcher, string> {
   let pause: { readonly untilMs: number; readonly error: string } | undefined;

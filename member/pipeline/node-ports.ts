@@ -1,11 +1,13 @@
-/** What certain nodes need from outside: writing points back to the member, values from files, and scaling. */
+/**
+ * External services that certain nodes need: writing points back to the member, loading values from files, and scaling.
+ */
 import type { Result } from '../base/result.ts';
 import type { WriteBody } from '../influx/block.ts';
 
 export interface LoopbackPort {
   /**
-   * Queues points to be written back to the member, behind those that are already waiting. They are never written
-   * during the call. An error says why the points were refused; they are then lost.
+   * Queues points to be written back to the member, after any that are already waiting. They are never written during
+   * the call. If the points are rejected, they are lost, and the error says why.
    */
   write(body: WriteBody): Result<void, string>;
 }
@@ -13,7 +15,7 @@ export interface LoopbackPort {
 /** A value from a file. Lists and maps can't be loaded, so only their type is stored. */
 export type SideloadValue = string | number | boolean | null | { readonly kind: 'list' | 'map' };
 
-/** Keyed by the path below the source's folder, then by key. */
+/** Keyed by path relative to the source's folder, then by key. */
 export type SideloadFiles = ReadonlyMap<string, ReadonlyMap<string, SideloadValue>>;
 
 export interface SideloadSource {
@@ -23,7 +25,7 @@ export interface SideloadSource {
 }
 
 export interface SideloadPort {
-  /** Reads the files of a source. A source that is already open is shared. After an error, the task does not start. */
+  /** Reads a source's files. A source that is already open is shared. An error prevents the task from starting. */
   open(url: string): Result<SideloadSource, string>;
 }
 
@@ -46,6 +48,6 @@ export interface ScalingCluster {
 }
 
 export interface AutoscalePort {
-  /** Finds a configured cluster by its `id`. After an error, the task does not start. */
+  /** Finds a configured cluster by its `id`. An error prevents the task from starting. */
   cluster(system: ScalingSystem, id: string): Result<ScalingCluster, string>;
 }

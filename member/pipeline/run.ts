@@ -16,11 +16,14 @@ export interface PipelineRun {
    */
   write(body: WriteBody): void;
   /**
-   * Passes a batch to a query of a batch task. `query` is the index of the query's plan in the result of `planQueries`.
+   * Passes a batch to one of a batch task's queries. `query` is the index of the query's plan in the result of
+   * `planQueries`.
    */
   collectBatch(query: number, batch: QueriedBatch): void;
   readonly queryCount: number;
-  /** No more data will arrive. Nodes pass on what they held back. Some may still be waiting for responses. */
+  /**
+   * Signals that no more data will arrive. Nodes flush their buffered data. Some may still be waiting for responses.
+   */
   finish(): void;
   /** Processes all deadlines that have passed. */
   wake(now: Millis): void;
@@ -32,7 +35,7 @@ export interface PipelineRun {
    */
   backlog(): number;
   /**
-   * Call this if a node threw an exception and may therefore be in an inconsistent state. The task ends as if the node
+   * Call this if a node threw an exception and may therefore be in an inconsistent state. The task stops as if the node
    * had failed.
    */
   abandon(reason: string): void;
@@ -48,9 +51,9 @@ export interface PipelineRun {
   httpOutput(name: string): QueryResult | undefined;
   /** Collects the data for `snapshot` and then calls `done`, always before the run ends. */
   prepareSnapshot(done: () => void): void;
-  /** The state of the nodes that keep it across a restart. Null if no node does. */
+  /** The node state that persists across a restart. Null if no node has any. */
   snapshot(): JsonValue | null;
-  /** Passes on everything that is buffered, and releases topics and inhibitors. */
+  /** Flushes all buffered data, and releases topics and inhibitors. */
   close(): void;
 }
 

@@ -96,7 +96,7 @@ class Run implements PipelineRun {
     return ok(undefined);
   }
 
-  /** If this throws, the topics and processes of the machines that have already started must still be released. */
+  /** If this throws, machines that have already started must still release their topics and processes. */
   private startOne(machine: Machine): Result<void, string> {
     try {
       return machine.start();
@@ -247,8 +247,8 @@ class Run implements PipelineRun {
   }
 
   /**
-   * Finishes each machine once all earlier ones have finished and have no more data for it. If forced, finishes all
-   * machines without waiting.
+   * Finishes each machine once all upstream machines have finished and have no more data for it. If forced, finishes
+   * all machines without waiting.
    */
   private finishMachines(isForced: boolean): void {
     for (const machine of this.machines) {
@@ -341,7 +341,7 @@ class Run implements PipelineRun {
     this.environment.log({ level: 'error', message: 'node failed', node, fields: [['err', message]] });
   }
 
-  /** Stops the failed node and all nodes before it. */
+  /** Stops the failed node and all nodes upstream of it. */
   private stopWithParents(machine: Machine | undefined): void {
     if (machine === undefined || machine.context.isStopped) return;
     machine.context.isStopped = true;
@@ -359,7 +359,7 @@ class Run implements PipelineRun {
     }
   }
 
-  /** Passes on rows that machines held back to form blocks, parents before children. */
+  /** Flushes rows that machines buffered to form blocks, parents before children. */
   private settle(): void {
     while (this.waiting.length > 0) {
       this.waiting = [];
@@ -377,8 +377,8 @@ class Run implements PipelineRun {
     if (times === 0 || this.failure !== null) return;
     const rows = ungrouped(block);
     const selected = start === 0 ? allRows(end) : rowRange(start, end);
-    // A task may read a measurement both by name and through a `from` that reads all measurements. It then gets the
-    // points twice, one after the other, as in 1.5.4.
+    // A task may read a measurement both by name and through a `from` that reads all measurements. It then receives the
+    // points twice in a row, as in 1.5.4.
     if (times === 1) this.collect(source, rows, selected, end - start);
     else
       for (let row = start; row < end; row++) {

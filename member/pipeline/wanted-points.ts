@@ -15,8 +15,8 @@ export class WantedPoints {
   }
 
   /**
-   * How many times the task gets each point of a block. It is 2 if the task reads the measurement both by name and
-   * through a `from` that reads all measurements, as in 1.5.4.
+   * How many times the task receives each point in a block. Returns 2 if the task reads the measurement both by name
+   * and through a `from` that reads all measurements, as in 1.5.4.
    */
   deliveriesOf({ database, retentionPolicy, name }: Block): number {
     for (let i = 0; i < this.dbrps.length; i++) {

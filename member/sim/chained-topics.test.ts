@@ -63,7 +63,7 @@ test(
 
 test('publishers keep events for which the owners have no room, whatever fails', { timeout: 120_000 }, async () => {
   const problems: string[] = [];
-  // An owner has room for only four events, and the receiver of its alerts is too slow.
+  // An owner has room for only four events, and the alert receiver is too slow.
   for (let seed = 1; seed <= 15; seed++)
     problems.push(...(await problemsOf(seed, { alertLimits: { queueBytesLimit: 2_400 }, receiverMs: 900 })));
   expect(problems).toEqual([]);

@@ -1,6 +1,6 @@
 /**
- * Checks invariant 5 at the moment when a member sends a response: whatever the response acknowledges must already be
- * on the member's disk, so that no crash can undo it.
+ * Checks invariant 5 at the moment a member sends a response: whatever the response acknowledges must already be on the
+ * member's disk, so that no crash can undo it.
  */
 import type { JsonValue } from '../base/store.ts';
 import { compareStamps } from '../cluster/hybrid-clock.ts';
@@ -11,7 +11,7 @@ import type { SimStore } from './sim-store.ts';
 import type { LeavingAnswer } from './sim-rpc.ts';
 import type { SimMember } from './sim-world.ts';
 
-/** Returns what is missing on the disk, or null if nothing is. */
+/** Returns what is missing from the disk, or null if nothing is. */
 export function checkAcknowledgement(
   { store, id, member }: SimMember,
   { call, answer }: LeavingAnswer,

@@ -1,12 +1,13 @@
 /**
- * Checks those invariants in resources/docs/cluster.md that concern a whole run. Violations are reported with the
+ * Checks the invariants in resources/docs/cluster.md that apply to a whole run. Violations are reported with the
  * invariant's number.
  */
 import type { Ledger, LoggedEvent, MembershipOperation } from './ledger.ts';
 import type { SimMember, SimWorld } from './sim-world.ts';
 
 /**
- * Invariant 1: without faults and membership changes, each handler of a topic sends each of its events exactly once.
+ * Invariant 1: in the absence of faults and membership changes, each of a topic's handlers sends each event exactly
+ * once.
  */
 export function checkExactlyOnce(ledger: Ledger, handlersOf: (topic: string) => readonly string[]): void {
   for (const event of ledger.events.values()) {
@@ -19,7 +20,7 @@ export function checkExactlyOnce(ledger: Ledger, handlersOf: (topic: string) => 
 }
 
 /**
- * Invariant 2: an event that was on the disk of its publisher or an owner is handled, unless all members that stored
+ * Invariant 2: once an event is on its publisher's or an owner's disk, it gets handled, unless all members that stored
  * it, or all its owners, have been removed.
  */
 export function checkNothingLost(ledger: Ledger, handlersOf: (topic: string) => readonly string[]): void {
@@ -36,8 +37,8 @@ export function checkNothingLost(ledger: Ledger, handlersOf: (topic: string) => 
 }
 
 /**
- * Invariant 7: every duplicate delivery has a recorded cause from rule D25. The cause is recorded with the event. If
- * that is impossible, there must have been a membership change or an owner's restart between the deliveries.
+ * Invariant 7: every duplicate delivery has a recorded cause from rule D25. The cause is recorded with the event. Where
+ * that is impossible, membership must have changed or an owner must have restarted between the deliveries.
  */
 export function checkSecondDeliveries(
   ledger: Ledger,
@@ -74,8 +75,8 @@ function hasMembershipChange(
 }
 
 /**
- * A member delivered the event after its removal, because it was cut off from all members that knew of the removal.
- * Until it learns of it, both sides own topics and publish events.
+ * A member delivered the event after being removed, because it was cut off from every member that knew about the
+ * removal. Until it finds out, both sides own topics and publish events.
  */
 function isByDoomedMember({ operations, departures }: Ledger, { deliveries }: LoggedEvent): boolean {
   return deliveries.some(({ member, atMs }) => {
@@ -87,7 +88,7 @@ function isByDoomedMember({ operations, departures }: Ledger, { deliveries }: Lo
 }
 
 /**
- * An owner crashed and no longer knows that it received or completed the event. But the ledger contains its restart
+ * An owner crashed and forgot that it had received or completed the event, but the ledger shows that it restarted
  * between the deliveries.
  */
 function isAcrossRestart({ starts }: Ledger, { deliveries }: LoggedEvent): boolean {
@@ -191,8 +192,8 @@ export function watchRemoved(world: SimWorld, ledger: Ledger): void {
     const target = [...world.members.values()].find(({ id }) => id === observation.member)?.name ?? '';
     const before = dropped.get(pair);
     if (observation.kind === 'member-removed') {
-      // A member that was away learns of removals and additions late, but in order. So the nth removal that it learns
-      // of is the nth removal overall, or a later one.
+      // A member that was offline learns of removals and additions late, but in order. So the nth removal that it
+      // learns of is the nth removal overall, or a later one.
       const count = before?.count ?? 0;
       dropped.set(pair, { count: count + 1, sinceMs: removalTime(ledger.operations, target, count) ?? world.nowMs });
       return;
@@ -232,7 +233,8 @@ export function watchDeaths(world: SimWorld, ledger: Ledger, isQuiet: () => bool
     const isTroubled = (name: string): boolean =>
       ledger.faults.some((fault) => (fault.member === null || fault.member === name) && fault.toMs > atMs - troubleMs);
     if (isTroubled(target.name) || target.process.state !== 'running') return;
-    // A frozen observer is not excused. It must not declare others dead because of messages that it could not receive.
+    // Being frozen is no excuse: an observer must not declare others dead because of messages that it could not
+    // receive.
     ledger.violate(6, `${observer.name} declared ${target.name} dead, which was well`);
   };
 }

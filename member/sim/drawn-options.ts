@@ -1,4 +1,4 @@
-/** The random options of a run. The seed determines all of them. */
+/** A run's random options, all derived from the seed. */
 import { randomBelow, randomFloat, type Random } from '../base/random.ts';
 import type { LinkQuality } from './sim-network.ts';
 import { goodLink } from './sim-network.ts';
@@ -63,7 +63,7 @@ export function drawOptions(random: Random, length: RunLength): DrawnOptions {
   const members = sizes[below(sizes.length)] ?? 3;
   const delayPerMemberMs = [500, 1_000, 2_000, 3_000][below(4)] ?? 2_000;
   const areHandlersSlow = !isCalm && chance(0.2);
-  // The receiver of the alerts is too slow, so events queue up at the first owner.
+  // The alert receiver is too slow, so events queue up at the first owner.
   const isReceiverSlow = !isCalm && chance(0.15);
   const areEventsLarge = chance(0.1);
   return {
@@ -93,7 +93,7 @@ export function drawOptions(random: Random, length: RunLength): DrawnOptions {
   };
 }
 
-/** Makes clocks differ: each runs slightly too fast or too slow, and is wrong by up to two seconds. */
+/** Adds clock skew: each clock runs slightly fast or slow, and is off by up to two seconds. */
 export function drawSkew(random: Random): ClockSkew {
   return {
     rate: 1 + (randomFloat(random) - 0.5) / 1_000,

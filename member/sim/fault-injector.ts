@@ -1,4 +1,4 @@
-/** Causes faults in members and the network at random moments, and finally undoes all of them. */
+/** Injects faults into members and the network at random times, and undoes them all at the end. */
 import type { FaultKind } from './drawn-options.ts';
 import type { Fault, Ledger, MembershipOperation } from './ledger.ts';
 import { goodLink } from './sim-network.ts';

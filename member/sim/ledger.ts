@@ -12,7 +12,7 @@ export interface Violation {
   readonly text: string;
 }
 
-/** One event in the workload, identified by its time. */
+/** One event in the workload, identified by its timestamp. */
 export interface LoggedEvent {
   readonly timeNs: bigint;
   readonly topic: string;
@@ -50,15 +50,15 @@ export class Ledger implements Witness {
   readonly events = new Map<bigint, LoggedEvent>();
   readonly faults: Fault[] = [];
   readonly operations: MembershipOperation[] = [];
-  /** When members learned that they had been removed, by name. */
+  /** When each member, identified by name, learned that it had been removed. */
   readonly departures: { readonly member: string; readonly id: string; readonly atMs: number }[] = [];
   /** When members started. */
   readonly starts: { readonly member: string; readonly atMs: number }[] = [];
   readonly violations: Violation[] = [];
   readonly observationCounts = new Map<string, number>();
-  /** Receives each line of the trace. Undefined if no trace is wanted. */
+  /** Receives each line of the trace. Undefined if tracing is off. */
   onTrace: ((line: string) => void) | undefined;
-  /** Called for every change of a member's status when it happens. */
+  /** Called whenever a member's status changes. */
   onStatus:
     | ((observer: SimMember, observation: Extract<StampedObservation, { kind: 'status' }>, atMs: number) => void)
     | undefined;
@@ -177,14 +177,14 @@ export class Ledger implements Witness {
   }
 
   #eventOf(eventTime: string): LoggedEvent | undefined {
-    // Event times in the workload consist of whole seconds and a unique number of nanoseconds.
+    // Event timestamps in the workload consist of whole seconds plus a unique number of nanoseconds.
     const match = /^(\d{4})-(\d{2})-(\d{2})T(\d{2}):(\d{2}):(\d{2})(?:\.(\d+))?Z$/.exec(eventTime);
     if (match === null) return undefined;
     return this.events.get(timeOf(match));
   }
 }
 
-/** The workload's events are on the first day of 1970, so that their RFC 3339 text is easy to parse. */
+/** The workload's events all fall on the first day of 1970, so that their RFC 3339 timestamps are easy to parse. */
 function timeOf(match: RegExpExecArray): bigint {
   const part = (index: number): bigint => BigInt(match[index] ?? '0');
   const seconds = (part(4) * 60n + part(5)) * 60n + part(6);

@@ -1,7 +1,7 @@
 /**
  * `npm run sim -- --seed N [--trace]` runs one seed. `--seeds A..B [--state FILE]` runs many seeds. With a state file,
- * it continues where an earlier run was stopped. `--short` makes runs as short as in the unit tests. The exit status is
- * 1 if an invariant was violated.
+ * it resumes where an earlier run left off. `--short` makes runs as short as in the unit tests. The exit status is 1 if
+ * an invariant was violated.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { RunLength } from './drawn-options.ts';
@@ -58,7 +58,7 @@ function resumeAt({ from, to, stateFile }: Asked): number {
     if (typeof state !== 'object' || state === null || !('range' in state) || !('next' in state)) return from;
     return state.range === `${from}..${to}` && typeof state.next === 'number' ? state.next : from;
   } catch {
-    // There is no state file yet, so this starts with the first seed.
+    // There is no state file yet, so start from the first seed.
     return from;
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Compares the predictions of the window's *What if* page with simulated clusters in which the first owner of a topic
- * crashes again and again.
+ * Compares the predictions on the window's *What if* page with simulated clusters in which a topic's first owner
+ * crashes repeatedly.
  */
 import { describe, expect, test } from 'vitest';
 import { predict, type ClusterSettings } from '../../renderer/features/configuration/what-if/predictions.ts';

@@ -117,7 +117,7 @@ function reportOf(
   };
 }
 
-/** Everything needed to repeat a failure. */
+/** Everything needed to reproduce a failure. */
 export function failureText({ seed, length, options, violations }: RunReport): string {
   const lines = violations
     .slice(0, 20)

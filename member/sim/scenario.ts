@@ -1,5 +1,5 @@
 /**
- * Scripted scenarios. Each step has a command, `----`, and everything that was observed until it was finished. Member
+ * Scripted scenarios. Each step consists of a command, `----`, and everything observed before the step finished. Member
  * IDs are shown as names, cluster IDs as C1, C2 … in order of appearance, and times as virtual seconds. Successful
  * probes and periodic syncs are omitted.
  *
@@ -93,7 +93,7 @@ class Stage implements Witness {
   }
 
   onDurable(): void {
-    // Writes to the disk are not shown either.
+    // Disk writes are not shown either.
   }
 
   onFatal(member: SimMember, reason: string): void {

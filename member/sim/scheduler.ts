@@ -1,9 +1,9 @@
 import { assert } from '../base/assert.ts';
 
-/** If this many events happen at the same instant, some code must be waking itself in an endless loop. */
+/** If this many events happen at the same instant, some code must be rescheduling itself in an infinite loop. */
 const standstillSteps = 100_000;
 
-/** An event in virtual time. Time jumps from event to event, in the order of (time, sequence). */
+/** An event in virtual time. Time jumps from event to event, ordered by (time, sequence). */
 export interface Scheduled {
   readonly atMs: number;
   readonly seq: number;
@@ -36,7 +36,7 @@ export class Scheduler {
     return scheduled;
   }
 
-  /** Runs the next event if it is not later than `limitMs`. Otherwise moves the time to the limit and returns false. */
+  /** Runs the next event if it is due by `limitMs`. Otherwise advances the clock to the limit and returns false. */
   step(limitMs: number): boolean {
     for (;;) {
       const next = this.#heap[0];

@@ -1,4 +1,6 @@
-/** Replaces real cryptography. It hides nothing, but detects data created with another key and refuses it. */
+/**
+ * A stand-in for real cryptography. It does not encrypt, but it detects and rejects data created with a different key.
+ */
 import { concatBytes, equalBytes } from '../gossip/wire/bytes.ts';
 import type { CipherPort } from '../daemon/compose/ports.ts';
 

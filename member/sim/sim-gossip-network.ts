@@ -20,7 +20,7 @@ interface StreamEnd {
 interface Host {
   readonly host: string;
   readonly process: SimProcess;
-  /** Receives the inputs of the process. Undefined while the process is down. */
+  /** Receives input for the process. Undefined while the process is down. */
   receive: ((input: GossipNetworkInput) => void) | undefined;
   attachment: number;
   accepted: number;
@@ -57,7 +57,7 @@ export class SimGossipNetwork {
     };
   }
 
-  /** The process has ended. Its connections are reset, and its port is closed. */
+  /** The process has exited. Its connections are reset, and its port is closed. */
   gone(host: string): void {
     const own = this.#host(host);
     own.receive = undefined;

@@ -11,7 +11,7 @@ export interface LinkQuality {
   readonly lossRate: number;
   readonly duplicateRate: number;
   readonly minLatencyMs: number;
-  /** Variation of the latency. It can change the order of packets. */
+  /** Variation in latency, which can reorder packets. */
   readonly jitterMs: number;
 }
 
@@ -22,10 +22,10 @@ export class SimNetwork {
   readonly #random: Random;
   readonly #cuts = new Set<string>();
   readonly #lastArrival = new Map<string, number>();
-  /** Data waiting for a cut link to heal, in order. */
+  /** Data that is queued, in order, until a cut link heals. */
   readonly #held = new Map<string, { readonly from: string; readonly to: string; readonly waiting: (() => void)[] }>();
   quality: LinkQuality = goodLink;
-  /** The fraction of calls and streams that are interrupted in the middle. */
+  /** The fraction of calls and streams that are interrupted partway through. */
   breakRate = 0;
 
   constructor(scheduler: Scheduler, random: Random) {
@@ -63,7 +63,7 @@ export class SimNetwork {
     if (randomFloat(this.#random) < duplicateRate) this.#scheduler.after(this.#latencyMs() + 5, arrive);
   }
 
-  /** Sends bytes through a connection. While the link is cut they wait, and they always arrive in order. */
+  /** Sends bytes over a connection. They are held while the link is cut, and always arrive in order. */
   inOrder(from: string, to: string, arrive: () => void): void {
     const link = linkName(from, to);
     if (this.#cuts.has(link)) {
@@ -93,7 +93,7 @@ export class SimNetwork {
     return minLatencyMs + randomFloat(this.#random) * jitterMs;
   }
 
-  /** In a connection, a lost segment is sent again, which causes a delay. */
+  /** On a connection, a lost segment is retransmitted, which causes a delay. */
   #retransmission(): number {
     return randomFloat(this.#random) < this.quality.lossRate ? 200 + randomBelow(this.#random, 200) : 0;
   }

@@ -1,6 +1,6 @@
 /**
- * The process in which a simulated member runs: its clocks, its timers, and the events that wait while it is paused.
- * Each start has a new number. Anything that belongs to an earlier start is dropped.
+ * The process that a simulated member runs in: its clocks, its timers, and the events that queue up while it is paused.
+ * Each start gets a new number, and anything left over from an earlier start is dropped.
  */
 import type { ClockPort } from '../daemon/compose/ports.ts';
 import type { Scheduler } from './scheduler.ts';
@@ -8,7 +8,7 @@ import type { Scheduler } from './scheduler.ts';
 /** 2026-10-01, so that simulated wall-clock times look realistic. */
 const epochWallMs = 1_790_812_800_000;
 
-/** The shortest wait. No system has more precise timers, and with waits of zero, time would never advance. */
+/** The minimum delay. No real system has more precise timers, and with zero delays, time would never advance. */
 const resolutionMs = 0.01;
 
 export interface ClockSkew {
@@ -57,8 +57,7 @@ export class SimProcess {
   }
 
   /**
-   * Continues in the order of an event loop: first the timers that are due, then the data that has arrived, then the
-   * callbacks of finished IO.
+   * Resumes in event loop order: first the timers that are due, then received data, then callbacks for completed IO.
    */
   thaw(): void {
     if (this.#state !== 'frozen') return;
@@ -71,7 +70,7 @@ export class SimProcess {
     for (const queue of queues) for (const run of queue) if (incarnation === this.#incarnation) run();
   }
 
-  /** Passes in data from outside. Dropped if the process has ended. */
+  /** Delivers external input, or drops it if the process has exited. */
   deliver(incarnation: number, run: () => void): void {
     if (incarnation !== this.#incarnation || this.#state === 'down') return;
     if (this.#state === 'frozen') this.#arrived.push(run);

@@ -13,7 +13,7 @@ interface Host {
   readonly process: SimProcess;
   serve: Serve | undefined;
   known: KnownSecrets;
-  /** Calls that have not received a response yet. They fail if the process ends. */
+  /** Calls that have not received a response yet. They fail if the process exits. */
   readonly underWay: Set<() => void>;
   /** The member accepts calls but never responds. */
   isHanging: boolean;
@@ -22,7 +22,7 @@ interface Host {
 /** gRPC's size limit for messages (member/shell/rpc/rpc-options.ts). */
 const maxMessageBytes = 16 * 1024 * 1024;
 
-/** A response at the moment when it leaves a member, for checks. */
+/** A response captured as it leaves a member, for use in checks. */
 export interface LeavingAnswer {
   readonly member: string;
   readonly call: IncomingCall<MemberRequest>;

@@ -1,6 +1,6 @@
 /**
- * A disk on which synced data survives a crash. Batches reach the disk in order, each completely or not at all. When
- * the member crashes, some of the batches that are still being written may have reached the disk, as in reality.
+ * A disk on which synced data survives a crash. Batches reach the disk atomically and in order. When the member
+ * crashes, some in-flight batches may already have been written, as on a real disk.
  */
 import { randomBelow, type Random } from '../base/random.ts';
 import { ok, type Result } from '../base/result.ts';
@@ -20,7 +20,7 @@ export class SimStore {
   readonly #onDurable: (write: StoreWrite) => void;
   readonly #tables = new Map<string, Map<string, JsonValue>>();
   #waiting: Waiting[] = [];
-  /** The longest time that a synced write takes. */
+  /** The maximum duration of a synced write. */
   slownessMs = 4;
 
   constructor(random: Random, onDurable: (write: StoreWrite) => void = () => undefined) {

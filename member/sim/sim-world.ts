@@ -51,7 +51,7 @@ export interface SimMember {
   readonly skew: ClockSkew;
   /** Undefined while the member is down. */
   member: Member | undefined;
-  /** The member's ID, known since its first start. */
+  /** The member's ID, available once it has started for the first time. */
   id: string;
 }
 
@@ -59,7 +59,7 @@ export interface Witness {
   onObservation(member: SimMember, observation: StampedObservation, atMs: number): void;
   onDelivery(delivery: Delivery): void;
   onAnswer(leaving: LeavingAnswer): void;
-  /** Called when a row of this member has reached its disk. */
+  /** Called when one of the member's rows has reached its disk. */
   onDurable(member: string, write: StoreWrite): void;
   onFatal(member: SimMember, reason: string): void;
 }
@@ -150,12 +150,12 @@ export class SimWorld {
     this.#rpc.gone(target.host);
   }
 
-  /** Makes the member's RPC accept calls without responding, while its gossip works. */
+  /** Makes the member accept RPC calls but never respond, while its gossip keeps working. */
   hangRpc(target: SimMember, isHanging = true): void {
     this.#rpc.setHanging(target.host, isHanging);
   }
 
-  /** Shuts the member down cleanly, then ends its process and calls `onDown`. */
+  /** Shuts the member down cleanly, then terminates its process and calls `onDown`. */
   stop(target: SimMember, onDown: () => void): void {
     const { member } = target;
     if (member === undefined || target.process.state !== 'running') return;
@@ -198,7 +198,7 @@ export class SimWorld {
     const endMs = this.nowMs + durationMs;
     while (!isDone()) {
       const isMore = this.scheduler.step(endMs);
-      // The simulation must pause here, so that the members' promises can settle.
+      // The simulation must yield here, so that the members' promises can settle.
       if (this.#outstanding > 0) for (let hop = 0; hop < 8; hop++) await Promise.resolve();
       if (!isMore) return isDone();
     }

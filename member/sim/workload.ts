@@ -1,4 +1,4 @@
-/** The events that the tasks of all members publish during a run, and the changes that users make to handlers. */
+/** The events that the members' tasks publish during a run, and the changes that users make to handlers. */
 import type { HandlerSpec } from '../alerts/event.ts';
 import type { Level } from '../alerts/publication.ts';
 import type { Result } from '../base/result.ts';

@@ -1,4 +1,4 @@
-/** Why a request about tasks or templates is refused: the HTTP status, and the text for `{"error": …}`. */
+/** Why a task or template request was rejected: the HTTP status, and the message for `{"error": …}`. */
 export interface ApiError {
   readonly status: 400 | 404 | 500;
   readonly message: string;

@@ -1,8 +1,8 @@
 /**
- * The tasks and templates of a member, and every change to them. Pure: a request returns a change or a refusal. The
- * daemon stores the change durably, applies it, and then stops and starts the tasks that the change names. Guarantees:
- * a refused request changes nothing, and what is applied is what was stored. Knows nothing about HTTP, disks and
- * running pipelines. Rules and messages are the same as in 1.5.4 (http-api.md#tasks).
+ * A member's tasks and templates, and every change to them. Pure: a request returns a change or a rejection. The daemon
+ * stores the change durably, applies it, and then stops and starts the tasks listed in it. Guarantees: a rejected
+ * request changes nothing, and what is applied is what was stored. Knows nothing about HTTP, disks or running
+ * pipelines. Rules and messages are the same as in 1.5.4 (http-api.md#tasks).
  */
 import type { StoreRows, StoreWrite } from '../base/store.ts';
 import type { Result } from '../base/result.ts';
@@ -47,7 +47,7 @@ export interface CatalogChange {
   readonly templates: ReadonlyMap<string, Template | null>;
   /** The tasks to stop and start, in this order, once the change is stored durably. */
   readonly runs: readonly RunOrder[];
-  /** The error to return for the request, although the change is stored. */
+  /** An error to return for the request even though the change is stored. */
   readonly failure?: ApiError;
 }
 
@@ -103,7 +103,7 @@ export function loadCatalog(
   return { catalog: { tasks, templates }, unreadable };
 }
 
-/** Sorts by ID, compared as bytes. This is the order of lists in the API. */
+/** Sorts by ID in byte order, as the API's lists do. */
 export function inOrder<T extends { readonly id: string }>(held: ReadonlyMap<string, T>): readonly T[] {
   return [...held.values()].sort((a, b) => (a.id < b.id ? -1 : a.id > b.id ? 1 : 0));
 }

@@ -1,5 +1,5 @@
 /**
- * Creates, changes and deletes tasks. Checks run in the same order as in the original, and the first one that fails
+ * Creates, updates and deletes tasks. Checks run in the same order as in the original, and the first one that fails
  * determines the error.
  */
 import { err, ok, type Result } from '../base/result.ts';
@@ -136,8 +136,8 @@ function patchedContent(
 }
 
 /**
- * A new script, dbrps or variables for an enabled task take effect only after the task has been disabled and enabled
- * again, as in 1.5.4.
+ * Changes to an enabled task's script, dbrps or variables take effect only after it is disabled and re-enabled, as in
+ * 1.5.4.
  */
 function patchedRuns(original: Task, newId: string, status: Task['status']): readonly RunOrder[] {
   const wasEnabled = original.status === 'enabled';

@@ -1,4 +1,4 @@
-/** Creates, changes and deletes templates. A change is applied to every task that uses the template. */
+/** Creates, updates and deletes templates. An update is applied to every task that uses the template. */
 import { err, ok, type Result } from '../base/result.ts';
 import type { Dbrp, PipelineDefinition } from '../pipeline/definition.ts';
 import { badRequest, notFound, serverError, type ApiError } from './api-error.ts';

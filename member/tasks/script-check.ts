@@ -1,4 +1,4 @@
-/** Compiles a script as a member does when its task or template is defined, but defines nothing. */
+/** Compiles a script the way a member does when defining a task or template, but without defining anything. */
 import type { WireValue } from '../base/wire-value.ts';
 import { definePipeline } from '../pipeline/define.ts';
 import type { DefineError } from '../pipeline/definition.ts';
@@ -34,9 +34,7 @@ function doesNotCompile(message: string): ScriptCheck {
   return { result: 'error', text: `The script does not compile: ${message}` };
 }
 
-/**
- * The name of the user-defined function that the error is about, or null. `char` counts bytes, and the first one is 1.
- */
+/** The name of the user-defined function that the error refers to, or null. `char` is a 1-based byte position. */
 function functionAt(script: string, { line, char }: DefineError): string | null {
   const bytes = encodeUtf8(script.split('\n')[line - 1] ?? '');
   if (bytes[char - 2] !== '@'.charCodeAt(0)) return null;

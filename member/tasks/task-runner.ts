@@ -1,5 +1,5 @@
 /**
- * The running pipelines of a member: which data each one gets, when to wake it, and whether it has failed. If a task
+ * Tracks a member's running pipelines: which data each one gets, when to wake it, and whether it has failed. If a task
  * fails, the others continue. Pure: the daemon passes in time and data, and does all I/O.
  */
 import { earliest, never, type Millis } from '../base/deadline.ts';
@@ -33,8 +33,8 @@ interface Running extends ContainedRun {
 }
 
 /**
- * Writers are slowed down when more rows than this are waiting for a node. The original's channels hold 1000 points per
- * edge.
+ * Writers are throttled when more than this many rows are queued for a node. The original's channels hold 1000 points
+ * per edge.
  */
 export const backlogLimit = 10_000;
 
@@ -97,7 +97,7 @@ export class TaskRunner {
     this.ask(id, (run) => run.collectBatch(query, batch), batch.timesNs.length);
   }
 
-  /** Call this when no more data will arrive. Nodes then pass on the data that they have held back. */
+  /** Call this when no more data will arrive. Nodes then flush any data they have held back. */
   finish(id: string): void {
     this.ask(id, (run) => run.finish());
   }
@@ -106,7 +106,7 @@ export class TaskRunner {
     return this.running.get(id)?.run.queryCount ?? 0;
   }
 
-  /** Counts the points of a received request body, whether a task reads them or not. */
+  /** Counts the points in an incoming request body, whether or not any task reads them. */
   countIngress(body: WriteBody, db: string, rp: string): void {
     this.received.count(body, db, rp);
   }
@@ -153,7 +153,7 @@ export class TaskRunner {
     return this.running.get(id)?.run.backlog() ?? 0;
   }
 
-  /** Ends the task that keeps state for the most groups, if there is one. */
+  /** Stops the task that keeps state for the most groups, if there is one. */
   endLargest(reasonOf: (groups: number) => string): void {
     let largest: Running | undefined;
     let most = 0;
@@ -201,7 +201,7 @@ export class TaskRunner {
     return this.ask(id, (run) => run.snapshot()) ?? null;
   }
 
-  /** Undefined if the task is not running, or if an exception has ended it. */
+  /** Undefined if the task is not running, or if an exception has terminated it. */
   private ask<T>(id: string, question: (run: PipelineRun) => T, points = 0): T | undefined {
     const entry = this.running.get(id);
     if (entry === undefined) return undefined;
@@ -230,7 +230,7 @@ export class TaskRunner {
 
   private addRoutes(task: StartedTask): void {
     for (const key of new Set(task.dbrps.map(({ db, rp }) => routeKey(db, rp)))) {
-      // Creates a new list, because the old one may currently be in use to distribute a request body.
+      // Creates a new list, because the code that distributes a request body may still be using the old one.
       this.routes.set(key, [...(this.routes.get(key) ?? []), task.id]);
     }
   }
@@ -251,7 +251,7 @@ export class TaskRunner {
     for (const entry of this.running.values()) this.deadline = earliest(this.deadline, entry.deadline);
   }
 
-  /** Call this after every action of a run. Records its failure or its next deadline. */
+  /** Call this after every operation on a run. Records the run's failure or its next deadline. */
   private settle(entry: Running): void {
     const error = entry.run.error();
     if (error !== null) {
@@ -268,9 +268,7 @@ export class TaskRunner {
   }
 }
 
-/**
- * A NUL can separate the two names, because no database name in line protocol or a URL can contain an unescaped one.
- */
+/** NUL is a safe separator, because a database name in line protocol or a URL can't contain an unescaped NUL. */
 function routeKey(db: string, rp: string): string {
   return `${db}\u0000${rp}`;
 }

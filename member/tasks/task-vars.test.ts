@@ -86,7 +86,7 @@ test('variables can be stored and read back', () => {
   fc.assert(
     fc.property(variables, (wire) => {
       const vars = read(wire);
-      // Converts the row to JSON and back, as the store does. This turns -0 into 0.
+      // Round-trips the row through JSON, as the store does. This turns -0 into 0.
       const row = JSON.parse(JSON.stringify(rowOfVars(vars)));
       const restored = varsOfRow(row);
       expect(restored === undefined ? undefined : JSON.stringify(rowOfVars(restored))).toBe(

@@ -1,6 +1,6 @@
 /**
- * The variables of a task in three forms: as the API writes them (`{"type","value","description"}`), as rows in the
- * store, and as script values. Integers have 64 bits, durations are nanoseconds.
+ * A task's variables in three forms: the API format (`{"type","value","description"}`), rows in the store, and script
+ * values. Integers are 64-bit, and durations are in nanoseconds.
  */
 import { byteOrder } from '../base/byte-order.ts';
 import { err, ok, type Result } from '../base/result.ts';

@@ -1,6 +1,6 @@
 /**
- * Scripts that multiply their points, groups or strings. Each must fail quickly, without affecting others, and with the
- * node's name in the error.
+ * Scripts whose points, groups or strings grow explosively. Each must fail quickly, without affecting the others, and
+ * with the node's name in the error.
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { measureWorkWith } from '../base/work.ts';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { jsonText } from '../../base/json-text.ts';
 import { escapers } from './html-escapers.ts';
 
-// A surrogate pair and each of its halves alone, because two halves next to each other may form a pair.
+// A surrogate pair, plus each half on its own, because two adjacent halves may form a pair.
 const surrogates = ['\ud83d\ude00', '\ud83d', '\ude00'];
 const units = fc.constantFrom(
   ...Array.from('"\\\'&<>+a\u00e9\n\r\t\0\b\u001f\u007f\u0085\u009f\u2028\u2029$'),

@@ -31,7 +31,7 @@ export interface Program {
   readonly zone: TimeZone;
 }
 
-/** Maximum depth of templates that call each other. Go allows 100,000, but that could overflow the stack here. */
+/** Maximum depth of nested template calls. Go allows 100,000, but that could overflow the stack here. */
 const maxDepth = 300;
 /** Work units charged for evaluating one node (see `spend`). */
 const nodeWork = 200;
@@ -50,11 +50,11 @@ export function runProgram(program: Program, data: TemplateValue): Result<string
   return ok(run.output.join(''));
 }
 
-/** Thrown to stop the execution from any depth. Caught in this file. */
+/** Thrown to abort execution from any depth. Caught in this file. */
 class ExecError extends Error {}
 
 type Place = { readonly at: number; readonly text: () => string };
-/** Means that there is no value from a previous command in the pipeline. */
+/** Sentinel for when there is no value from a previous command in the pipeline. */
 const nothing = Symbol('nothing');
 type Final = TemplateValue | typeof nothing;
 type Leave = 'break' | 'continue' | null;
@@ -307,7 +307,7 @@ class Run {
     }
     for (const [i, name] of names.entries()) {
       const isLast = i === names.length - 1;
-      // In the middle of a chain, Go treats an element of such a map as `interface {}`.
+      // In the middle of a chain, Go treats an element of a map with non-string values as `interface {}`.
       if (i > 0 && before instanceof GoMap && before.element !== 'string' && isPlain(receiver))
         this.#fail(`can't evaluate field ${name} in type interface {}`);
       before = receiver;

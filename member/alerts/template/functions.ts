@@ -37,12 +37,12 @@ function argumentText(args: readonly TemplateValue[]): string {
   return sprint(args.map((arg) => arg ?? '<no value>'));
 }
 
-/** A function with one argument that is available only in some templates, such as `json` in details. */
+/** A single-argument function available only in some templates, such as `json` in details. */
 export function functionOfOne(call: (value: TemplateValue) => TemplateValue): TemplateFunction {
   return fixed(['any'], (value = null) => ok(call(value)));
 }
 
-/** The executor evaluates `and` and `or`, because they stop at the first argument that decides the result. */
+/** The executor evaluates `and` and `or` itself, because they short-circuit. */
 export const builtins: ReadonlyMap<string, TemplateFunction> = new Map<string, TemplateFunction>([
   ['and', { parameters: ['any'], rest: 'any', call: (args) => ok(args[0] ?? null) }],
   ['or', { parameters: ['any'], rest: 'any', call: (args) => ok(args[0] ?? null) }],
@@ -80,7 +80,7 @@ export const builtins: ReadonlyMap<string, TemplateFunction> = new Map<string, T
   ['ge', fixed(['any', 'any'], (a = null, b = null) => negated(lessThan(a, b)))],
 ]);
 
-/** Whether a value counts as true. Its type's zero value counts as false. */
+/** Whether a value is truthy. The zero value of any type is false. */
 export function isTrue(value: TemplateValue): boolean {
   if (value === null) return false;
   if (typeof value === 'object') {
@@ -362,7 +362,7 @@ function round(ns: bigint, to: bigint): bigint {
   return rest < 0n ? ns - rest - to : ns - rest + to;
 }
 
-/** Changes the date but keeps the time of day, unless the clocks skip that time on the new day. */
+/** Changes the date but keeps the time of day, unless a clock change skips that time on the new date. */
 function addDate(time: GoTime, years: number, monthsBy: number, days: number): GoTime {
   const shown = shownTime(time);
   const month = shown.month - 1 + monthsBy;

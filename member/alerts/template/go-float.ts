@@ -1,4 +1,4 @@
-/** Formats floats as Go's strconv does, with exact decimals. Halves are rounded to the nearest even digit. */
+/** Formats floats as Go's strconv does, with exact decimals. Ties round to even. */
 
 interface Decimal {
   /** Significant digits without leading zeros, or `0` for zero. */
@@ -7,7 +7,7 @@ interface Decimal {
   readonly exponent: number;
 }
 
-/** The shortest digits that give the same float when read. */
+/** The shortest digit string that parses back to the same float. */
 function shortest(value: number): Decimal {
   const [mantissa = '0', exponent = '0'] = Math.abs(value).toExponential().split('e');
   return { digits: mantissa.replace('.', ''), exponent: Number(exponent) };
@@ -25,7 +25,7 @@ function parts(value: number): { readonly mantissa: bigint; readonly power: numb
     : { mantissa: fraction | 0x10000000000000n, power: biased - 1075 };
 }
 
-/** `value × 10^scale`, rounded to an integer. Halves are rounded to the nearest even number. */
+/** `value × 10^scale`, rounded to an integer. Ties round to even. */
 function scaled(value: number, scale: number): bigint {
   const { mantissa, power } = parts(value);
   let numerator = mantissa;
@@ -70,7 +70,7 @@ export function formatFloat(value: number, verb: 'e' | 'E' | 'f' | 'F' | 'g' | '
   if (verb === 'f' || verb === 'F') return sign + fixed(abs, precision);
   const count = precision === 0 ? 1 : precision;
   const decimal = count < 0 ? shortest(abs) : stripZeros(rounded(abs, count));
-  // The exponential form is used from this exponent on. Go's JSON encoder uses 21 instead.
+  // Exponential notation is used at or above this exponent. Go's JSON encoder uses 21 instead.
   let limit = count;
   if (limit > decimal.digits.length && decimal.digits.length >= decimal.exponent + 1) limit = decimal.digits.length;
   if (count < 0) limit = 6;

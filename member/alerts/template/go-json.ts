@@ -18,7 +18,7 @@ import {
   type TemplateValue,
 } from './value.ts';
 
-/** Null if the value contains an infinite float or NaN, which Go's encoder refuses. */
+/** Null if the value contains an infinite float or NaN, which Go's encoder rejects. */
 export function jsonValue(value: TemplateValue): string | null {
   if (value === null) return 'null';
   if (typeof value === 'string') return jsonText(value);

@@ -14,7 +14,7 @@ export function parseNumber(text: string): { readonly int: bigint | null; readon
   }
   if (!/^(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?$/.test(digits)) return undefined;
   const float = Number(clean);
-  // As in Go, a float without a fraction can be used as an integer.
+  // As in Go, a float with no fractional part can be used as an integer.
   return { int: Number.isSafeInteger(float) ? BigInt(float) : null, float };
 }
 

@@ -1,12 +1,12 @@
 import { decodeUtf8 } from '../../base/utf8.ts';
 
-/** Reads a Go string literal in double quotes or back quotes. Undefined if it is malformed. */
+/** Parses a Go string literal in double quotes or backticks. Undefined if it is malformed. */
 export function unquote(literal: string): string | undefined {
   if (literal.startsWith('`')) return literal.slice(1, -1).replaceAll('\r', '');
   return unescape(literal.slice(1, -1), '"');
 }
 
-/** Reads a Go character literal. Undefined if it is malformed. */
+/** Parses a Go character literal. Undefined if it is malformed. */
 export function unquoteChar(literal: string): string | undefined {
   const text = unescape(literal.slice(1, -1), "'");
   return text !== undefined && Array.from(text).length === 1 ? text : undefined;

@@ -1,5 +1,5 @@
 /**
- * Finds out where on a page each value in a template appears. As in Go's `html/template`, this follows from the
+ * Determines the HTML context of each value in a template. As in Go's `html/template`, it is inferred from the
  * surrounding text. A value may be between tags, in an attribute, in a URL, in a script or in a style sheet, and is
  * escaped accordingly.
  */
@@ -12,7 +12,7 @@ import { nodeText, type Node, type Pipe, type Tree } from './tree.ts';
 
 /** How to escape one template, if it starts in a given context. */
 export interface EscapePlan {
-  /** Text to write instead of the original, if they differ. Comments are removed, and single `<` are escaped. */
+  /** Text to write instead of the original, if they differ. Comments are removed, and any stray `<` is escaped. */
   readonly texts: Map<Node, string>;
   readonly escapers: Map<Node, readonly EscaperName[]>;
   /** The plan for the template that a `template` node runs. */
@@ -65,7 +65,7 @@ class Planner {
     if (tree === undefined) this.#fail(call, `no such template ${goQuote(name)}`);
     const plan: EscapePlan = { texts: new Map(), escapers: new Map(), calls: new Map() };
     this.plans.set(key, plan);
-    // A template that runs itself is assumed to end in the context in which it begins.
+    // A recursive template is assumed to end in the context it started in.
     this.#ends.set(key, start);
     const end = this.#list(plan, start, tree, tree.root);
     this.#ends.set(key, end);
@@ -122,8 +122,8 @@ class Planner {
   ): Context {
     const fork = (context: Context, nodes: readonly Node[]): Context => this.#list(plan, context, tree, nodes);
     let inside = fork(start, node.list);
-    // If a loop's body ends in the context in which it begins, a second pass would change nothing, and in nested loops
-    // it would double the work at each level.
+    // If a loop body ends in the context it started in, a second pass would change nothing, and in nested loops it
+    // would double the work at each level.
     if (node.kind === 'range' && !sameContext(inside, start))
       inside = this.#join(inside, fork(inside, node.list), tree, node);
     return this.#join(inside, fork(start, node.otherwise ?? []), tree, node);
@@ -177,8 +177,8 @@ function isAddress({ state }: Context): boolean {
 }
 
 /**
- * Moves on from contexts in which an action can't appear. For example, after an attribute's equals sign, an action
- * starts the value, just as text would.
+ * Advances past contexts where an action can't appear. For example, after an attribute's equals sign, an action starts
+ * the value, just as text would.
  */
 function nudge(context: Context): Context {
   if (context.state === 'tag') return { ...context, state: 'attr-name' };

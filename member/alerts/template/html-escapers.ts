@@ -1,4 +1,4 @@
-/** Escapes a value for its position on a page, as Go's `html/template` does. */
+/** Escapes a value for its HTML context, as Go's `html/template` does. */
 import { spend } from '../../base/work.ts';
 import { GoDuration, GoEnum, GoTime, SafeText, type TemplateValue } from './value.ts';
 import { jsonValue } from './go-json.ts';
@@ -30,7 +30,7 @@ const htmlTable: Readonly<Record<string, string>> = {
 function htmlText(value: TemplateValue): string {
   const text = textOf(value);
   if (!/[\0"&'+<>]/.test(text)) return text;
-  // Ampersands must be replaced first, because the other replacements add some.
+  // Ampersands must be replaced first, because the other replacements introduce new ones.
   return text
     .replace(/&/g, '&amp;')
     .replace(/"/g, '&#34;')
@@ -120,7 +120,7 @@ function escapeControl(char: string): string {
 }
 
 function jsString(value: TemplateValue): string {
-  // Backslashes must be replaced first, because the other replacements add some.
+  // Backslashes must be replaced first, because the other replacements introduce new ones.
   return jsText(textOf(value).replaceAll('\\', '\\\\'), /["&'+/<>`]/g);
 }
 

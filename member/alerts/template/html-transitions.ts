@@ -1,4 +1,4 @@
-/** How text changes the context on a page. Each tag, attribute, quote or comment is one step, as in Go's scanner. */
+/** How text changes the HTML context. Each tag, attribute, quote or comment is one step, as in Go's scanner. */
 import { ownOf } from '../../base/own-members.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { goQuote } from '../../base/go-quote.ts';
@@ -62,7 +62,9 @@ const urlAttributes = new Set(
 );
 const spaces = ' \t\n\f\r';
 
-/** Returns the context after a text, and the text to write. Comments are removed, and single `<` are escaped. */
+/**
+ * Returns the context after the given text, and the text to write. Comments are removed, and any stray `<` is escaped.
+ */
 export function afterText(
   start: Context,
   text: string,

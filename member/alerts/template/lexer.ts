@@ -143,7 +143,7 @@ class Lexer {
     while (space.test(this.#text[this.#at] ?? '')) this.#at++;
   }
 
-  /** Reads an action up to its end. Returns false after an error. */
+  /** Reads to the end of an action. Returns false on error. */
   #lexAction(): boolean {
     for (;;) {
       if (this.#text.startsWith('}}', this.#at) || this.#hasRightTrim(this.#at)) {

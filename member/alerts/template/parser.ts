@@ -7,8 +7,8 @@ import { parseNumber } from './go-number.ts';
 import { operandText, nodeText, type Command, type Node, type Operand, type Pipe, type Tree } from './tree.ts';
 
 /**
- * Returns the templates in a text by name: the text itself, and the templates that it defines. `functions` has the
- * names of the functions that the templates may call.
+ * Returns all templates in the source by name: the top-level one and any that it defines. `functions` lists the names
+ * of the functions that they may call.
  */
 export function parseTemplate(
   name: string,
@@ -153,7 +153,7 @@ class Parser {
     });
   }
 
-  /** A template defined inside another one can't see its variables and is not part of its loops. */
+  /** A nested template definition can't see the outer template's variables and is not part of its loops. */
   #inFreshScope(parse: () => void): void {
     const variables = this.#variables;
     const rangeDepth = this.#rangeDepth;
@@ -411,7 +411,7 @@ function tokenText(token: Token): string {
   return chars.length > 10 ? `${goQuote(chars.slice(0, 10).join(''))}...` : goQuote(token.text);
 }
 
-/** Whether the template contains only whitespace. Such a template may be defined again. */
+/** Whether the template contains only whitespace, in which case it may be redefined. */
 function isEmpty(nodes: readonly Node[]): boolean {
   return nodes.every((node) => node.kind === 'text' && nodeText(node).trim() === '');
 }

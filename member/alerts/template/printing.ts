@@ -1,5 +1,6 @@
 /**
- * Prints values as Go's `fmt` does: `Sprint`, `Sprintln` and `Sprintf`, including the error texts for invalid formats.
+ * Prints values as Go's `fmt` does: `Sprint`, `Sprintln` and `Sprintf`, including the error messages for invalid
+ * formats.
  */
 import { byteOrder } from '../../base/byte-order.ts';
 import { spend } from '../../base/work.ts';
@@ -192,7 +193,7 @@ function readIndex(state: FormatState): boolean {
 function formatArgument(value: TemplateValue, verb: string, flags: Flags): string {
   if (verb === 'T') return pad(typeName(value), flags);
   if (value === null) return verb === 'v' ? pad('<nil>', flags) : badVerb(value, verb, flags);
-  // `%+v` adds the field names of structs, but no sign to numbers.
+  // `%+v` adds field names to structs, but does not add a sign to numbers.
   return formatValue(value, verb, verb === 'v' && !isComposite(value) ? { ...flags, plus: false } : flags);
 }
 

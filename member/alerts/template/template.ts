@@ -1,7 +1,6 @@
 /**
- * Go templates: `text/template`, and `html/template` for details. Compile a template once and render it often. A
- * compiled template has no state. Error messages are the same as in Go, because users see them in the API and in task
- * errors.
+ * Go templates: `text/template`, and `html/template` for details. Compile a template once and render it many times;
+ * compiled templates are stateless. Error messages match Go's, because users see them in the API and in task errors.
  */
 import { err, ok, type Result } from '../../base/result.ts';
 import { utc, type TimeZone } from '../../base/time-zone.ts';
@@ -64,7 +63,9 @@ export function renderTemplate(template: Template, data: TemplateValue): Result<
   return escapeError === null ? bounded(program.name, () => runProgram(program, data)) : err(escapeError);
 }
 
-/** If a template takes too much work or is nested too deeply, returns an error, as for any invalid template. */
+/**
+ * A template that exceeds the work limit or is nested too deeply produces an error, like any other invalid template.
+ */
 function bounded<T>(name: string, run: () => Result<T, string>): Result<T, string> {
   const result = boundedPart(name, run);
   // Checks the caller's own limit, because many templates together can exceed it even if each is within its limit.
@@ -83,8 +84,8 @@ function boundedPart<T>(name: string, run: () => Result<T, string>): Result<T, s
 }
 
 /**
- * The `json` function for details. It writes the value as Go's encoder does, with a final newline, and marks it as safe
- * inside a script.
+ * The `json` function for details. It writes the value as Go's encoder does, with a trailing newline, and marks it as
+ * safe inside a script.
  */
 export const detailsJson: TemplateFunction = functionOfOne((value) => new SafeText('template.JS', jsonLine(value)));
 

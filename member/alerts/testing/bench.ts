@@ -40,7 +40,7 @@ function effectOf(spec: HandlerSpec): HandlerEffect {
   };
 }
 
-/** One core that a test controls step by step. Time moves only when the test moves it. */
+/** A single core that a test drives step by step. Time passes only when the test advances it. */
 export class Bench {
   readonly #alerts: Alerts;
   nowMs = 1000;
@@ -81,7 +81,7 @@ export class Bench {
     return this.outputs;
   }
 
-  /** Lets time pass, and wakes the core every 100 ms. Returns all outputs. */
+  /** Advances time, waking the core every 100 ms. Returns all outputs. */
   pass(ms: number): readonly AlertsOutput[] {
     const outputs: AlertsOutput[] = [];
     const end = this.nowMs + ms;
@@ -92,7 +92,7 @@ export class Bench {
     return outputs;
   }
 
-  /** Puts this member into a cluster of A, B and C that have all synced. */
+  /** Puts this member into a fully synced cluster of A, B and C. */
   join(changes: Partial<MembersView> = {}, statuses: Partial<Record<MemberId, MemberStatus>> = {}): void {
     this.step({ kind: 'members', view: view(changes, statuses) });
     for (let calls = sends(this.outputs); calls.length > 0; calls = sends(this.outputs)) {
@@ -100,7 +100,7 @@ export class Bench {
       if (first?.message.kind !== 'sync') break;
       for (const { to, token } of calls) this.step(emptySync(to, token));
     }
-    // Copies sent before the sync are not handled at once, so the next ones must have a later time.
+    // Copies sent before the sync are not handled immediately, so the next ones need a later timestamp.
     this.nowMs += 10;
   }
 
@@ -108,7 +108,9 @@ export class Bench {
     return attempts(this.outputs);
   }
 
-  /** Makes the other owners answer the questions in the last outputs. They say that they do not know the events. */
+  /**
+   * Responds to the ask requests in the last outputs on behalf of the other owners, reporting the events as unknown.
+   */
   knowNothing(): readonly AlertsOutput[] {
     return sends(this.outputs).flatMap(({ to, token, message }) => {
       if (message.kind !== 'ask') return [];
@@ -117,7 +119,7 @@ export class Bench {
     });
   }
 
-  /** Ends all attempts in the last outputs. */
+  /** Finishes all attempts in the last outputs. */
   endAttempts(error: string | null = null): readonly AlertsOutput[] {
     const ended: AlertsOutput[] = [];
     for (const output of this.outputs)

@@ -1,6 +1,6 @@
 /**
- * Access to a member's HTTP API for the command-line programs: its address, authentication, and calls whose errors
- * contain the server's own text. The commands themselves handle tables and files.
+ * The command-line programs' client for a member's HTTP API. Handles the address, authentication and calls, whose
+ * errors include the server's own message. The commands themselves handle tables and files.
  */
 import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { request as httpsRequest } from 'node:https';
@@ -9,8 +9,7 @@ import { exit, failed, Failure } from './failure.ts';
 
 export interface ConnectionOptions {
   /**
-   * Accepts every form of `KAPACITOR_URL`. The credentials may be in front of the host, or in the parameters `u` and
-   * `p`.
+   * Accepts every form of `KAPACITOR_URL`. The credentials may come before the host, or in the `u` and `p` parameters.
    */
   readonly url: string;
   readonly skipVerify: boolean;
@@ -44,8 +43,8 @@ export class Connection {
   }
 
   /**
-   * Calls a path below `/kapacitor/v1` and returns the JSON response. @throws Failure with the server's text, or with
-   * the reason why the server could not be reached.
+   * Calls a path under `/kapacitor/v1` and returns the JSON response. @throws Failure with the server's message, or the
+   * reason the server could not be reached.
    */
   async json(method: Call['method'], path: string, more: Pick<Call, 'query' | 'json'> = {}): Promise<unknown> {
     const reply = await this.call({ method, path: `${base}${path}`, ...more });

@@ -6,7 +6,7 @@ import type { Connection } from './connection.ts';
 
 export interface CommandContext {
   readonly connection: Connection;
-  /** Writes to standard output without changes. */
+  /** Writes to standard output as is. */
   out(text: string): void;
   /** Writes one line to standard error. */
   warn(line: string): void;

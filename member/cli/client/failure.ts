@@ -1,4 +1,4 @@
-/** Ends a command with this exit status and one line on standard error. */
+/** Makes a command exit with the given status and one line on standard error. */
 export class Failure extends Error {
   override readonly name = 'Failure';
   readonly exitCode: number;

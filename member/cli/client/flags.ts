@@ -58,7 +58,7 @@ export function parseFlags(
   return { text, texts, bool, words };
 }
 
-/** Reads the boolean words that Go accepts. @throws Failure with exit code 2 for anything else. */
+/** Parses the boolean strings that Go accepts. @throws Failure with exit code 2 for anything else. */
 export function parseBool(text: string, what: string): boolean {
   if (['1', 't', 'T', 'true', 'TRUE', 'True'].includes(text)) return true;
   if (['0', 'f', 'F', 'false', 'FALSE', 'False'].includes(text)) return false;

@@ -38,8 +38,8 @@ export function sentDate(rfc3339: string): string {
 }
 
 /**
- * `62 B`, `1.2 kB`: decimal, with two significant digits below ten. A failed recording has size −1, which is printed as
- * the original does.
+ * `62 B`, `1.2 kB`: decimal units, with two significant digits for values under ten. A failed recording has size −1,
+ * which is printed the same way as in the original.
  */
 export function decimalSize(bytes: number): string {
   if (bytes < 0) return '18 EB';

@@ -1,6 +1,6 @@
 /**
- * Shared by both command-line programs: common options, environment variables, help, exit codes, and one line for each
- * error.
+ * Shared by both command-line programs: common options, environment variables, help, exit codes, and one-line error
+ * messages.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -24,7 +24,7 @@ export interface Program {
 
 const clientFlags = { url: 'text', skipVerify: 'bool' } as const;
 
-/** Runs one command line and ends the process with its exit code. */
+/** Runs one command line and exits with its exit code. */
 export async function main(program: Program): Promise<void> {
   endWhenCutOff();
   try {
@@ -76,7 +76,10 @@ export function memberUrl(
   return url.href;
 }
 
-/** Separates the common options, which may be anywhere, from the other arguments, which keep their order. */
+/**
+ * Separates the common options, which may appear anywhere, from the other arguments. The other arguments keep their
+ * order.
+ */
 function splitOptions(args: readonly string[]): ReturnType<typeof parseFlags> {
   return parseFlags(args, clientFlags, { interleaved: true });
 }
@@ -149,7 +152,7 @@ function contextFor(connection: Connection): CommandContext {
       try {
         await delay(ms, undefined, { signal: interrupt.signal });
       } catch (error) {
-        // A wait ends early only because of an interrupt, which the commands check for themselves.
+        // Only an interrupt can cut a wait short, and the commands check for that themselves.
         if (!interrupt.signal.aborted) throw error;
       }
     },

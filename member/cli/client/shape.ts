@@ -1,6 +1,6 @@
 /**
- * Reads answers from members without trusting them. A missing or unexpected value becomes the type's empty value, so
- * that lists still work with other versions.
+ * Reads member responses defensively. A missing or unexpected value becomes the type's empty value, so that lists still
+ * work with other versions.
  */
 import { isObject } from '../../base/shape.ts';
 export type JsonObject = Readonly<Record<string, unknown>>;

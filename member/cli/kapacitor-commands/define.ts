@@ -31,7 +31,7 @@ export const define: Command = {
   async run(context, args) {
     const [id, ...rest] = args;
     if (id === undefined || id.startsWith('-')) throw badArguments('no task ID given: it must come right after define');
-    // The original also accepts `-no-reload x`: a single boolean word after the flag is its value.
+    // The original also accepts `-no-reload x`: a single boolean argument after the flag is taken as its value.
     const flags = parseFlags(joinedNoReload(rest), taskFlags, { interleaved: false });
     if (flags.words.length > 0)
       throw failed(`unexpected argument ${JSON.stringify(flags.words[0])}: flags must come after the single task ID`);

@@ -5,7 +5,7 @@ import { objectOf, selfOf, textOf, type JsonObject } from '../client/shape.ts';
 const pollMs = 500;
 
 /**
- * Starts a recording or replay, and waits until it has ended unless told not to. Prints only the ID, followed by the
+ * Starts a recording or replay, and waits for it to finish unless told not to. Prints only the ID, followed by the
  * error if it failed.
  */
 export async function startWork(context: CommandContext, path: string, body: JsonObject, wait: boolean): Promise<void> {
@@ -25,7 +25,7 @@ async function followed(context: CommandContext, path: string, started: JsonObje
   return state;
 }
 
-/** Checks an RFC3339 time, and returns it unchanged. @throws Failure with exit code 3 for anything else. */
+/** Validates an RFC3339 timestamp and returns it unchanged. @throws Failure with exit code 3 for anything else. */
 export function rfc3339(text: string, flag: string): string {
   const valid =
     /^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}(?:\.\d+)?(?:Z|[+-]\d{2}:\d{2})$/.test(text) &&
@@ -61,7 +61,7 @@ export interface Range {
   readonly stop: string;
 }
 
-/** Reads `-start` or `-past` (only one of them), and `-stop`, which defaults to now. */
+/** Reads `-start` or `-past` (but not both), and `-stop`, which defaults to now. */
 export function rangeOf(
   context: CommandContext,
   start: string | undefined,

@@ -156,7 +156,7 @@ export class CoreWorld {
     return request;
   }
 
-  /** Runs a command, and lets time pass until its response has arrived. */
+  /** Runs a command and advances time until its response arrives. */
   ask(box: CoreBox, command: ClusterCommand): Result<ClusterReply, ClusterError> {
     const request = this.command(box, command);
     this.runUntil(() => box.replies.has(request), 30_000);

@@ -83,7 +83,7 @@ function overrideOfRow(row: JsonValue): Override | undefined {
   };
 }
 
-/** The request was refused, and nothing has changed. */
+/** The request was rejected, and nothing changed. */
 export interface UpdateError {
   readonly status: 400 | 500;
   readonly message: string;

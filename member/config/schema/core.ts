@@ -170,8 +170,8 @@ export const alert = {
     check: notNegativeDuration,
     tradeOff: { gain: 'Alerts arrive although their receiver was down.', price: 'Some of them arrive very late.' },
   }),
-  // Our own options for the inbox of a lab. If set, all handlers and `httpPost` nodes send their requests there instead
-  // of to their targets. Empty means off.
+  // Our own options, for a lab's inbox. If set, all handlers and `httpPost` nodes send their requests there instead of
+  // to their targets. Empty means off.
   'redirect-to': text('Sends every alert to this URL instead of to its target. Labs use it for their inbox.'),
   'redirect-only-outside': bool('Applies `redirect-to` only to targets outside this computer.'),
 } as const;
@@ -253,11 +253,11 @@ export const auth = {
       price: 'Someone else can pretend to know your users.',
     },
   }),
-  // Introduced in version 1.6: the login of an administrator of the meta service, if the service requires one.
+  // Introduced in version 1.6: an admin login for the meta service, if it requires one.
   'meta-username': text('An administrator of the meta service, if it asks for a login.'),
   'meta-password': secret('The password of that administrator.'),
-  // Our own option (rule D27): the file with the users who may use the API when there is no meta service. Empty means
-  // `users.json` in `data_dir`.
+  // Our own option (rule D27): the file listing the users who may use the API when there is no meta service. Empty
+  // means `users.json` in `data_dir`.
   'users-file': text('File with the users of this member. Empty means `users.json` in `data_dir`.'),
   // Our own option (rule D27): accepts every user name with any password, as 1.5.4 does.
   'accept-any-user': bool('Accepts every name with any password, as version 1.5 does without a meta service.', false, {

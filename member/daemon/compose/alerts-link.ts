@@ -65,7 +65,7 @@ export class AlertsLink {
     });
   }
 
-  /** For reading only. Only the core may change it. */
+  /** Read-only. Only the core may change it. */
   get state(): AlertsState {
     return this.#core.state;
   }
@@ -138,10 +138,7 @@ export class AlertsLink {
   }
 }
 
-/**
- * Stores the data that is set aside as a row, in the same transaction that empties the tables. So a crash can't lose
- * it.
- */
+/** Stores the set-aside data as a row in the same transaction that empties the tables, so a crash can't lose it. */
 function withSetAside(outputs: readonly AlertsOutput[], name: () => string): readonly AlertsOutput[] {
   const aside = outputs.find((output) => output.kind === 'set-aside');
   if (aside === undefined || aside.kind !== 'set-aside') return outputs;

@@ -1,4 +1,4 @@
-/** Stores the callbacks that wait for a core's results. The number returned by `add` identifies the callback. */
+/** Stores callbacks that are waiting for a core's results. The number returned by `add` identifies the callback. */
 export class Callbacks<Result> {
   readonly #waiting = new Map<number, (result: Result) => void>();
   #last = 0;

@@ -38,7 +38,7 @@ export class GossipLink {
   readonly #options: GossipLinkOptions;
   readonly #queue: OutputQueue<GossipOutput>;
   readonly #replies = new Callbacks<Result<GossipReply, string>>();
-  /** Commands that wait for the next instance while the previous one is leaving. */
+  /** Commands queued for the next instance while the previous one is leaving. */
   #postponed: { readonly command: GossipCommand; readonly done: Reply }[] | undefined;
   #gossip: Gossip;
   #driver: CoreDriver<GossipInput, GossipOutput>;
@@ -61,7 +61,7 @@ export class GossipLink {
     if (this.#postponed === undefined) this.#send({ kind: 'set-keys', keys: this.#options.keys() }, () => undefined);
   }
 
-  /** The running instance, for reading only. */
+  /** The running instance (read-only). */
   get core(): Gossip {
     return this.#gossip;
   }
@@ -74,7 +74,7 @@ export class GossipLink {
     this.#send(command, done);
   }
 
-  /** Leaves the cluster, and starts again without knowing any other member. Commands wait for the new instance. */
+  /** Leaves the cluster, then restarts with no known peers. Commands wait for the new instance. */
   restart(leaveTimeoutMs: number): void {
     if (this.#postponed !== undefined) return;
     this.#postponed = [];

@@ -13,8 +13,8 @@ import type { GossipSettings } from '../../gossip/settings.ts';
 
 export interface MemberOptions {
   /**
-   * The announced `host:port` of each service (rule D2). These addresses and the rest of the metadata may take up at
-   * most 512 bytes (rule D29).
+   * The advertised `host:port` for each service (rule D2). These addresses and the rest of the metadata must fit in 512
+   * bytes (rule D29).
    */
   readonly addresses: { readonly gossip: string; readonly rpc: string; readonly api: string };
   readonly roles: readonly string[];
@@ -26,18 +26,18 @@ export interface MemberOptions {
   readonly persistTopics: boolean;
   /** Memory limits for the alerts core, in bytes. Default: the core's own limits. */
   readonly alertLimits?: Pick<AlertsOptions, 'statesBytesLimit' | 'outboxBytesLimit' | 'queueBytesLimit'>;
-  /** `[rpc] join-secret`. Both the adding and the new member must have it (rule D28). */
+  /** `[rpc] join-secret`. Both the new member and the member adding it must have it (rule D28). */
   readonly joinSecret: string;
   /**
-   * Whether RPC listens beyond loopback. If it does and there is no join secret, strangers may add this member only
-   * while this member is empty (rule D28).
+   * Whether RPC listens on a non-loopback address. If so, and there is no join secret, outsiders may add this member
+   * only while it is empty (rule D28).
    */
   readonly isReachableFromOutside: boolean;
-  /** What a stranger could get access to by adding this member, such as "it has tasks". Null if there is nothing. */
+  /** What an outsider could gain access to by adding this member, such as "it has tasks". Null if there is nothing. */
   readonly belongings: () => string | null;
   /** Why this member may not join a cluster, such as an unreadable licence, or null (rule D5). */
   readonly clusteringRefusal: string | null;
-  /** `server.id` and `cluster.id` of an original installation. Used only if the store has no identity (rule D1). */
+  /** `server.id` and `cluster.id` from an original installation. Used only if the store has no identity (rule D1). */
   readonly importedIds: { readonly memberId: MemberId; readonly clusterId: ClusterId } | null;
   readonly gossipSettings: GossipSettings;
   /** Supported protocol versions (rule D7). Default: those of this build. */
@@ -46,18 +46,18 @@ export interface MemberOptions {
   /** `[cluster] gossip-key`, which replaces the key derived from the cluster's key (rule D28). */
   readonly gossipKey?: Uint8Array;
   readonly prepareHandler: PrepareHandler;
-  /** The field `run` in the stream of observations: a random string for each process. */
+  /** The `run` field in the observation stream: a random string for each process. */
   readonly run: string;
   /** Called if the store has failed or the code has broken an invariant. The process must exit. */
   readonly onFatal: (reason: string) => void;
   /**
    * Called if this member must not run on this data, because another member uses the same ID or the data is too old
-   * (rules D1, D28). The process must exit, and starting it again would not help.
+   * (rules D1, D28). The process must exit, and restarting it would not help.
    */
   readonly onStayOut: (reason: string) => void;
 }
 
-/** The answer to a request that failed. `message` is the text in `{"error"}`. */
+/** The response to a failed request. `message` is the text in `{"error"}`. */
 export interface OperationError {
   readonly status: 400 | 404 | 409 | 500 | 502;
   readonly message: string;
@@ -101,7 +101,7 @@ export interface TopicsApi {
   waiting(): Waiting;
 }
 
-/** Standalone handlers. The caller validates definitions. Errors contain the complete text of the answer. */
+/** Standalone handlers. The caller validates definitions. Errors contain the full response text. */
 export interface HandlersApi {
   /** Sorted by ID. Empty for an unknown topic. */
   list(topic: string): readonly HandlerSpec[];
@@ -114,33 +114,33 @@ export interface HandlersApi {
 }
 
 export interface ObservationsApi {
-  /** The stored observations that have a higher number than `seq`. */
+  /** The stored observations with a sequence number greater than `seq`. */
   after(seq: number): readonly StampedObservation[];
   /** Calls `listener` for every new observation, until the returned function is called. */
   subscribe(listener: (observation: StampedObservation) => void): () => void;
   /**
-   * Like `subscribe`, but observations have no number and no time, because adding them to every observation is too
+   * Like `subscribe`, but without sequence numbers or timestamps, because adding them to every observation is too
    * expensive.
    */
   watch(listener: (observation: Observation) => void): () => void;
-  /** Adds an observation by the daemon itself, for example about tasks or received data. */
+  /** Adds an observation from the daemon itself, for example about tasks or received data. */
   add(observation: Observation): void;
 }
 
 export interface Member {
   readonly memberId: MemberId;
   /**
-   * Resolves once it is clear that no other member with the same ID runs at this member's former address. Until then
-   * this member must receive no data. If there is such a member, `onStayOut` is called instead.
+   * Resolves once it is confirmed that no member with the same ID is running at this member's former address. Until
+   * then this member must not receive data. If there is such a member, `onStayOut` is called instead.
    */
   readonly settled: Promise<void>;
   clusterId(): ClusterId;
   clusterView(): ClusterView;
-  /** Sets what must be done before this member accepts an invitation to a cluster. */
+  /** Registers a hook to run before this member accepts an invitation to a cluster. */
   beforeJoining(prepare: () => Promise<void>): void;
   /**
-   * Problems that do not stop the member, such as different settings (rule D6) or a missing join secret (rule D28).
-   * Used for the health check and the log.
+   * Non-fatal problems, such as mismatched settings (rule D6) or a missing join secret (rule D28). Used for the health
+   * check and the log.
    */
   warnings(): readonly string[];
   /** `rpcAddress` is the `host:port` of the new member's RPC service. */
@@ -151,7 +151,7 @@ export interface Member {
 
   /** Publishes a task's event to a shared topic or an open inline one. */
   publish(publication: Publication): void;
-  /** Reports an event that was held back because its category is inhibited. */
+  /** Reports an event that was suppressed because its category is inhibited. */
   inhibited(publication: Publication): void;
   openInlineTopic(topic: string, handlers: readonly HandlerSpec[]): void;
   closeInlineTopic(topic: string): void;
@@ -163,7 +163,7 @@ export interface Member {
   readonly observations: ObservationsApi;
 
   /**
-   * Stops cleanly: leaves gossip (others list this member as `left`), ends calls and writes pending data. Closes the
+   * Stops cleanly: leaves gossip (others list this member as `left`), aborts calls and flushes pending data. Closes the
    * ports, but not the store, which belongs to the caller.
    */
   stop(): Promise<void>;

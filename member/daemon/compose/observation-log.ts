@@ -9,7 +9,7 @@ export class ObservationLog implements ObservationsApi {
   readonly #stamp: { readonly run: string; readonly observer: string; readonly wallMs: () => number };
   readonly #listeners = new Set<(observation: StampedObservation) => void>();
   readonly #watchers = new Set<(observation: Observation) => void>();
-  /** A ring buffer. Observation n is at index n modulo the length, and so is its time. */
+  /** A ring buffer. Observation n and its timestamp are both at index n modulo the length. */
   readonly #ring: Observation[] = [];
   readonly #times = new Float64Array(kept);
   #seq = 0;
@@ -37,7 +37,7 @@ export class ObservationLog implements ObservationsApi {
     return past;
   }
 
-  /** Number and time are added only when an observation is read, because most are never read. */
+  /** The sequence number and timestamp are added only when an observation is read, because most never are. */
   #stamped(seq: number, observation: Observation): StampedObservation {
     const { run, observer } = this.#stamp;
     return { seq, run, at: this.#times[seq % kept] ?? 0, observer, ...observation };

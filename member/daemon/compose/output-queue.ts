@@ -1,6 +1,6 @@
 /**
- * Performs outputs strictly in order, even if a new step adds more in the meantime. An output can pause the queue until
- * something is finished, such as a write on which the next outputs depend.
+ * Processes outputs strictly in order, even if a new step adds more in the meantime. An output can pause the queue
+ * until something finishes, such as a write that later outputs depend on.
  */
 export class OutputQueue<Output> {
   readonly #perform: (output: Output, hold: () => () => void) => void;

@@ -1,8 +1,8 @@
 /**
- * The interfaces through which a member's cores reach everything outside them: clocks, network, disk and cryptography.
- * The daemon provides real adapters, and the simulator its own. Ports use callbacks instead of promises, so that the
- * simulator knows when the work of one instant is done: as soon as all calls have returned. No callback is called
- * before the original call has returned.
+ * The interfaces between a member's cores and the outside world: clocks, network, disk and cryptography. The daemon
+ * provides real adapters, and the simulator provides its own. Ports use callbacks instead of promises, so the simulator
+ * knows that all work for the current instant is done once all calls have returned. No callback runs before the
+ * original call has returned.
  */
 import type { HandlerPort } from '../../alerts/handler-port.ts';
 import type { PeerAnswer, PeerRequest } from '../../alerts/messages.ts';
@@ -32,7 +32,7 @@ export interface Timer {
 }
 
 export interface ClockPort {
-  /** Monotonic. Continues while the process is frozen. */
+  /** Monotonic. Keeps running while the process is frozen. */
   nowMs(): Millis;
   /** Milliseconds since 1970. May jump. */
   wallMs(): number;
@@ -63,8 +63,8 @@ export interface StorePort {
   /** The rows that one table had when the member started, in key order. */
   rows(table: string): StoreRows;
   /**
-   * Commits batches in the order of the calls. `done` is called when the batch is as durable as requested. After an
-   * error, the member must stop, because it can no longer save what it acknowledges.
+   * Commits batches in call order. `done` is called when the batch reaches the requested durability. After an error,
+   * the member must stop, because it can no longer save what it acknowledges.
    */
   commit(batch: StoreBatch, done: (result: Result<void, string>) => void): void;
 }

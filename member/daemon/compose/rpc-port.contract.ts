@@ -6,12 +6,12 @@ import type { Credentials } from '../../cluster/credentials.ts';
 import type { IncomingCall, KnownSecrets, RpcCall, RpcFailure } from '../../cluster/rpc-port.ts';
 import type { MemberRequest, MemberResponse, MemberRpc } from './ports.ts';
 
-/** Two members, and a function that lets time pass until a condition holds. */
+/** Two members, and a function that advances time until a condition holds. */
 export interface RpcPair {
   readonly caller: MemberRpc;
   readonly callee: MemberRpc;
   readonly calleeAddress: string;
-  /** Nobody listens at this address. */
+  /** Nothing is listening on this address. */
   readonly deadAddress: string;
   passUntil(isSo: () => boolean): Promise<void>;
   close(): Promise<void>;

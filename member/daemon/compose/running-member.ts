@@ -33,10 +33,7 @@ const metadataTimeoutMs = 1_000;
 const tooManyStates =
   'topics hold more alert IDs than fit into memory, so the state of the oldest ones is forgotten: give the member more memory, or use IDs that repeat';
 
-/**
- * How long shutdown waits for the other members to learn of it. Members that have not learned of it by then find out by
- * probing.
- */
+/** How long shutdown waits for the other members to be notified. Any that miss the notification find out by probing. */
 const leaveTimeoutMs = 1_000;
 
 /** How long shutdown waits for running handlers. After that, other owners send the unfinished alerts again. */
@@ -48,7 +45,7 @@ const removalNote =
 
 const statuses = { 'bad-request': 400, 'not-found': 404, conflict: 409, unreachable: 502, failed: 500 } as const;
 
-/** Connects the gossip, cluster and alerts of one member with each other and with the ports. */
+/** Wires a member's gossip, cluster and alerts cores to each other and to the ports. */
 export class RunningMember implements Member {
   readonly memberId: MemberId;
   readonly settled: Promise<void>;
@@ -300,7 +297,7 @@ export class RunningMember implements Member {
     const refusal = this.#cluster.core.admit(credentials, null);
     if (refusal !== null) return answer(err(refusal));
     if (credentials === null) return;
-    // A normal answer would make the caller rely on this member, which is stopping.
+    // A normal response would lead the caller to rely on this member, even though it is stopping.
     if (this.#isLeaving) return answer(err({ kind: 'failed', reason: 'this member is stopping' }));
     this.#alerts.request(credentials.member, request.message, (message) => answer(ok({ service: 'alerts', message })));
   }

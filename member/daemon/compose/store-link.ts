@@ -2,8 +2,8 @@ import type { JsonValue, StoreBatch, StoreRows, StoreWrite } from '../../base/st
 import type { SetAsidePort, StorePort } from './ports.ts';
 
 /**
- * The store as the cores use it. Data that is set aside (rules D9, D11) is first stored as a row, in the same
- * transaction that removes it from use. The row is then written to a file, at the latest when the member next starts.
+ * The cores' interface to the store. Data that is set aside (rules D9, D11) is first stored as a row, in the same
+ * transaction that removes it from use. The row is then written to a file, no later than the next startup.
  */
 export class StoreLink {
   readonly #store: StorePort;
@@ -29,7 +29,7 @@ export class StoreLink {
     this.#asideWrites.push({ table: 'set-aside', key: name, value: content });
   }
 
-  /** Calls `done` when the batch is as durable as requested. If the store fails, the member stops instead. */
+  /** Calls `done` when the batch reaches the requested durability. If the store fails, the member stops instead. */
   commit(batch: StoreBatch, done: () => void = nothing): void {
     const withAside = batch.durability === 'sync' ? this.#takeAside(batch) : batch;
     this.#store.commit(withAside, (result) => {

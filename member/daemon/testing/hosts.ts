@@ -11,18 +11,16 @@ import { MemberApi } from './member-api.ts';
 export const canMakeHosts = process.getuid?.() === 0 && spawnSync('ip', ['netns', 'list']).status === 0;
 
 export interface Host {
-  /** The name by which the other hosts know this one. */
+  /** The name that the other hosts use for this one. */
   readonly name: string;
   readonly address: string;
   readonly api: MemberApi;
   /** The log of the member on this host. */
   log(): string;
-  /**
-   * Starts a member with the data that the previous member on this host has left. `settings` are environment variables.
-   */
+  /** Starts a member on the data left by the previous member on this host. `settings` are environment variables. */
   start(settings?: Readonly<Record<string, string>>): Promise<void>;
   end(signal: NodeJS.Signals): Promise<number | null>;
-  /** Sets the addresses to which this host resolves the others' names. */
+  /** Sets how this host resolves the other hosts' names. */
   resolve(names: Readonly<Record<string, string>>): void;
 }
 

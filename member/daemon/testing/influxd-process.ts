@@ -10,10 +10,10 @@ export const hasInfluxd = spawnSync('influxd', ['version'], { encoding: 'utf8' }
 
 export interface InfluxdProcess {
   readonly url: string;
-  /** The JSON answer to an InfluxQL statement. */
+  /** The JSON response to an InfluxQL statement. */
   query(statement: string): Promise<string>;
   write(db: string, lines: string): Promise<number>;
-  /** Ends InfluxDB with SIGTERM or SIGKILL, then starts it again with the same ports and data. */
+  /** Stops InfluxDB with SIGTERM or SIGKILL, then restarts it with the same ports and data. */
   restart(signal: NodeJS.Signals): Promise<void>;
   dispose(): Promise<void>;
 }

@@ -1,4 +1,4 @@
-/** A member's HTTP API for tests. If a request is refused, the error contains the request and the answer. */
+/** A member's HTTP API for tests. If a request is rejected, the error contains the request and the response. */
 import { until } from '../../shell/testing/until.ts';
 
 export interface Answer {
@@ -16,7 +16,7 @@ export class MemberApi {
     this.url = url;
   }
 
-  /** Accepts any response, for tests that expect a refusal. An object is sent as JSON. */
+  /** Accepts any response, for tests that expect an error. An object is sent as JSON. */
   async ask(method: string, path: string, body?: object | string): Promise<Answer> {
     const payload = typeof body === 'object' ? JSON.stringify(body) : body;
     const response = await fetch(this.url + path, { method, ...(payload === undefined ? {} : { body: payload }) });
@@ -28,12 +28,15 @@ export class MemberApi {
     return JSON.parse(await this.#granted('GET', path)) as T;
   }
 
-  /** The text of any answer to a GET. A task's output is often requested before the task has started. */
+  /**
+   * The response body for a GET, regardless of status, because a task's output is often requested before the task has
+   * started.
+   */
   async text(path: string): Promise<string> {
     return (await this.ask('GET', path)).text;
   }
 
-  /** Repeats a GET until its text matches, and returns the text. */
+  /** Polls with GET until the response body matches, then returns it. */
   shows(path: string, pattern: RegExp): Promise<string> {
     return until(
       () => this.text(path),

@@ -12,7 +12,7 @@ import { MemberApi } from './member-api.ts';
 const root = join(dirname(fileURLToPath(import.meta.url)), '../../..');
 
 /**
- * Bundles a program of `member/cli` as the build does. The default is kapacitord without its launcher. The caller
+ * Bundles a program from `member/cli` as the build does. The default is kapacitord without its launcher. The caller
  * removes the folder.
  */
 export async function bundleMember(name = 'kapacitord-main'): Promise<{ readonly program: string; dispose(): void }> {
@@ -47,8 +47,8 @@ export interface MemberFolder {
 }
 
 /**
- * A configuration with fixed free ports, so that a restarted member has the same address. `extra` is TOML that is added
- * at the end. No InfluxDB is used unless `extra` names one.
+ * A configuration with fixed free ports, so that a restarted member has the same address. `extra` is TOML to append. No
+ * InfluxDB is used unless `extra` specifies one.
  */
 export async function memberFolder(extra = ''): Promise<MemberFolder> {
   const dir = mkdtempSync(join(tmpdir(), 'member-'));
@@ -89,11 +89,11 @@ export interface MemberProcess {
   /** What the member reported over its private channel when it was ready. */
   readonly listening: Extract<FromMember, { kind: 'listening' }>;
   log(): string;
-  /** Ends the member and waits until it has exited. Returns the exit code, or null after a signal. */
+  /** Terminates the member and waits for it to exit. Returns the exit code, or null if a signal killed it. */
   end(signal: NodeJS.Signals): Promise<number | null>;
 }
 
-/** Resolves when the member listens. If the member exits before that, rejects with its log. */
+/** Resolves once the member is listening. If it exits first, rejects with its log. */
 export function startMember(
   program: string,
   folder: MemberFolder,

@@ -1,6 +1,6 @@
 /**
- * Runs a sample from `resources/samples` on a running server with the API of 1.5 (our member or the original). Returns
- * the alerts that the topic's handlers got, or the points that the sample wrote.
+ * Runs a sample from `resources/samples` against a running server that has the 1.5 API (our member or the original).
+ * Returns the alerts that the topic's handlers received, or the points that the sample wrote.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,7 +15,7 @@ export interface Sample {
   readonly script: string;
   /** Line protocol. */
   readonly data: string;
-  /** The topic of the alerts. Null if there are none. */
+  /** The alert topic. Null if there are no alerts. */
   readonly topic: string | null;
   /** The bodies of the posted events, in order. */
   readonly expectedAlerts: readonly AlertBody[];
@@ -72,14 +72,14 @@ export async function playStream(api: MemberApi, sample: Sample, inbox: StandIn,
     () => inbox.asked,
     ({ length }) => length >= sample.expectedAlerts.length,
   );
-  // Deleting the task makes it send anything that it still holds.
+  // Deleting the task flushes anything it still has buffered.
   await api.delete(`/tasks/${name}`);
   await api.delete(`/alerts/topics/${topic}/handlers/inbox`);
   const alerts = inbox.asked.splice(0).map(({ body }): AlertBody => JSON.parse(body));
   return { alerts, longestGapMs };
 }
 
-/** Groups lines that have the same time. */
+/** Groups lines that have the same timestamp. */
 function portions(data: string): readonly { readonly afterMs: number; readonly lines: string }[] {
   const groups = new Map<string, string>();
   for (const line of data.trimEnd().split('\n')) {
@@ -90,7 +90,7 @@ function portions(data: string): readonly { readonly afterMs: number; readonly l
   return [...groups].map(([time, lines]) => ({ afterMs: Number(BigInt(time) - BigInt(first)) / 1e6, lines }));
 }
 
-/** Replays the batch queries for the time range of the data. Returns the resulting content of InfluxDB as lines. */
+/** Replays the batch queries over the data's time range. Returns what ends up in InfluxDB, as lines. */
 export async function playBatch(api: MemberApi, sample: Sample, influxd: InfluxdProcess): Promise<string> {
   const { name, script, data } = sample;
   await influxd.query('CREATE DATABASE telegraf');

@@ -1,6 +1,7 @@
 /**
- * Real members for a test file. The program is bundled once. A folder opened by a test or its `beforeEach` is removed
- * after the test, and one opened by a `beforeAll` after the file. Members that still run there are killed first.
+ * Real members for a test file. The program is bundled once. Folders opened by a test or its `beforeEach` are removed
+ * after the test. Those opened by a `beforeAll` are removed after the whole file. Any members still running in them are
+ * killed first.
  */
 import { spawnSync } from 'node:child_process';
 import { afterAll, afterEach, beforeAll, onTestFinished, TestRunner, vi } from 'vitest';
@@ -8,11 +9,11 @@ import type { MemberApi } from './member-api.ts';
 import { bundleMember, memberFolder, startMember, type MemberFolder, type MemberProcess } from './member-process.ts';
 
 export interface Members {
-  /** Path of the bundled kapacitord. */
+  /** Path to the bundled kapacitord. */
   readonly program: string;
-  /** A configuration with free ports. `extra` is TOML that is added at the end. */
+  /** A configuration with free ports. `extra` is TOML to append. */
   folder(extra?: string): Promise<MemberFolder>;
-  /** Resolves when the member listens. If the member exits before that, rejects with its log. */
+  /** Resolves once the member is listening. If it exits first, rejects with its log. */
   start(
     folder: MemberFolder,
     args?: readonly string[],
@@ -38,7 +39,7 @@ interface Ended {
 
 /** Call this once at the top of the file. */
 export function useMembers(): Members {
-  // Processes are slow on a busy machine, so the limit is only reached if something hangs.
+  // Processes are slow on a busy machine, so the timeout is high enough that only a hang reaches it.
   vi.setConfig({ testTimeout: 60_000, hookTimeout: 60_000 });
   let program = '';
   const open = new Map<MemberFolder, MemberProcess[]>();

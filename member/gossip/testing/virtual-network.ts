@@ -22,7 +22,7 @@ interface StreamEnd {
 
 export interface NetworkOptions {
   readonly seed: number;
-  /** Each packet and each part of a stream is delayed by a time in this range. */
+  /** Each packet and stream chunk gets a delay in this range. */
   readonly latencyMs?: readonly [min: number, max: number];
   /** The fraction of packets that are lost, from 0 to 1. */
   readonly loss?: number;
@@ -116,7 +116,7 @@ export class VirtualNetwork {
     return request;
   }
 
-  /** Ends the member without notice and closes its port, like a killed process. */
+  /** Terminates the member without warning and closes its port, like a killed process. */
   kill(member: VirtualMember): void {
     member.state = 'dead';
     for (const [key, far] of this.#streams) {
@@ -252,7 +252,7 @@ export class VirtualNetwork {
     }
   }
 
-  /** Parts of a stream arrive in the order in which they were sent. If the link is cut, they never arrive. */
+  /** Stream chunks arrive in the order they were sent. If the link is cut, they never arrive. */
   #onStream(near: VirtualMember, stream: StreamId, happening: (far: StreamEnd) => GossipInput): void {
     const key = this.#key(near, stream);
     const far = this.#streams.get(key);

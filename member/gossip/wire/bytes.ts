@@ -1,8 +1,8 @@
 /** Helpers for byte strings. */
 
 /**
- * The nil byte string. The protocol distinguishes it from an empty one, so the writer compares with this object.
- * Readers treat both alike.
+ * The nil byte string. The protocol distinguishes it from an empty one, so the writer checks for this exact object.
+ * Readers treat both the same.
  */
 export const nilBytes: Uint8Array = new Uint8Array(0);
 

@@ -1,11 +1,11 @@
-/** Several whole messages in one packet. */
+/** Packs several complete messages into one packet. */
 import { assert } from '../../base/assert.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { ByteSink } from './bytes.ts';
 import { typeByte } from './message-type.ts';
 import type { RejectReason } from './reject-reason.ts';
 
-/** Additional bytes for each part, and for the compound as a whole. */
+/** Overhead in bytes for each part, and for the compound as a whole. */
 export const compoundPartOverhead = 2;
 export const compoundHeaderOverhead = 2;
 
@@ -28,7 +28,7 @@ export interface CompoundReading {
   readonly missing: number;
 }
 
-/** `body` is everything after the type byte. Reading ends at the first incomplete part. */
+/** `body` is everything after the type byte. Reading stops at the first incomplete part. */
 export function readCompound(body: Uint8Array): Result<CompoundReading, RejectReason> {
   const count = body[0];
   if (count === undefined) return err('truncated');

@@ -73,14 +73,14 @@ export function lzwCompress(plain: Uint8Array): Uint8Array {
   return bits.done();
 }
 
-/** How many more bytes may be unpacked from a received packet. All its layers and parts share this budget. */
+/** How many more bytes may be decompressed from a received packet. All its layers and parts share this budget. */
 export interface PlainBudget {
   bytes: number;
 }
 
 /**
- * Returns the unpacked bytes. Bytes after the end code are ignored. Invalid input gives an error (`lzw` or
- * `too-large`), never an exception. Bytes unpacked before the error still count towards the budget.
+ * Returns the decompressed bytes. Bytes after the end code are ignored. Invalid input returns an error (`lzw` or
+ * `too-large`) and never throws. Bytes decompressed before the error still count towards the budget.
  */
 export function lzwDecompress(packed: Uint8Array, budget: PlainBudget): Result<Uint8Array, RejectReason> {
   const sink = new ByteSink(Math.min(budget.bytes, 4 * packed.length) + 1);

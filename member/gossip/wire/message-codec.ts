@@ -81,7 +81,7 @@ export function readPacketMessage(packet: Uint8Array): Result<PacketMessage, Rej
   const kind = packetKinds.get(type);
   if (kind === undefined) return err('unsupported-type');
   const reader = new MsgpackReader(packet, 1);
-  // The kind and the map belong together, but the compiler can't see that.
+  // The map always matches the kind, but the compiler can't infer that.
   const message = { kind, ...packetMaps[kind].read(reader) } as PacketMessage;
   return reader.failure === null ? ok(message) : err(reader.failure);
 }

@@ -1,4 +1,4 @@
-/** The first byte of every message and layer. Only encrypted packets over UDP have no such byte. */
+/** The first byte of every message and layer, except for encrypted UDP packets, which have no type byte. */
 export const typeByte = {
   ping: 0,
   'indirect-ping': 1,

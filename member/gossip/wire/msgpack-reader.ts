@@ -4,8 +4,8 @@ import type { RejectReason } from './reject-reason.ts';
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
 /**
- * Reads the old and the new MessagePack format from untrusted bytes. It never throws. `failure` is the first error, and
- * from then on every read returns a zero value.
+ * Reads both the old and new MessagePack formats from untrusted bytes. Never throws. `failure` holds the first error,
+ * after which every read returns a zero value.
  */
 export class MsgpackReader {
   readonly #bytes: Uint8Array;
@@ -81,7 +81,8 @@ export class MsgpackReader {
       if (items !== null) pending += items;
       else if (isMap(type)) pending += 2 * this.#mapLengthOf(type);
       else this.#skipScalar(type);
-      // Every value takes at least one byte. So if more values are announced than there are bytes, data is missing.
+      // Every value takes at least one byte, so the input is truncated if it declares more values than there are bytes
+      // left.
       if (pending > this.#bytes.length - this.#offset) this.#fail('truncated');
     }
   }

@@ -45,7 +45,7 @@ export function writePacket(envelope: Envelope, message: Uint8Array, hasCrc: boo
 }
 
 export interface PacketReading {
-  /** In the order in which they appear in the packet. */
+  /** In the order they appear in the packet. */
   readonly messages: readonly PacketMessage[];
   /** One reason for each part that could not be read. */
   readonly rejections: readonly RejectReason[];

@@ -1,4 +1,4 @@
-/** Why something from the network could not be read. The test vectors use the same words. */
+/** Why data from the network could not be parsed. The test vectors use the same names. */
 export type RejectReason =
   | 'empty'
   | 'truncated'

@@ -1,6 +1,6 @@
 /**
- * Reads a stream's single message while its bytes arrive. Each byte is parsed only once, so a message that arrives
- * slowly costs no more than one that arrives at once.
+ * Reads a stream's single message as its bytes arrive. Each byte is parsed only once, so a message that trickles in
+ * costs no more than one that arrives in one piece.
  */
 import { nilBytes, ByteSink, concatBytes } from './bytes.ts';
 import { open } from './encryption.ts';
@@ -18,7 +18,7 @@ import { limits } from '../settings.ts';
 export type StreamReading =
   | { readonly kind: 'incomplete' }
   | { readonly kind: 'message'; readonly message: StreamMessage }
-  /** `isAnswered` means that the error is in the outer layers and that the other side must be told about it. */
+  /** `isAnswered` means that the error is in the outer layers and must be reported to the peer. */
   | { readonly kind: 'rejected'; readonly reason: RejectReason; readonly isAnswered: boolean };
 
 const incomplete: StreamReading = { kind: 'incomplete' };
@@ -31,8 +31,8 @@ export class StreamReader {
   #next: 'label' | 'frame' | 'compression' | 'message';
   #received = new ByteSink();
   /**
-   * True if the message is complete and can't grow, whatever else arrives. This is the case after decryption or
-   * decompression.
+   * True once the message has been decrypted or decompressed. It is then complete and can't grow, even if more bytes
+   * arrive.
    */
   #isWhole = false;
   #body: SyncBody | null = null;
@@ -43,12 +43,12 @@ export class StreamReader {
     this.#next = isFromDialler ? 'label' : 'frame';
   }
 
-  /** Number of bytes stored for the incomplete message. */
+  /** Number of bytes buffered for the incomplete message. */
   get buffered(): number {
     return this.#received.length;
   }
 
-  /** Whether the reader is in the middle of a full sync. The number of full syncs at the same time is limited. */
+  /** Whether the reader is in the middle of a full sync. The number of concurrent full syncs is limited. */
   get isInFullSync(): boolean {
     return this.#body !== null;
   }
@@ -183,7 +183,7 @@ function finish(reader: MsgpackReader, message: StreamMessage): StreamReading {
   return reader.failure === null ? { kind: 'message', message } : unfinished(reader, reader.offset);
 }
 
-/** If the map is incomplete, more bytes may complete it. Any other error is final. */
+/** A truncated map may still be completed by later bytes. Any other error is fatal. */
 function unfinished(reader: MsgpackReader, bytesSoFar: number): StreamReading {
   const reason = reader.failure ?? 'truncated';
   if (reason !== 'truncated') return rejected(reason, false);

@@ -1,6 +1,6 @@
 /**
- * Maps with fixed keys. All messages consist of such maps. The keys are written in ascending byte order. When reading,
- * they may come in any order. Unknown keys are skipped, and the values of missing ones are zero.
+ * Maps with fixed keys, which all messages are built from. Keys are written in ascending byte order but accepted in any
+ * order. Unknown keys are skipped, and missing keys get zero values.
  */
 import { nilBytes } from './bytes.ts';
 import type { MsgpackReader } from './msgpack-reader.ts';
@@ -57,7 +57,7 @@ export class WireMap<Values extends object> {
     this.#byKey = new Map(this.#fields.map((field) => [field.key, field]));
   }
 
-  /** If the bytes are invalid, the reader has a `failure` afterwards. */
+  /** Sets the reader's `failure` if the bytes are invalid. */
   read(reader: MsgpackReader): Values {
     const values = Object.fromEntries(this.#fields.map(({ name, format }) => [name, format.zero]));
     reader.map((key) => {

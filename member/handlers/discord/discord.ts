@@ -11,7 +11,7 @@ import * as script from '../script.ts';
 import { enabled, globalWithState, overridable, urlWhenEnabled, workspace } from '../section-fields.ts';
 import { workspaceOf } from '../workspaces.ts';
 
-/** Discord refuses longer messages. */
+/** Discord rejects longer messages. */
 const longest = { title: 256, description: 4096 } as const;
 
 export const discord = alertService({
@@ -89,7 +89,7 @@ export const discord = alertService({
         options['avatar-url'] || workspace['avatar-url'],
       ];
       const body = {
-        // Discord refuses empty values. If they are omitted, it shows the webhook's own name and picture.
+        // Discord rejects empty values. If they are omitted, it shows the webhook's own name and avatar.
         ...(username === '' ? {} : { username }),
         ...(avatar === '' ? {} : { avatar_url: avatar }),
         embeds: [embed],

@@ -1,4 +1,4 @@
-/** `pagerduty`: sends an event through version 1 of PagerDuty's API, which does not accept events of level INFO. */
+/** `pagerduty`: sends an event through version 1 of PagerDuty's API, which does not accept INFO events. */
 import { secret, text } from '../../base/config-fields.ts';
 import { single } from '../../base/config-section.ts';
 import { err, ok } from '../../base/result.ts';

@@ -82,7 +82,7 @@ export const pagerduty2 = alertService({
         ...head,
         event_action: 'trigger',
         images: null,
-        // A link without a text shows its address instead.
+        // A link with no text shows its URL instead.
         links: links.length === 0 ? null : addresses.map((href, index) => ({ href, text: labels[index] || href })),
         client: 'kapacitor',
         client_url: apiUrl,
@@ -119,7 +119,7 @@ export const pagerduty2 = alertService({
   accepted: [200, 202],
 });
 
-/** Always writes nine decimals for the seconds. */
+/** Always writes the seconds with nine decimal places. */
 function withNanoseconds(timeNs: bigint): string {
   const [seconds = '', fraction = ''] = formatRfc3339(timeNs).slice(0, -1).split('.');
   return `${seconds}.${fraction.padEnd(9, '0')}Z`;

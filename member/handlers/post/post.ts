@@ -27,7 +27,7 @@ const schema = {
 };
 type PostOptions = option.ReadOptions<typeof schema>;
 
-/** The endpoints to which handlers and `httpPost` nodes can post. */
+/** The endpoints that handlers and `httpPost` nodes can post to. */
 const section = repeating(
   {
     endpoint: text('A name of your choice. Scripts and handlers refer to it.', '', always),
@@ -94,7 +94,7 @@ export const post: ServiceKind<'httppost', typeof section> = {
       })),
       captureResponse: script.switchOn('capture-response'),
       timeout: script.span('timeout'),
-      // Accepted, but without effect, as in 1.5.4.
+      // Accepted but ignored, as in 1.5.4.
       skipSSLVerification: script.withoutArguments,
     },
     problem: (options) =>

@@ -80,7 +80,7 @@ export const pushover = alertService({
   }),
 });
 
-/** Pushover's priority for each level, from silent to a sound that wakes people. */
+/** Pushover's priority for each level, from silent to loud enough to wake someone. */
 const priorities: ReadonlyMap<string, string> = new Map([
   ['OK', '-2'],
   ['INFO', '-1'],

@@ -1,4 +1,4 @@
-/** `snmptrap`: sends an SNMP trap, version 2c. Receivers do not acknowledge traps, so nobody notices a lost one. */
+/** `snmptrap`: sends an SNMP trap, version 2c. Receivers do not acknowledge traps, so a lost trap goes undetected. */
 import { int, needed, secret, text } from '../../base/config-fields.ts';
 import { single } from '../../base/config-section.ts';
 import { err, ok, type Result } from '../../base/result.ts';
@@ -86,7 +86,7 @@ const types: ReadonlyMap<string, { readonly type: TrapVariable['type']; readonly
     ['t', { type: 'timeticks', range: [0n, 2n ** 32n - 1n] }],
   ]);
 
-/** Numbers that are too large are refused. Kapacitor 1.5.4 would cut off their upper bits. */
+/** Numbers that are too large are rejected. Kapacitor 1.5.4 would discard their high bits. */
 function variableOf({ oid, type, value }: TrapData): Result<TrapVariable, string> {
   const known = types.get(type);
   if (known === undefined) return err(`Snmptrap Datatype not known: ${type}`);

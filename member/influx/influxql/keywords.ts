@@ -6,7 +6,7 @@ const keywords = new Set(
   USER USERS VALUES WHERE WITH WRITE`.split(/\s+/),
 );
 
-/** Whether InfluxQL accepts this word as a name only in quotes. */
+/** Whether this word must be quoted to be used as an InfluxQL identifier. */
 export function isKeyword(word: string): boolean {
   return keywords.has(word.toUpperCase());
 }

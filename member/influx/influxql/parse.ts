@@ -1,7 +1,7 @@
 /**
- * Parses the part of InfluxQL that batch queries need: SELECT statements as in 1.5.4, without subqueries and without
- * `tz()`. Has no side effects. Function arguments are left to the InfluxDB that runs the query. Error messages are
- * worded as in the original.
+ * Parses the subset of InfluxQL that batch queries need: SELECT statements as in 1.5.4, without subqueries or `tz()`.
+ * Has no side effects. Checking function arguments is left to the InfluxDB server that runs the query. Error messages
+ * are worded as in the original.
  */
 import { parseDuration } from './duration.ts';
 import { scanRegex, scanToken, skipBlank } from './scan.ts';
@@ -333,7 +333,7 @@ class Parser {
     return true;
   }
 
-  /** Reads the symbol if it comes next, without a space in front. */
+  /** Consumes the symbol if it comes next, with no leading space. */
   private takeAt(symbol: string): boolean {
     return skipBlank(this.text, this.at) === this.at && this.take(symbol);
   }
@@ -381,7 +381,7 @@ function operatorOf({ kind, text }: Token): Operator | undefined {
   return Object.hasOwn(precedence, text) ? (text as Operator) : undefined;
 }
 
-/** Finds an operator whose result is a boolean, which a column can't contain. */
+/** Finds an operator that returns a boolean. These operators aren't allowed in a column. */
 function comparison(expression: Expression): Operator | undefined {
   if (expression.kind === 'paren') return comparison(expression.inner);
   if (expression.kind === 'call') {

@@ -1,4 +1,4 @@
-/** Prints what `parse.ts` has read, so that InfluxDB understands it the same way. */
+/** Prints a statement parsed by `parse.ts` so that InfluxDB interprets it the same way. */
 import { formatFloatPlain } from '../../base/plain-float.ts';
 import { formatDuration } from './duration.ts';
 import { isKeyword } from './keywords.ts';
@@ -52,7 +52,7 @@ export function printExpression(expression: Expression): string {
   }
 }
 
-/** InfluxQL has no exponents. 1.5.4 rounds to three decimals, but here the value stays exact. */
+/** InfluxQL has no exponent notation. 1.5.4 rounds to three decimal places, but here the value stays exact. */
 function printNumber(value: number): string {
   const text = formatFloatPlain(value);
   return text.includes('.') ? text : `${text}.0`;

@@ -40,7 +40,7 @@ export class RangeQuery {
     this.condition = conditionText(statement.condition);
   }
 
-  /** As in 1.5.4, the grouping in the text is ignored. Only the node's own settings apply. */
+  /** As in 1.5.4, any grouping in the query text is ignored. Only the node's own settings apply. */
   static parse(text: string): Result<RangeQuery, string> {
     const parsed = parseSelect(text);
     return parsed.ok ? ok(new RangeQuery(parsed.value, { dimensions: [], fill: undefined })) : err(parsed.error);

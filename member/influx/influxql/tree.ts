@@ -22,7 +22,7 @@ export interface SelectField {
   readonly alias: string;
 }
 
-/** Has either a name or a pattern. An empty part means that the query does not contain it. */
+/** Has either a name or a pattern. Parts that the query omits are empty. */
 export interface Measurement {
   readonly database: string;
   readonly retentionPolicy: string;

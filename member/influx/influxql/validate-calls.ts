@@ -31,8 +31,8 @@ const goTypes: Readonly<Record<Expression['kind'], string>> = {
 };
 
 /**
- * Says what is wrong with a statement's functions. Unlike in 1.5.4, nested functions don't need `GROUP BY time` in the
- * text, because the node's `groupBy` adds it.
+ * Validates a statement's function calls and returns any error. Unlike in 1.5.4, nested functions don't need `GROUP BY
+ * time` in the query text, because the node's `groupBy` adds it.
  */
 export function callProblem(statement: SelectStatement): Problem {
   const distinct = distinctProblem(statement);
@@ -57,7 +57,7 @@ function distinctProblem({ fields }: SelectStatement): Problem {
   return `distinct function ${call.expression.args.length === 0 ? 'requires at least' : 'can only have'} one argument`;
 }
 
-/** Returns the outermost calls, without those inside other calls. */
+/** Returns only the outermost calls, not nested ones. */
 function outerCalls(expression: Expression): readonly CallExpression[] {
   if (expression.kind === 'call') return [expression];
   if (expression.kind === 'paren') return outerCalls(expression.inner);

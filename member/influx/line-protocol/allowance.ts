@@ -1,10 +1,10 @@
 /**
- * Limits the memory for one request body. A short string can need a lot of memory, because each new measurement, field
- * or type begins a block or a column. Code deducts the memory that it needs from the allowance before using it. If the
- * allowance is used up, the body is refused.
+ * Limits the memory used for one request body. A short string can need a lot of memory, because each new measurement,
+ * field or type starts a block or a column. Callers deduct memory from the allowance before allocating it. If the
+ * allowance runs out, the body is rejected.
  */
 
-/** Estimated bytes. A normal body needs about as much memory as its length. */
+/** In bytes (estimated). A typical body needs roughly its own size in memory. */
 const bodyAllowance = 256 * 1024 * 1024;
 /**
  * Maximum number of fields in one line, or in one measurement within a body. Even Telegraf's largest plugins have only
@@ -15,7 +15,7 @@ export const maxFields = 10_000;
 /** Approximate size of each object, without its rows. */
 export const costs = { block: 1_000, column: 300, series: 250, measurement: 1_500, field: 400 } as const;
 
-/** Thrown inside the parser, which turns it into the error for the body. */
+/** Thrown inside the parser, which catches it and returns an error for the whole body. */
 export class BodyTooCostly extends Error {}
 
 export class Allowance {

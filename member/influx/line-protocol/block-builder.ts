@@ -24,7 +24,7 @@ export class BlockBuilder {
   private readonly allowance: Allowance;
   /** Indexed by the field's number in the measurement. */
   private readonly columns: (ColumnBuilder | undefined)[] = [];
-  /** The numbers of the fields that have a column. */
+  /** The indexes of the fields that have a column. */
   private readonly used: number[] = [];
   private capacity: number;
   private seconds: Float64Array;
@@ -47,7 +47,7 @@ export class BlockBuilder {
   }
 
   /**
-   * The column for a value in the current row. Undefined if earlier rows have another type or there is no room for
+   * The column for a value in the current row. Undefined if earlier rows have a different type or there is no room for
    * another column. The block must then end before this row.
    */
   column(field: number, type: FieldType): ColumnBuilder | undefined {
@@ -67,7 +67,7 @@ export class BlockBuilder {
     return made;
   }
 
-  /** Ends the row after its fields have been set. */
+  /** Finishes the row once its fields have been set. */
   endRow(tagId: number, seconds: number, nanos: number): void {
     const row = this.rows;
     this.seconds[row] = seconds;

@@ -1,4 +1,4 @@
-/** Bytes with a meaning in line protocol. */
+/** Bytes that have special meaning in line protocol. */
 export const space = 0x20;
 export const comma = 0x2c;
 export const equals = 0x3d;
@@ -14,7 +14,7 @@ export function isDigit(byte: number): boolean {
   return byte >= 0x30 && byte <= 0x39;
 }
 
-/** Whitespace that the original skips before a line and its parts. */
+/** Whitespace that the original skips at the start of a line and before each part of it. */
 export function isBlank(byte: number | undefined): boolean {
   return byte === space || byte === 0x09 || byte === 0;
 }

@@ -4,7 +4,7 @@ import { viewOf } from './same-bytes.ts';
 /** A field name in a measurement, as bytes for comparison and as text. */
 export interface KnownField {
   readonly name: string;
-  /** Its bytes as written in a line. Undefined if it can only be written with escapes. */
+  /** The name's bytes as they appear in a line. Undefined if the name needs escaping. */
   readonly bytes: DataView | undefined;
 }
 

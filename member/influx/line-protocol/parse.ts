@@ -1,6 +1,6 @@
 /**
- * Converts line protocol to blocks, directly from the bytes of a request, without a string for each token or an object
- * for each point.
+ * Parses line protocol into blocks directly from the request bytes, without allocating a string per token or an object
+ * per point.
  *
  * `LineProtocolParser` lives as long as its member, and remembers the series and field names that it has seen. Lines in
  * common forms are read in a single pass. Any other line (with escapes, quotes in names, exponents, huge numbers or
@@ -29,19 +29,19 @@ export interface ParseRequest {
   readonly database: string;
   readonly retentionPolicy: string;
   readonly precision: Precision;
-  /** The time for lines without one, in nanoseconds since 1970. */
+  /** The default timestamp for lines that have none, in nanoseconds since 1970. */
   readonly nowNs: bigint;
 }
 
 /** When the table has more series than this, most of them are probably no longer used, so a new table replaces it. */
 const defaultSeriesLimit = 1_000_000;
-/** The same limit for the table's memory in bytes, because keys may be long. */
+/** A corresponding limit on the table's size in bytes, because keys may be long. */
 const defaultSeriesBytesLimit = 400_000_000;
 /** With more fields than this, names are looked up instead of being compared one by one. */
 const comparedFields = 64;
 /** How many bytes of an invalid line are quoted in the error response. */
 const quotedLineLimit = 16_384;
-/** When a body's errors are this long, the rest of the body is not read. */
+/** Parsing stops once a body's error messages reach this length. */
 const errorsLimit = 262_144;
 /** Typical length of a line in bytes, to estimate the number of rows in a body. */
 const typicalLineBytes = 100;
@@ -144,8 +144,8 @@ export class LineProtocolParser {
     this.view = noView;
     this.blocks = [];
     // Creates a new `Map` instead of clearing the old one. When a `Map` is cleared, its old internal table points to
-    // the new one. As soon as one of these tables is in the old generation, minor garbage collections keep all later
-    // tables, each with its rows.
+    // the new one. Once any of these tables reaches the old generation, all later tables and their rows survive minor
+    // garbage collections.
     this.builders = new Map();
     this.current = undefined;
     if (errors.length > 0) return err(errors.join('\n'));
@@ -159,8 +159,8 @@ export class LineProtocolParser {
   // ---- common forms of lines ----
 
   /**
-   * Reads the line at `position` and moves past it. Returns false, without lasting changes, if the line is not in a
-   * common form.
+   * Reads the line at `position` and advances past it. If the line is not in a common form, returns false with no
+   * lasting side effects.
    */
   private readCommonLine(): boolean {
     const start = this.position;
@@ -313,8 +313,7 @@ export class LineProtocolParser {
   }
 
   /**
-   * Reads a number with at most 15 digits and at most one dot between them. If an `i` follows, the number is an
-   * integer.
+   * Reads a number with at most 15 digits and an optional decimal point between them. An `i` suffix marks an integer.
    */
   private readNumber(builder: BlockBuilder, field: number): boolean {
     const buffer = this.buffer;
@@ -388,7 +387,7 @@ export class LineProtocolParser {
     return true;
   }
 
-  /** Reads the time, if there is one, and the newline. */
+  /** Reads the optional timestamp and the newline. */
   private readTime(): boolean {
     const buffer = this.buffer;
     let i = this.position;
@@ -410,7 +409,7 @@ export class LineProtocolParser {
     const point = Math.max(start, i - fraction);
     for (let k = start; k < point; k++) seconds = seconds * 10 + ((buffer[k] ?? 0) - 0x30);
     for (let k = point; k < i; k++) nanos = nanos * 10 + ((buffer[k] ?? 0) - 0x30);
-    // Times in the last seconds of the valid range take the slow path, which checks them exactly.
+    // Timestamps in the last few seconds of the valid range take the slow path, which checks them exactly.
     if (seconds > 9_223_372_035) return false;
     this.seconds = seconds;
     this.nanos = nanos * (nanosPerUnit[this.precision] ?? 1);
@@ -475,7 +474,7 @@ export class LineProtocolParser {
     if (known !== undefined) return known;
     const count = measurement.fields.length;
     if (count >= maxFields) this.isTooWide = true;
-    // Earlier bodies may already have added the maximum number of fields, and this body may add as many again.
+    // The limit is doubled because earlier bodies and this body may each add the maximum number of fields.
     if (count >= 2 * maxFields)
       throw new BodyTooCostly(`measurement '${measurement.name.slice(0, 100)}' has more than ${maxFields} fields`);
     this.allowance.take(costs.field);
@@ -536,11 +535,11 @@ function put(builder: BlockBuilder, field: number, type: FieldType, value: Field
   return true;
 }
 
-/** These are all exact as doubles. */
+/** All of these can be represented exactly as doubles. */
 const powersOfTen: readonly number[] = [
   1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15,
 ];
 
-/** How many digits of a time are fractions of a second. -1 if the unit is longer than a second. */
+/** The number of sub-second digits in a timestamp. -1 if the unit is longer than a second. */
 const fractionDigits: Readonly<Record<Precision, number>> = { n: 9, u: 6, ms: 3, s: 0, m: -1, h: -1 };
 const nanosPerUnit: Readonly<Record<Precision, number>> = { n: 1, u: 1000, ms: 1_000_000, s: 1, m: 1, h: 1 };

@@ -4,7 +4,10 @@ import { RecentTexts } from './recent-texts.ts';
 
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
 
-/** Uses few different bytes, so that strings repeat and collide. Includes incomplete sequences and single high bytes. */
+/**
+ * Uses only a few distinct bytes, so that strings repeat and collide. Includes incomplete sequences and lone high
+ * bytes.
+ */
 const bytes = fc.array(fc.constantFrom(0x61, 0x62, 0x20, 0xc3, 0xa9, 0xe9, 0xff, 0x80), { maxLength: 70 });
 
 test('a text always matches its bytes, whatever was read before', () => {

@@ -5,13 +5,13 @@ const longestKept = 64;
 const places = 1024;
 
 /**
- * Caches recently read strings by their bytes. Values of string fields often repeat. A cached one needs no decoding, and
- * all blocks share it.
+ * Caches recently read strings, keyed by their bytes. String field values often repeat. A cached string needs no
+ * decoding, and all blocks share it.
  */
 export class RecentTexts {
   private readonly texts: string[] = Array.from({ length: places }, () => '');
 
-  /** The text of the bytes from `start` to `end - 1`, which need not be valid UTF-8. */
+  /** Decodes the bytes from `start` to `end - 1`, which need not be valid UTF-8. */
   read(buffer: Uint8Array, start: number, end: number): string {
     const length = end - start;
     if (length > longestKept) return textOf(buffer, start, end);
@@ -27,8 +27,8 @@ export class RecentTexts {
 }
 
 /**
- * Whether the bytes are this text in ASCII. Other strings never match, because a character from 0x80 to 0xFF takes two
- * bytes.
+ * Whether the bytes are the ASCII encoding of this text. Non-ASCII strings never match, because a character from 0x80
+ * to 0xFF takes two bytes.
  */
 function isTextOf(text: string, buffer: Uint8Array, start: number): boolean {
   for (let i = 0; i < text.length; i++) if (text.charCodeAt(i) !== buffer[start + i]) return false;

@@ -1,6 +1,6 @@
 /**
- * Reads one line with every escape, special case and error text of 1.5.4 (InfluxDB's `models` package). `parse.ts` uses
- * this for lines that its fast path can't read.
+ * Reads one line, reproducing every escape, special case and error message in 1.5.4 (InfluxDB's `models` package).
+ * `parse.ts` uses this for lines that its fast path can't handle.
  */
 import { byteOrder } from '../../base/byte-order.ts';
 import type { FieldType, FieldValue } from '../block.ts';
@@ -91,7 +91,7 @@ function scanKey(line: Uint8Array): Result<Key, string> {
     : ok({ end: name.value.end, starts: [] as readonly number[] });
   if (!tags.ok) return tags;
   const { end, starts } = tags.value;
-  // Checked before the tags are read, because they could fill the memory.
+  // Checked before the tags are read, because they could exhaust memory.
   if (end > maxKeyLength) return err(`max key length exceeded: ${end} > ${maxKeyLength}`);
   const pairs = starts.map((start, index) => {
     const stop = (starts[index + 1] ?? end + 1) - 1;
@@ -152,7 +152,7 @@ function scanTags(line: Uint8Array, start: number): Result<{ end: number; starts
   }
 }
 
-/** Checks the fields as the original does. Reading the values is a second pass with different rules. */
+/** Validates the fields as the original does. The values are read in a second pass, which has different rules. */
 function scanFields(line: Uint8Array, from: number): Result<{ start: number; end: number }, string> {
   let i = from;
   while (isBlank(line[i])) i++;
@@ -235,7 +235,7 @@ function unescapeTag(bytes: Uint8Array): string {
   return decodeUtf8(bytes).replaceAll('\\,', ',').replaceAll('\\ ', ' ').replaceAll('\\=', '=');
 }
 
-/** In names of measurements and fields, a backslash also escapes quotes. */
+/** In measurement and field names, a backslash also escapes quotes. */
 function unescapeName(bytes: Uint8Array): string {
   return decodeUtf8(bytes).replaceAll(/\\([," =])/g, '$1');
 }

@@ -10,7 +10,7 @@ export interface PointTime {
   readonly nanos: number;
 }
 
-/** `n`, `u`, `ms`, `s`, `m`, `h`. The original treats every other word as `n`. */
+/** `n`, `u`, `ms`, `s`, `m`, `h`. The original treats any other value as `n`. */
 export type Precision = 'n' | 'u' | 'ms' | 's' | 'm' | 'h';
 
 export function precisionOf(text: string): Precision {
@@ -29,7 +29,7 @@ export const precisionNs: Readonly<Record<Precision, bigint>> = {
 const minTimeNs = -9223372036854775806n;
 const maxTimeNs = 9223372036854775806n;
 
-/** The time after the fields. Undefined if there is none. Only spaces may follow. */
+/** Reads the timestamp after the fields. Undefined if there is none. Only spaces may follow it. */
 export function readTime(line: Uint8Array, from: number, precision: Precision): Result<PointTime | undefined, string> {
   let i = from;
   while (isBlank(line[i])) i++;
@@ -46,7 +46,7 @@ export function readTime(line: Uint8Array, from: number, precision: Precision): 
   return ok({ seconds: secondsOf(ns), nanos: nanosOf(ns) });
 }
 
-/** The time for lines without one: the current time in whole units of the precision. */
+/** The timestamp for lines that have none: the current time, truncated to the given precision. */
 export function defaultTime(nowNs: bigint, precision: Precision): PointTime {
   const ns = nowNs - (nowNs % precisionNs[precision]);
   return { seconds: secondsOf(ns), nanos: nanosOf(ns) };

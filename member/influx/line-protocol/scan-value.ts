@@ -7,7 +7,7 @@ import { comma, dot, isDigit, letterI, minus, quote, space } from './bytes.ts';
 const invalidNumber = err('invalid number');
 /** With this many digits or more, the original checks whether an integer fits into 64 bits. */
 const checkedIntLength = 19;
-/** With this many characters or more, it checks whether a float is in range. */
+/** With this many characters or more, the original checks whether a float is in range. */
 const checkedFloatLength = 25;
 
 /** Returns the index at which the number ends, or an error if there is no valid number. */
@@ -77,7 +77,7 @@ export function booleanOf(text: string): boolean | undefined {
   return booleans.get(text);
 }
 
-/** A value that `scanFields` has already checked. Undefined for an empty one, which is ignored. */
+/** Reads a value that `scanFields` has already validated. Returns undefined for an empty value, which is ignored. */
 export function readValue(bytes: Uint8Array): { type: FieldType; value: FieldValue } | undefined {
   if (bytes.length === 0) return undefined;
   const text = decodeUtf8(bytes);

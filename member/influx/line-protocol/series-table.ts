@@ -5,9 +5,9 @@ import { Measurement } from './measurement.ts';
 import { areSame, viewOf } from './same-bytes.ts';
 
 /**
- * Finds a line's series by the bytes of its key, without creating a string. It is a hash table with open addressing
- * that keeps the bytes for comparison. A key that is written in several ways (tags in another order) has an entry for
- * each, all with the same tag set.
+ * Looks up a line's series by the bytes of its key, without creating a string. This is an open-addressing hash table
+ * that stores the bytes for comparison. A key written in several ways (with tags in a different order) has one entry
+ * per variant, all with the same tag set.
  */
 export class SeriesTable {
   private readonly measurements = new Map<string, Measurement>();
@@ -18,7 +18,7 @@ export class SeriesTable {
   private pool = new Uint8Array(32 * 1024);
   private view = viewOf(this.pool);
   private hashes = new Int32Array(1024);
-  /** The entry that followed each entry last time. It is the first guess for the next line. */
+  /** For each entry, the one that followed it last time. Used as the first guess for the next line. */
   private followers = new Int32Array(1024);
   private slots = new Int32Array(4096).fill(-1);
   private count = 0;
@@ -94,7 +94,7 @@ export class SeriesTable {
     this.hashes[entry] = hash;
     const owner = this.measurement(measurement);
     this.measurementOf.push(owner);
-    // `slice` creates a list of the exact length. A list that grew with `push` has room for 17 elements.
+    // `slice` allocates an array of the exact length, whereas an array grown with `push` has capacity for 17 elements.
     this.tagIdOf[entry] = owner.tagTable.number(tagKeys, tagValues.slice());
     this.followers[entry] = entry;
     this.place(entry);

@@ -19,7 +19,7 @@ export interface LinePoint {
   readonly timeNs: bigint;
 }
 
-/** One line without its newline. The time is in units of `unitNs` nanoseconds. */
+/** Formats one line, without the newline. The timestamp is in units of `unitNs` nanoseconds. */
 export function formatLine(point: LinePoint, unitNs: bigint): string {
   let key = escaped(point.name, /[, ]/g);
   for (const tag of Object.keys(point.tags).sort(byteOrder)) {
@@ -32,7 +32,7 @@ export function formatLine(point: LinePoint, unitNs: bigint): string {
   return `${key} ${fields.join(',')} ${point.timeNs / unitNs}`;
 }
 
-/** A row as one line, with its time in nanoseconds. */
+/** Formats a row as one line, with its timestamp in nanoseconds. */
 export function formatRow(block: Block, row: number): string {
   const fields = block.fields.flatMap(({ name, column }): LineField[] => {
     const value = hasValue(column, row) ? column.values[row] : undefined;

@@ -8,9 +8,9 @@ import type { Rows, RowSelection } from './rows.ts';
 export interface BatchHeader {
   readonly name: string;
   readonly group: Group;
-  /** Tags of the whole batch. Its points may have additional ones. */
+  /** Tags shared by the whole batch. Individual points may have additional ones. */
   readonly tags: TagSet;
-  /** The batch's time: the end of the window, or the time of its newest point. */
+  /** The batch's timestamp: the end of the window, or the timestamp of its newest point. */
   readonly seconds: number;
   readonly nanos: number;
 }

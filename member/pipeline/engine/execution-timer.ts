@@ -4,15 +4,15 @@ import type { Millis } from '../../base/deadline.ts';
 const memory = 1000;
 
 /**
- * Measures the duration of some of the nodes' executions, without the time that their children take. The result for
- * each node is its highest moving average so far, in nanoseconds per point or batch, as in 1.5.4.
+ * Times a sample of node executions, excluding time spent in child nodes. The result for each node is its highest
+ * moving average so far, in nanoseconds per point or batch, as in 1.5.4.
  */
 export class ExecutionTimer {
   private readonly clock: () => Millis;
   private readonly interval: number;
   private countdown = 1;
   private isTiming = false;
-  /** Time spent in executions inside the one being timed. */
+  /** Time spent in executions nested inside the one being timed. */
   private nestedMs: Millis = 0;
 
   constructor(clock: () => Millis, interval: number) {

@@ -13,7 +13,9 @@ import type { RowField, Rows } from './rows.ts';
 
 /** The results of a list of expressions for some rows of a block. */
 export interface Evaluated {
-  /** The rows for which every expression succeeded, in order. Stored in the given `into`, or else in a new array. */
+  /**
+   * The rows for which every expression succeeded, in order. Stored in `into` if provided, otherwise in a new array.
+   */
   readonly selected: Int32Array;
   count: number;
   /**
@@ -21,7 +23,7 @@ export interface Evaluated {
    * The field's value then replaces the result.
    */
   readonly results: readonly RowField[];
-  /** The fields and tags that were read, each name once. */
+  /** The fields and tags that were read, with no duplicate names. */
   readonly references: readonly RowField[];
 }
 
@@ -33,7 +35,7 @@ interface Expression {
   readonly place: number;
   /** For each reference, the index of an earlier result with that name, or -1. */
   readonly earlier: readonly number[];
-  /** The columns of the expression's references in the current block. */
+  /** The columns in the current block that the expression refers to. */
   readonly columns: Column[];
 }
 
@@ -79,8 +81,8 @@ export class Expressions {
   }
 
   /**
-   * Calls `done` once, or several times in row order if a name means different things in different rows. `into` must
-   * have room for `count` rows. Without `into`, each call of `done` gets a new array.
+   * Calls `done` once, or several times in row order if a name resolves differently in different rows. `into` must have
+   * room for `count` rows. Without `into`, each call to `done` gets a new array.
    */
   evaluate(
     rows: Rows,
@@ -128,7 +130,7 @@ export class Expressions {
       if (expression === undefined) continue;
       this.readColumns(expression, rows, source, left, results, references);
       const compiled = expression.program.forColumns(expression.columns);
-      // All remaining rows have a value for every result, so later nodes need no check.
+      // All remaining rows have a value for every result, so downstream nodes don't need to check.
       const output = new OutputColumn(compiled.resultType, rows.length);
       left = compiled.map(expression.columns, source, left, output, kept, expression.run);
       source = kept;
@@ -162,10 +164,7 @@ export class Expressions {
     }
   }
 
-  /**
-   * Whether a name means different things in different rows, or will do so after a result with that name has been
-   * added.
-   */
+  /** Whether a name resolves differently in different rows, or will once a result with that name has been added. */
   private isMixed(rows: Rows, selected: Int32Array, count: number): boolean {
     const { expressions } = this;
     for (let i = 0; i < expressions.length; i++) {

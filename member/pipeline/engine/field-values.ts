@@ -4,8 +4,8 @@ import type { KeptPoint } from './kept-points.ts';
 import type { Rows } from './rows.ts';
 
 /**
- * A list with up to this many blocks keeps its length and is reused, because growing it again would take time. Longer
- * lists are discarded to free their memory.
+ * Lists of up to this many blocks are reused without shrinking, to avoid the cost of regrowing them. Longer lists are
+ * discarded to free their memory.
  */
 const keptBlocks = 64;
 
@@ -37,7 +37,7 @@ export class FieldValues {
   private blockOf: Int32Array;
   private blocks: (Rows | undefined)[] = [];
   private blockCount = 0;
-  /** The column of the last value. `columnNumbers` has the column's values if all of them are numbers. */
+  /** The column that the last value came from. `columnNumbers` holds the column's values if they are all numbers. */
   private column: Column | undefined;
   private columnNumbers: Float64Array | undefined;
   private readonly accepts: (type: ValueType) => boolean;
@@ -61,11 +61,11 @@ export class FieldValues {
     return this.missingBefore + this.missingAfter + this.refused.length + this.mistyped.length;
   }
 
-  /** Forgets the skipped points. Call this once they have been counted. */
+  /** Clears the record of skipped points. Call this once they have been counted. */
   forgetLeftOut(): void {
     this.missingBefore = 0;
     this.missingAfter = 0;
-    // Assigning to `length` takes time even if the array is already empty.
+    // Assigning to `length` has a cost even if the array is already empty.
     if (this.refused.length > 0) this.refused.length = 0;
     if (this.mistyped.length > 0) this.mistyped.length = 0;
   }
@@ -76,8 +76,8 @@ export class FieldValues {
   }
 
   /**
-   * Adds the column's value in this row. The row must have a value. The method reads it itself, because passing a
-   * number as an argument would allocate an object.
+   * Adds the column's value for this row, which must be present. The value is read here because passing a number as an
+   * argument would allocate an object.
    */
   add(column: Column, source: Rows, row: number): void {
     if (this.type !== column.type && !this.beginsWith(column.type)) return;
@@ -124,7 +124,7 @@ export class FieldValues {
     for (const [index, { rows, row }] of points.entries()) this.setSource(index, rows, row);
   }
 
-  /** Drops the values and the rows from which they were read. */
+  /** Releases the values and the rows they came from. */
   release(): void {
     this.forgetBlocks();
     this.reset();

@@ -1,4 +1,4 @@
-/** A node that remembers which groups it has seen. It ignores the deletion of groups that it has not seen. */
+/** A node that tracks which groups it has seen, and ignores deletions of any other group. */
 import { SeenGroups } from './group-states.ts';
 import type { Group } from './groups.ts';
 import { Machine } from './machine.ts';
@@ -31,6 +31,6 @@ export abstract class GroupMachine extends Machine {
     this.seen.addRows(rows.groups, selected, count, this.context.groups.size);
   }
 
-  /** Drops what the node keeps about a group that has ended. */
+  /** Discards the node's state for a group that has ended. */
   protected forget(_group: Group): void {}
 }

@@ -26,7 +26,7 @@ export function groupingOf(dimensions: readonly ScriptValue[], excluded: readonl
   };
 }
 
-/** The maximum length of a series key in InfluxDB. The tags of a point can't be longer than this in total. */
+/** The maximum length of a series key in InfluxDB. The combined length of a point's tags can't exceed it. */
 const longestKey = 65_535;
 
 /** Returns the original's error for invalid dimensions, or our own error for names that are too long. */
@@ -57,7 +57,7 @@ export function dimensionsFor(grouping: Grouping, keys: readonly string[]): Dime
 
 const unknown = -1;
 
-/** Finds the group of each row by the number of its tag set. The group is cached for each tag set and measurement. */
+/** Looks up each row's group by its tag set ID. The group is cached per tag set and measurement. */
 export class Grouper {
   private readonly groups: GroupTable;
   private readonly grouping: Grouping;

@@ -17,7 +17,7 @@ export const noDimensions: Dimensions = { tagNames: [], byName: false };
 /** A group of points. Within a run, groups with the same `id` are the same group and have the same number. */
 export class Group {
   readonly number: number;
-  /** The number of the group's tag set in the run's tag table. */
+  /** The ID of the group's tag set in the run's tag table. */
   readonly tagId: number;
   private readonly space: GroupSpace;
 
@@ -31,7 +31,7 @@ export class Group {
     return this.space.dimensions;
   }
 
-  /** Values of the grouping tags. A missing tag has an empty string, as in 1.5.4. */
+  /** Values of the grouping tags. A missing tag becomes an empty string, as in 1.5.4. */
   get tags(): TagSet {
     return this.space.tags.at(this.tagId);
   }
@@ -59,7 +59,7 @@ export class GroupSpace {
   readonly tags: TagTable;
   /** Tag names in byte order, without duplicates. */
   readonly keys: readonly string[];
-  /** Indexed by the number of the group's tag set in the run's table. */
+  /** Indexed by the ID of the group's tag set in the run's table. */
   readonly groups: (Group | undefined)[] = [];
 
   constructor(name: string, dimensions: Dimensions, tags: TagTable) {
@@ -70,7 +70,7 @@ export class GroupSpace {
   }
 }
 
-/** Numbers the groups in a run. Group 0 is for points that are not grouped. */
+/** Assigns a number to each group in a run. Group 0 is for ungrouped points. */
 export class GroupTable {
   /** Contains the groups' tags and every tag set that nodes create. */
   readonly tags = new TagTable();
@@ -80,7 +80,7 @@ export class GroupTable {
   /** The space of the last batch that was not grouped by measurement, and the keys of that batch's tags. */
   private batchSpace: GroupSpace | undefined;
   private batchKeys: readonly string[] = [];
-  /** The last arguments of `of` and the space found for them. Consecutive points usually need the same space. */
+  /** Caches the last arguments to `of` and the resulting space. Consecutive points usually need the same space. */
   private lastName = '';
   private lastDimensions: Dimensions | undefined;
   private lastSpace: GroupSpace | undefined;
@@ -99,7 +99,7 @@ export class GroupTable {
     return group;
   }
 
-  /** The group of a point. */
+  /** Returns the group that a point belongs to. */
   of(name: string, tags: TagSet, dimensions: Dimensions): Group {
     let space = this.lastDimensions === dimensions && this.lastName === name ? this.lastSpace : undefined;
     if (space === undefined) {
@@ -115,7 +115,7 @@ export class GroupTable {
     return this.ofTags(space, tags.keys, tags.values);
   }
 
-  /** The group of a point with these tags. Only the tags in the group's dimensions are used. */
+  /** Returns the group for a point with these tags. Only the tags in the group's dimensions are used. */
   ofTags(space: GroupSpace, keys: readonly string[], values: readonly string[]): Group {
     if (areEqual(space.keys, keys)) return this.inSpace(space, this.tags.number(space.keys, values));
     spend(keyWork * space.keys.length);
@@ -126,7 +126,7 @@ export class GroupTable {
     return this.inSpace(space, this.tags.number(space.keys, own));
   }
 
-  /** The group of a batch. The batch's tags are the group's dimensions. */
+  /** Returns the group that a batch belongs to. The batch's tags are the group's dimensions. */
   ofBatch(name: string, tags: TagSet, byName: boolean): Group {
     const own = this.tags.has(tags) ? tags : this.tags.intern(tags.keys, tags.values);
     if (byName) return this.inSpace(this.space(name, { tagNames: own.keys, byName }), own.id);

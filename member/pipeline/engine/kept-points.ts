@@ -1,6 +1,6 @@
 /**
- * Some nodes keep points of each group until later points arrive. A kept point holds its whole block in memory, so a
- * few inactive groups could hold many blocks. Therefore all kept points are copied into new blocks from time to time.
+ * Some nodes keep points from each group until later points arrive. A kept point pins its whole block in memory, so a
+ * few inactive groups could pin many blocks. To prevent that, all kept points are periodically copied into new blocks.
  */
 import { assert } from '../../base/assert.ts';
 import type { Rows } from './rows.ts';

@@ -1,7 +1,7 @@
 /**
- * Finds what the names in a lambda refer to in a block. Each name is looked up first as a field, then as a tag, and
- * then as the result of an earlier expression in the same node. `time` is the row's time. If a row has both a field and
- * a tag with the same name, using that name is an error for this row.
+ * Resolves the names in a lambda against a block. Each name is looked up first as a field, then as a tag, and then as
+ * the result of an earlier expression in the same node. `time` is the row's timestamp. If a row has both a field and a
+ * tag with the same name, using that name is an error for that row.
  */
 import type { Column } from '../../tick/lambda/column.ts';
 import { fieldOf, isPresent } from './rows.ts';
@@ -9,13 +9,13 @@ import type { Rows } from './rows.ts';
 
 const missing: Column = { type: 'missing', values: [] };
 
-/** A name can mean different things in different rows of a block. Those rows must be evaluated separately. */
+/** A name can resolve differently in different rows of a block. Those rows must be evaluated separately. */
 export const mixed = 'mixed';
 
 export class LambdaInput {
   private readonly scratch = new Map<string, string[]>();
 
-  /** One column per name, in order. Returns `mixed` if a name means different things in different rows. */
+  /** One column per name, in order. Returns `mixed` if a name resolves differently in different rows. */
   columns(
     names: readonly string[],
     rows: Rows,
@@ -33,9 +33,7 @@ export class LambdaInput {
     return columns;
   }
 
-  /**
-   * The meaning of one name. Returns `result` itself if the name is neither a field nor a tag and there is a result.
-   */
+  /** Resolves one name. Falls back to `result`, if there is one, when the name is neither a field nor a tag. */
   column(
     name: string,
     rows: Rows,
@@ -126,8 +124,8 @@ function withClashes(
 }
 
 /**
- * Calls `evaluate` for each half of the rows. If the halves are split again and again, rows that differ are eventually
- * evaluated one by one.
+ * Calls `evaluate` for each half of the rows. With repeated splitting, rows that differ are eventually evaluated
+ * individually.
  */
 export function inHalves(
   selected: Int32Array,

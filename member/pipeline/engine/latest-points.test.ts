@@ -7,7 +7,7 @@ import type { Rows } from './rows.ts';
 
 const parser = new LineProtocolParser();
 
-/** Parses line protocol into blocks. The tag `g` contains the number of the point's group. */
+/** Parses line protocol into blocks. The tag `g` holds the point's group number. */
 function blocksOf(lines: readonly string[]): Rows[] {
   const request = { database: 'd', retentionPolicy: 'r', precision: 's', nowNs: 0n } as const;
   const body = parser.parse(new TextEncoder().encode(lines.join('\n')), request);

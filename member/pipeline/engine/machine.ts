@@ -20,7 +20,7 @@ import type { GroupCounts } from './group-counts.ts';
 import type { Group, GroupTable } from './groups.ts';
 import type { Rows } from './rows.ts';
 
-/** Announces that no more points with an earlier time will arrive in this group. Created by `barrier` nodes. */
+/** Signals that no more points with an earlier timestamp will arrive in this group. Created by `barrier` nodes. */
 export interface Barrier {
   readonly group: Group;
   readonly name: string;
@@ -42,27 +42,28 @@ export interface MachineContext {
   /** Call this for batches that did not arrive through `write`. */
   countSource(batches: number): void;
   /**
-   * Ends the task. The message must not contain the node's name. Data that was passed on earlier is still processed.
+   * Terminates the task. The message must not contain the node's name. Data that has already been emitted is still
+   * processed.
    */
   fail(message: string): void;
-  /** True if this node or a later one has failed. The node then passes nothing on. Set by the run. */
+  /** True if this node or a downstream one has failed. The node then emits nothing. Set by the run. */
   isStopped: boolean;
   /** Asks the run to call the machine's `flush` before the current step ends. */
   wantsFlush(machine: Machine): void;
-  /** Another node in the run, by name. All exist once the run has started. */
+  /** Looks up another node in the run by name. All nodes exist once the run has started. */
   machineOf(name: string): Machine | undefined;
   /**
    * Wrap every callback from outside the run in this function. After the callback, the run flushes its nodes and checks
    * their deadlines again.
    */
   readonly outside: (work: () => void) => void;
-  /** Observes everything that nodes pass on. */
+  /** Observes everything that nodes emit. */
   readonly watch: RunWatch | null;
   /** Shared by all nodes of the run. */
   readonly place: Place;
 }
 
-/** The node that is currently working. If it throws an exception, the error message names the node. */
+/** The currently executing node, so that the error message can name it if it throws. */
 export interface Place {
   machine: Machine | undefined;
 }
@@ -79,7 +80,7 @@ export interface Edge {
   readonly parent: Machine;
   readonly child: Machine;
   readonly type: 'stream' | 'batch';
-  /** The index of this parent among the child's parents, in the order in which the parents were linked. */
+  /** This parent's index among the child's parents, in the order they were linked. */
   readonly source: number;
   readonly span: TimedSpan;
   /** Number of points if `type` is `stream`, otherwise number of batches. */
@@ -103,7 +104,7 @@ export abstract class Machine {
 
   // ---- methods that a node may override ----
 
-  /** Called before any data arrives, for parents before their children. After an error, the task does not start. */
+  /** Called before any data arrives, on parents before their children. An error prevents the task from starting. */
   start(): Result<void, string> {
     return ok(undefined);
   }
@@ -124,7 +125,7 @@ export abstract class Machine {
     this.emitDeleteGroup(group);
   }
 
-  /** Passes on rows that were held back to form a block. */
+  /** Emits rows that were buffered to form a block. */
   flush(): void {}
 
   nextDeadline(): Millis {
@@ -143,7 +144,7 @@ export abstract class Machine {
     return 0;
   }
 
-  /** Statistics of this kind of node, in addition to those that all nodes have. */
+  /** Statistics specific to this kind of node, in addition to the common ones. */
   ownStats(): Readonly<Record<string, number>> {
     return {};
   }
@@ -159,7 +160,7 @@ export abstract class Machine {
 
   restore(_snapshot: JsonValue): void {}
 
-  /** Called when no more data will arrive. Passes on everything that the node has held back. */
+  /** Called when no more data will arrive. Emits everything that the node has buffered. */
   finish(): void {}
 
   /** True if `finish` was called but some earlier data has not been passed on yet. */
@@ -220,7 +221,7 @@ export abstract class Machine {
     }
   }
 
-  /** Returns an array with room for the selection of a block. The next call returns the same array. */
+  /** Returns a scratch array large enough for a block's selection. The next call returns the same array. */
   protected roomFor(count: number): Int32Array {
     if (this.selection.length < count) this.selection = new Int32Array(Math.max(1024, count));
     return this.selection;

@@ -1,4 +1,4 @@
-/** A node that merges the points that have the same group and time. */
+/** A node that merges points with the same group and timestamp. */
 import { forEachPoint } from './batch.ts';
 import type { Batch } from './batch.ts';
 import { GroupStates } from './group-states.ts';
@@ -15,7 +15,7 @@ import { TimeGrid } from './times.ts';
 export interface Moment {
   readonly name: string;
   readonly group: Group;
-  /** The points' common time after rounding. NaN before the first point. */
+  /** The points' shared timestamp after rounding. NaN before the first point. */
   seconds: number;
   nanos: number;
   points: KeptPoint[];
@@ -27,7 +27,7 @@ export abstract class MomentMachine extends Machine {
   private readonly grid: TimeGrid;
   private readonly turn = new RehousingTurn();
 
-  /** Points count as simultaneous if their times are equal after rounding to this many nanoseconds. */
+  /** Points count as simultaneous if their timestamps are equal after rounding to this many nanoseconds. */
   constructor(context: MachineContext, toleranceNs: bigint) {
     super(context);
     this.output = new RowOutput(context.groups.tags);
@@ -59,7 +59,7 @@ export abstract class MomentMachine extends Machine {
   /** Writes the result for these points to `output`. There is always at least one point. */
   protected abstract merge(moment: Moment): void;
 
-  /** Merges the points of a batch, one moment after the other. The last moment is returned instead of merged. */
+  /** Merges a batch's points, one `Moment` at a time. The last moment is returned unmerged. */
   protected collect(batch: Batch): Moment {
     const { name, group } = batch.header;
     const moment = newMoment(name, group);

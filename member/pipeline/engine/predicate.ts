@@ -21,7 +21,7 @@ export class Predicate {
   private readonly input = new LambdaInput();
   private readonly clock: Clock;
   private readonly run: LambdaRun;
-  /** A selection with only the tested row. */
+  /** A selection containing only the row being tested. */
   private readonly single = new Int32Array(1);
 
   private constructor(program: LambdaProgram, clock: Clock) {

@@ -10,7 +10,7 @@ export interface Filler {
   readonly value: Cell;
 }
 
-/** Names with a prefix. Each is created only once. */
+/** Caches prefixed names, so that each is created only once. */
 export class PrefixedNames {
   private readonly prefix: string;
   private readonly known = new Map<string, string>();

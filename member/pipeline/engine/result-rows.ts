@@ -1,6 +1,5 @@
 /**
- * Converts points and batches to rows of an InfluxQL result. Integers are bigints, so that they can't be mistaken for
- * floats.
+ * Converts points and batches to InfluxQL result rows. Integers are bigints, so that they can't be mistaken for floats.
  */
 import { byteOrder } from '../../base/byte-order.ts';
 import { timeNs } from '../../influx/block.ts';
@@ -40,7 +39,7 @@ export function pointRow(rows: KeptRows, row: number): ResultRow {
   };
 }
 
-/** The columns are the fields of the first point, and those of its tags that are not tags of the whole batch. */
+/** The columns are the first point's fields, plus any of its tags that are not batch-level tags. */
 export function batchRow(batch: Batch): ResultRow {
   const { name, tags } = batch.header;
   const values: ResultValue[][] = [];

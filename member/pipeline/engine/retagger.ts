@@ -50,7 +50,7 @@ export class Retagger {
     return { ...rows, tagTable: this.groups.tags, tagIds, groups };
   }
 
-  /** A set in the run's table with the tags of `old` except the named ones. */
+  /** Returns the set in the run's table that has the tags from `old`, minus the named ones. */
   without(old: TagSet, names: ReadonlySet<string>): TagSet {
     const keys = old.keys.filter((key) => !names.has(key)).sort(byteOrder);
     return this.groups.tags.intern(

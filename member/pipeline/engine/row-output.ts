@@ -48,9 +48,7 @@ export class RowOutput extends RowsCollector {
     this.tagTable = tagTable;
   }
 
-  /**
-   * Returns the block to which the fields have been written. Call its `addRow` immediately, with the rest of the point.
-   */
+  /** Writes the fields to a block and returns that block. Call its `addRow` immediately with the rest of the point. */
   rowWith(name: string, fields: FieldSource, database = '', retentionPolicy = ''): RowsBuilder {
     const open = this.builder;
     const isLike = open?.name === name && open.database === database && open.retentionPolicy === retentionPolicy;

@@ -12,8 +12,8 @@ const columnWork = 3_000;
 const cellWork = 50;
 
 /**
- * Builds a block row by row. A row does not fit if its measurement, its tag table or the type of a field is different.
- * It is then refused, and the caller must take the finished block and continue with a new one.
+ * Builds a block row by row. A row does not fit if its measurement, tag table or any field type differs from the
+ * block's. Such a row is rejected, and the caller must take the finished block and start a new one.
  */
 export class RowsBuilder {
   length = 0;
@@ -65,7 +65,7 @@ export class RowsBuilder {
     if (this.length === this.capacity) this.grow();
   }
 
-  /** Copies a row into the given group. Returns false, without changes, if the row does not fit. */
+  /** Copies a row into the given group. Returns false and changes nothing if the row does not fit. */
   copyRow(rows: Rows, row: number, group: number): boolean {
     if (rows.name !== this.name || rows.tagTable !== this.tagTable) return false;
     for (const { name, column } of rows.fields) {

@@ -1,7 +1,7 @@
 import type { Block } from '../../influx/block.ts';
 import type { Column } from '../../tick/lambda/column.ts';
 
-/** A field with its name. Lambdas can also create durations, a type that InfluxDB does not have. */
+/** A named field. Lambdas can also create durations, a type that InfluxDB does not have. */
 export interface RowField {
   readonly name: string;
   readonly column: Column;
@@ -16,7 +16,7 @@ export interface Rows extends Omit<Block, 'fields'> {
   readonly groups: Uint32Array;
 }
 
-/** Some rows of a block, in order: the first `count` entries of `selected`. */
+/** A subset of a block's rows, in order: the first `count` entries of `selected`. */
 export interface RowSelection {
   readonly rows: Rows;
   readonly selected: Int32Array;

@@ -1,4 +1,4 @@
-/** Calculates with times given as seconds since 1970 and nanoseconds. Durations are nanoseconds. */
+/** Arithmetic on timestamps stored as seconds since 1970 plus nanoseconds. Durations are in nanoseconds. */
 import { nanosOf, secondsOf, timeNs } from '../../influx/block.ts';
 
 export interface Times {
@@ -68,9 +68,9 @@ const nanosPerSecond = 1_000_000_000;
 type GridKind = 'all' | 'within seconds' | 'of seconds' | 'other';
 
 /**
- * The same as `truncateNs` and `roundNs`, for a time given as seconds and nanoseconds. The result is in `seconds` and
- * `nanos` until the next call. This creates no object per time, and needs no bigint if the unit divides a second or is
- * in whole seconds.
+ * Like `truncateNs` and `roundNs`, but for a timestamp given as seconds and nanoseconds. The result stays in `seconds`
+ * and `nanos` until the next call. Allocates no object per timestamp, and avoids bigints if the unit divides evenly
+ * into a second or is a whole number of seconds.
  */
 export class TimeGrid {
   seconds = 0;

@@ -17,7 +17,7 @@ export class WindowRings {
   private stops = new Int32Array(0);
   private lengths = new Int32Array(0);
   private capacities = new Int32Array(0);
-  /** Time of the point at the last position, even if the point has been removed. */
+  /** Timestamp of the point at the last position, even if that point has been removed. */
   private lastSeconds = new Float64Array(0);
   private lastNanos = new Int32Array(0);
 

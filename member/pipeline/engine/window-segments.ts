@@ -1,6 +1,6 @@
 /**
- * The blocks that contain points in windows. Small blocks are combined into larger ones for the same measurement,
- * because a block with one point takes forty times the memory of the point.
+ * The blocks that hold the windows' points. Small blocks from the same measurement are combined into larger ones,
+ * because a single-point block takes forty times as much memory as the point itself.
  */
 import { assert } from '../../base/assert.ts';
 import type { Column } from '../../tick/lambda/column.ts';

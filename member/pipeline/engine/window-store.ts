@@ -1,6 +1,6 @@
 /**
- * The points in all windows of a node. Each group has a queue, linked through typed arrays, whose entries refer to the
- * blocks in which the points arrived. A block is dropped when its last point leaves.
+ * Stores the points for all of a node's windows. Each group has a queue, linked through typed arrays, whose entries
+ * refer to the blocks the points arrived in. A block is dropped when its last point is removed.
  */
 import { assert } from '../../base/assert.ts';
 import { grown } from '../../base/grown.ts';
@@ -14,9 +14,9 @@ import { WindowSegments } from './window-segments.ts';
 
 const none = -1;
 
-/** Blocks with fewer selected rows are combined. */
+/** Blocks with fewer selected rows than this are combined. */
 const smallBlock = 64;
-/** How many unused rows may stay in memory, in addition to four times the used ones. */
+/** How many unused rows may stay in memory, on top of four times the number of used rows. */
 const spareRows = 65_536;
 
 export class WindowStore {
@@ -42,15 +42,15 @@ export class WindowStore {
   }
 
   /**
-   * Call this before adding points from these rows, and pass the result to `close` afterwards. If only a few rows, or
-   * less than half of the block, are selected, they are copied, so that the whole block need not be kept. `rowAt` then
-   * says where each row is.
+   * Call this before adding points from these rows, and pass the result to `close` afterwards. If the selection is
+   * small or covers less than half the block, the rows are copied to avoid retaining the whole block. `rowAt` then
+   * gives each row's position.
    */
   open(rows: Rows, selected: Int32Array, count: number): OpenSegment {
     if (this.segments.rowCount > 4 * this.pointCount + spareRows) this.compact();
     if (count < smallBlock) return this.openGathered(rows, selected, count);
     const isSparse = 2 * count < rows.length;
-    // A window stores the groups of its points itself, so the block's own groups need not be kept.
+    // The window tracks each point's group itself, so the block's own groups can be dropped.
     const kept = isSparse ? compacted(rows, selected, count) : withGroups(rows, noGroups(rows.length));
     return { index: this.segments.add(kept), rowAt: isSparse ? allRows(count) : selected };
   }

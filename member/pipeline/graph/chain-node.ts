@@ -14,7 +14,7 @@ import type { EdgeType, Graph, PipelineNode } from './node.ts';
 export interface NodeModule {
   /** For editors: what each of its methods does. */
   readonly help: HelpTable;
-  /** `|name(…)` on any node that other nodes can follow. */
+  /** `|name(…)` on any node that can have children. */
   readonly chainMethods?: Readonly<Record<string, MethodDefinition<PipelineNode>>>;
   /** `|name(…)` on every node. */
   readonly nodeMethods?: Readonly<Record<string, MethodDefinition<PipelineNode>>>;
@@ -25,7 +25,7 @@ const chainMethods: Record<string, MethodDefinition<PipelineNode>> = {};
 const nodeHelp: Record<string, Help> = { quiet: ["Keeps this node's errors out of the log.", '.quiet()'] };
 const chainHelp: Record<string, Help> = {};
 
-/** The methods of every node, including nodes that no other node can follow. */
+/** Methods available on every node, including nodes that can't have children. */
 export const anyNode: ObjectDefinition = {
   goType: '*pipeline.node',
   help: nodeHelp,
@@ -37,7 +37,7 @@ export const anyNode: ObjectDefinition = {
   chainMethods: nodeMethods,
 };
 
-/** The methods of nodes that others can follow. */
+/** Methods available on nodes that can have children. */
 export const chainNode: ObjectDefinition = {
   goType: '*pipeline.chainnode',
   embeds: [anyNode],
@@ -46,19 +46,19 @@ export const chainNode: ObjectDefinition = {
   chainMethods,
 };
 
-/** The definition of a node. Other nodes can follow it, unless it embeds only `anyNode`. */
+/** Defines a node. The node can have children unless it embeds only `anyNode`. */
 export function nodeDefinition<Node extends ScriptObject>(
   given: Pick<ObjectDefinition, 'goType'> & Partial<ObjectDefinition<NoInfer<Node>>>,
 ): ObjectDefinition<Node> {
   return { isNode: true, embeds: [chainNode], help: {}, properties: {}, chainMethods: {}, ...given };
 }
 
-/** The module for a single method, `|name(…)`, on any node that other nodes can follow. */
+/** The module for a single method, `|name(…)`, on any node that can have children. */
 export function chainMethod(name: string, definition: MethodDefinition<PipelineNode>, help: Help): NodeModule {
   return { help: { [name]: help }, chainMethods: { [name]: definition } };
 }
 
-/** `|name(…)`: creates a node with the call's arguments. The new node receives what the previous one passes on. */
+/** `|name(…)`: creates a node with the call's arguments. The new node receives the previous node's output. */
 export function adding<const A extends readonly ArgType[]>(
   Node: new (graph: Graph, edge: EdgeType, ...args: ArgTuple<A>) => PipelineNode,
   ...types: A

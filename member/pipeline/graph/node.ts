@@ -59,13 +59,13 @@ export abstract class PipelineNode implements ScriptObject {
     return true;
   }
 
-  /** After an error, the task does not start. */
+  /** An error prevents the task from starting. */
   abstract createMachine(context: MachineContext): Result<Machine, string>;
 }
 
 /**
- * Where a script must pass a node, it may also pass a handler of an alert node. The handler then stands for that alert
- * node.
+ * Wherever a node is expected, a script may pass an alert node's handler instead. The handler then stands in for that
+ * alert node.
  */
 export function nodeOf(object: ScriptObject): PipelineNode {
   if (object instanceof PipelineNode) return object;

@@ -1,4 +1,4 @@
-/** Properties that only set a field of their node. */
+/** Properties that just set a field on their node. */
 import { method, variadicMethod } from '../../tick/evaluate/describe.ts';
 import type {
   ArgType,

@@ -22,7 +22,7 @@ export function durationValue(value: bigint): ScriptValue {
   return { type: 'duration', value };
 }
 
-/** Converts a script's value to a field value. Undefined if fields can't have a value of this type. */
+/** Converts a script value to a field value. Undefined if fields can't hold this type. */
 export function cellOf(value: ScriptValue): { readonly type: ValueType; readonly value: Cell } | undefined {
   if (value.type === 'int' || value.type === 'duration') return { type: value.type, value: intFromBig(value.value) };
   return value.type === 'float' || value.type === 'string' || value.type === 'bool' ? value : undefined;

@@ -29,9 +29,7 @@ const barrierDefinition: ObjectDefinition<BarrierNode> = nodeDefinition({
   },
 });
 
-/**
- * `barrier`: tells the following nodes how far time has advanced, even if no points arrive. It uses the clock for this.
- */
+/** `barrier`: uses the clock to tell downstream nodes how far time has advanced, even if no points arrive. */
 class BarrierNode extends PipelineNode {
   readonly definition = barrierDefinition;
   readonly kind = 'barrier';
@@ -126,7 +124,7 @@ class BarrierMachine extends Machine {
     this.earliestDeadline = next;
   }
 
-  /** The nodes after this one have finished and accept no more barriers, so none is due any more. */
+  /** Downstream nodes have finished and accept no more barriers, so stop scheduling them. */
   override finish(): void {
     this.earliestDeadline = never;
   }

@@ -11,10 +11,7 @@ import type { EdgeType, Graph } from '../graph/node.ts';
 
 const changeDetectDefinition: ObjectDefinition = nodeDefinition({ goType: '*pipeline.ChangeDetectNode' });
 
-/**
- * `changeDetect`: passes a point on if at least one of the named fields has changed since the last point that was
- * passed on.
- */
+/** `changeDetect`: emits a point if at least one of the named fields has changed since the last emitted point. */
 class ChangeDetectNode extends PipelineNode {
   readonly definition = changeDetectDefinition;
   readonly kind = 'changeDetect';

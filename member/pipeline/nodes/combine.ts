@@ -34,7 +34,7 @@ const combineDefinition: ObjectDefinition<CombineNode> = nodeDefinition({
 });
 
 /**
- * `combine`: combines points that have the same group and time. Each combination that matches the lambdas becomes a new
+ * `combine`: combines points with the same group and timestamp. Each combination that matches the lambdas becomes a new
  * point.
  */
 class CombineNode extends PipelineNode {
@@ -128,7 +128,7 @@ class CombineMachine extends MomentMachine {
     this.fields.release();
   }
 
-  /** `chosen` has the index of a point for each expression. */
+  /** `chosen` holds one point index per expression. */
   private addCombined({ name, group, seconds, nanos, points }: Moment, chosen: readonly number[]): void {
     spend(chosenWork * chosen.length);
     const { dimensions } = group;
@@ -190,7 +190,9 @@ function forEachCombination(from: number, choose: number, visit: (indexes: reado
   }
 }
 
-/** For each expression, the first matching point that has not been used yet. Undefined if an expression finds none. */
+/**
+ * For each expression, the first matching point that has not been used yet. Undefined if any expression has no match.
+ */
 function assigned(indexes: readonly number[], matches: readonly (readonly boolean[])[]): number[] | undefined {
   const free = [...indexes];
   const chosen: number[] = [];

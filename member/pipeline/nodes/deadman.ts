@@ -9,10 +9,7 @@ import { StatsNode } from './stats.ts';
 
 const nowhere = { offset: 0, line: 0, char: 0 };
 
-/**
- * `deadman`: an alert that is raised if a node passes on too few points. It consists of `stats`, `derivative` and
- * `alert`.
- */
+/** `deadman`: an alert that fires if a node emits too few points. It consists of `stats`, `derivative` and `alert`. */
 export function addDeadman(
   node: PipelineNode,
   threshold: number,

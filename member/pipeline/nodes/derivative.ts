@@ -27,7 +27,7 @@ const derivativeDefinition: ObjectDefinition<DerivativeNode> = nodeDefinition({
   },
 });
 
-/** `derivative`: the change of a field since the previous point, per unit of time. */
+/** `derivative`: the change in a field since the previous point, per unit of time. */
 export class DerivativeNode extends PipelineNode {
   readonly definition = derivativeDefinition;
   readonly kind = 'derivative';

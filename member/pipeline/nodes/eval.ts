@@ -32,7 +32,7 @@ const evalDefinition: ObjectDefinition<EvalNode> = nodeDefinition({
   },
 });
 
-/** `eval`: evaluates lambdas one after the other, and stores the results in fields or tags. */
+/** `eval`: evaluates lambdas in order and stores the results in fields or tags. */
 class EvalNode extends PipelineNode {
   readonly definition = evalDefinition;
   readonly kind = 'eval';

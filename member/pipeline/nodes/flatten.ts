@@ -35,8 +35,8 @@ const flattenDefinition: ObjectDefinition<FlattenNode> = nodeDefinition({
 });
 
 /**
- * `flatten`: merges the points in a group that have the same time into a single point. Their tags become part of the
- * field names.
+ * `flatten`: merges a group's points with the same timestamp into a single point. Their tags become part of the field
+ * names.
  */
 class FlattenNode extends PipelineNode {
   readonly definition = flattenDefinition;

@@ -92,8 +92,8 @@ class GroupByMachine extends Machine {
   }
 
   /**
-   * Regroups the points from all batches that have the same time. Passes the new groups on when a batch with a different
-   * time arrives.
+   * Regroups the points from all batches with the same timestamp. Emits the new groups when a batch with a different
+   * timestamp arrives.
    */
   override onBatch(batch: Batch): void {
     const { header } = batch;

@@ -23,7 +23,7 @@ const httpOutDefinition: ObjectDefinition<HttpOutNode> = nodeDefinition({
   },
 });
 
-/** `httpOut`: keeps the latest point or batch of each group for requests to the API. */
+/** `httpOut`: keeps each group's latest point or batch to serve API requests. */
 class HttpOutNode extends PipelineNode {
   readonly definition = httpOutDefinition;
   readonly kind = 'http_out';

@@ -40,10 +40,10 @@ const httpPostDefinition: ObjectDefinition<HttpPostNode> = nodeDefinition({
   },
 });
 
-/** Maximum number of characters in all headers together. Most servers accept only half as many. */
+/** Maximum combined length of all headers, in characters. Most servers accept only half as much. */
 const longestHeaders = 16_384;
 
-/** `httpPost`: posts every point or batch, one after the other, and then passes it on. */
+/** `httpPost`: posts each point or batch in turn, and then passes it on. */
 class HttpPostNode extends PipelineNode {
   readonly definition = httpPostDefinition;
   readonly kind = 'http_post';

@@ -77,7 +77,7 @@ class KapacitorLoopbackMachine extends Machine {
     this.write([this.block(rows, selected, count, measurement === '' ? rows.name : measurement)], count);
   }
 
-  /** As in 1.5.4, points in a batch keep the batch's name, whatever `measurement` says. */
+  /** As in 1.5.4, points in a batch keep the batch's name, regardless of `measurement`. */
   override onBatch(batch: Batch): void {
     if (batch.count === 0) return;
     const blocks = batch
@@ -134,7 +134,7 @@ function isWhole(rows: Rows, selected: Int32Array, count: number): boolean {
   return true;
 }
 
-/** What written points can contain: durations are written as nanoseconds, and nulls are skipped. */
+/** Converts a field to a writable form: durations are written as nanoseconds, and nulls are skipped. */
 function writtenField({ name, column }: RowField): readonly Field[] {
   const type = writtenType(column);
   if (type === undefined) return [];

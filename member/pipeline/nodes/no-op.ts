@@ -12,7 +12,7 @@ const noOpDefinition: ObjectDefinition<NoOpNode> = nodeDefinition({
   embeds: [anyNode],
 });
 
-/** Receives the points of a node whose only children are `stats` nodes. */
+/** Receives the points from a node whose only children are `stats` nodes. */
 export class NoOpNode extends PipelineNode {
   readonly definition = noOpDefinition;
   readonly kind = 'noop';

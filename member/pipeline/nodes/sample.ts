@@ -12,7 +12,7 @@ import type { EdgeType, Graph } from '../graph/node.ts';
 
 const sampleDefinition: ObjectDefinition = nodeDefinition({ goType: '*pipeline.SampleNode' });
 
-/** `sample`: keeps every Nth point, or points whose time is a multiple of a duration. */
+/** `sample`: keeps every Nth point, or points whose timestamp is a multiple of a duration. */
 class SampleNode extends PipelineNode {
   readonly definition = sampleDefinition;
   readonly kind = 'sample';

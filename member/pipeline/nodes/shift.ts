@@ -14,7 +14,7 @@ import type { EdgeType, Graph } from '../graph/node.ts';
 
 const shiftDefinition: ObjectDefinition = nodeDefinition({ goType: '*pipeline.ShiftNode' });
 
-/** `shift`: moves the times of points and batches forward or back. */
+/** `shift`: moves the timestamps of points and batches forward or back. */
 class ShiftNode extends PipelineNode {
   readonly definition = shiftDefinition;
   readonly kind = 'shift';

@@ -26,9 +26,7 @@ const statsDefinition: ObjectDefinition<StatsNode> = nodeDefinition({
   },
 });
 
-/**
- * `stats`: a separate source that reports at regular intervals how many points a node has passed on, for each group.
- */
+/** `stats`: a separate source that periodically reports how many points a node has emitted, per group. */
 export class StatsNode extends PipelineNode {
   readonly definition = statsDefinition;
   readonly kind = 'stats';
@@ -63,7 +61,7 @@ class StatsMachine extends Machine {
   private readonly fields = new FieldList();
   private counts = new GroupCounts();
   private deadline = never;
-  /** With `align`, the first points have the start time, as in 1.5.4. Undefined afterwards. */
+  /** With `align`, the first points are stamped with the start time, as in 1.5.4. Undefined afterwards. */
   private startNs: bigint | undefined;
 
   constructor(context: MachineContext, node: StatsNode) {

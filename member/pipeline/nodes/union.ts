@@ -21,7 +21,7 @@ const unionDefinition: ObjectDefinition<UnionNode> = nodeDefinition({
   },
 });
 
-/** `union`: combines the points of several nodes. The result is sorted by time if every source is. */
+/** `union`: combines the points from several nodes. The result is sorted by time if every source is. */
 class UnionNode extends PipelineNode {
   readonly definition = unionDefinition;
   readonly kind = 'union';
@@ -37,7 +37,7 @@ interface Time {
   readonly nanos: number;
 }
 
-/** Rows, a batch or a barrier, held back until every source has reached its time. */
+/** Rows, a batch or a barrier, held back until every source has reached the item's timestamp. */
 type Waiting =
   | { readonly kind: 'rows'; readonly rows: Rows; readonly selected: Int32Array; readonly count: number; next: number }
   | { readonly kind: 'batch'; readonly batch: Batch }
@@ -45,7 +45,7 @@ type Waiting =
 
 interface Source {
   waiting: Waiting[];
-  /** The time of the source's last item. Undefined before the first item. */
+  /** The timestamp of the source's last item. Undefined before the first item. */
   mark: Time | undefined;
 }
 
@@ -60,8 +60,8 @@ class UnionMachine extends Machine {
   }
 
   override onRows(rows: Rows, selected: Int32Array, count: number, source: number): void {
-    // Rows may wait for a long time and be passed on in many parts. If they are less than half of their block, they are
-    // copied, so that the whole block need not be kept.
+    // Rows may wait a long time and be emitted in many parts. If they make up less than half of their block, they are
+    // copied to avoid retaining the whole block.
     const isSparse = 2 * count < rows.length;
     const kept = isSparse ? compacted(rows, selected, count) : rows;
     const chosen = isSparse ? allRows(count) : selected.slice(0, count);
@@ -76,7 +76,7 @@ class UnionMachine extends Machine {
     this.push(source, { kind: 'barrier', barrier });
   }
 
-  /** 1.5.4 does not pass on deleted groups here either. */
+  /** 1.5.4 does not forward group deletions here either. */
   override onDeleteGroup(): void {}
 
   /** Passes on everything that is still waiting. */

@@ -1,4 +1,4 @@
-/** Compares windows of random series with the simplest implementation, which filters lists. */
+/** Compares windows over random series with a naive implementation that filters lists. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { lineOf, postedRows, randomSeries } from '../testing/random-series.ts';
@@ -107,8 +107,8 @@ windows
 }
 
 /**
- * After a window without points, the group's later windows may begin with points that are too old. The original reads
- * outdated positions of its ring buffer in this case, and the engine reproduces that.
+ * After an empty window, the group's later windows may begin with points that are too old. The original reads stale
+ * slots in its ring buffer in this case, and the engine reproduces that.
  */
 function withoutTooOld(got: readonly Window[], wanted: readonly Window[]): Window[] {
   const odd = new Set<string>();

@@ -39,7 +39,7 @@ const windowDefinition: ObjectDefinition<WindowNode> = nodeDefinition({
 /** Maximum number of points in a window. Each group stores that many. */
 const longestPeriod = 100_000_000n;
 
-/** `window`: creates batches with the points of a period, or with a fixed number of the latest points. */
+/** `window`: creates batches from the points in a time period, or from a fixed number of the latest points. */
 class WindowNode extends PipelineNode {
   readonly definition = windowDefinition;
   readonly kind = 'window';
@@ -76,7 +76,7 @@ class WindowNode extends PipelineNode {
 abstract class WindowMachine extends GroupMachine {
   protected readonly node: WindowNode;
   protected readonly store = new WindowStore();
-  /** The name of each group's first point. All batches of the group get this name. */
+  /** The name of each group's first point. All of the group's batches use this name. */
   private readonly names: string[] = [];
   private readonly batchGroups: (Group | undefined)[] = [];
 

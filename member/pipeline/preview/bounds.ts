@@ -1,12 +1,12 @@
 /**
- * Ends a preview that takes too long. The limits are checked between parts of the sample, and whenever a node passes
- * something on.
+ * Aborts a preview that takes too long. The limits are checked between slices of the sample, and whenever a node emits
+ * something.
  */
 import type { Millis } from '../../base/deadline.ts';
 import type { PreviewLimits } from './input.ts';
 import type { PreviewNote } from './outcome.ts';
 
-/** Thrown to end a run, which is then discarded. There is no other way to interrupt a node's own loop. */
+/** Thrown to abort a run, which is then discarded. There is no other way to interrupt a node's own loop. */
 export class PreviewEnded extends Error {
   readonly note: PreviewNote;
 
@@ -16,7 +16,7 @@ export class PreviewEnded extends Error {
   }
 }
 
-/** How many rows are processed between two checks of the clock. */
+/** How many rows are processed between clock checks. */
 const rowsPerLook = 256;
 
 export class Bounds {

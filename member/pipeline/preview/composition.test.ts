@@ -144,7 +144,7 @@ function show({ script, dbrps, writes }: ReturnType<typeof inputOf>): unknown {
   };
 }
 
-/** Removes the effects, which other tests check, and the time that the nodes took. */
+/** Removes the effects, which other tests check, and the nodes' execution times. */
 function withoutEffects(node: ReturnType<Watcher['nodeOf']>): unknown {
   const { sent: _sent, cutSent: _cutSent, stats, ...seen } = node;
   return { ...seen, stats: { ...stats, avg_exec_time_ns: 0 } };

@@ -6,7 +6,7 @@ import type { Rows } from '../engine/rows.ts';
 import type { WatchedField } from '../nodes/alert/watched-field.ts';
 import type { PreviewCurve } from './outcome.ts';
 
-/** Maximum number of points in all curves together. One point takes 16 bytes. */
+/** Maximum total number of points across all curves. Each point takes 16 bytes. */
 const keptPoints = 100_000;
 
 interface Line {
@@ -62,7 +62,7 @@ export class Curves {
       lines.set(key, line);
     }
     const timeMs = (rows.seconds[row] ?? 0) * 1_000 + (rows.nanos[row] ?? 0) / 1e6;
-    // Overlapping windows contain the same points again.
+    // Skips points that are repeated by overlapping windows.
     if (timeMs <= (line.timesMs.at(-1) ?? -Infinity)) return;
     this.left--;
     line.timesMs.push(timeMs);

@@ -18,7 +18,7 @@ export type EffectPorts = Pick<
 export interface EffectOptions {
   readonly node: string;
   readonly watcher: Watcher;
-  /** Holds a response back until the current step has ended. */
+  /** Defers a response until the current step has finished. */
   readonly later: (answer: () => void) => void;
   readonly isFunction: (name: string) => boolean;
 }

@@ -1,4 +1,4 @@
-/** The input of a preview. Plain data, so that it can be sent to a worker. */
+/** The input to a preview. Plain data, so that it can be sent to a worker. */
 import type { Precision } from '../../influx/line-protocol/scan-time.ts';
 import type { Var } from '../../tick/evaluate/vars.ts';
 import type { DeadmanSettings, Dbrp, TaskType } from '../definition.ts';
@@ -18,23 +18,23 @@ export interface PreviewInput {
   /** User-defined functions that the script may use, with the information that each reports about itself. */
   readonly udfs?: ReadonlyMap<string, UdfInfo>;
   /**
-   * The wall clock in nanoseconds since 1970. Used for points without a time, and for `now()` while the clock does not
-   * move.
+   * The wall-clock time in nanoseconds since 1970. Used for points without a timestamp, and for `now()` while the clock
+   * is frozen.
    */
   readonly wallNs: bigint;
   /**
-   * `data` (the default): the clock follows the points' times, as if they arrived live, so that deadman, stats and
-   * barriers work. `still`: all points arrive at `wallNs`.
+   * `data` (the default): the clock follows the points' timestamps, as if they were arriving live, so that deadman,
+   * stats and barriers work. `still`: all points arrive at `wallNs`.
    */
   readonly clock?: 'data' | 'still';
   /** How long the clock continues to run after the last point. */
   readonly restNs?: bigint;
   /**
-   * `closed` (the default): the task ends after the last point, as after a replay, and nodes pass on what they held
-   * back. `open`: the task would continue.
+   * `closed` (the default): the task stops after the last point, as in a replay, and nodes flush their buffered data.
+   * `open`: the task is treated as still running.
    */
   readonly ending?: 'closed' | 'open';
-  /** For a stream task. The writes are processed one after the other. */
+  /** For a stream task. The writes are processed in order. */
   readonly writes?: readonly PreviewWrite[];
   /** For a batch task: InfluxDB's responses, keyed by the name of the `query` node (`query1`). */
   readonly answers?: Readonly<Record<string, readonly PreviewAnswer[]>>;
@@ -46,7 +46,7 @@ export interface PreviewInput {
 export interface PreviewWrite {
   /** The database and retention policy to write to. Default: the first pair that the task reads. */
   readonly place?: Dbrp;
-  /** The unit of times in line protocol. Default: nanoseconds. */
+  /** The unit of line protocol timestamps. Default: nanoseconds. */
   readonly precision?: Precision;
   readonly points: string | readonly PreviewRow[];
 }
@@ -63,13 +63,13 @@ export interface PreviewRow {
 export interface PreviewAnswer {
   /** The end of this run's time range, in nanoseconds since 1970. */
   readonly stopNs: bigint;
-  /** InfluxDB's response: lines of JSON with times in RFC 3339 format. */
+  /** InfluxDB's response: lines of JSON with RFC 3339 timestamps. */
   readonly json: string;
 }
 
 export interface PreviewLimits {
   readonly timeMs: number;
-  /** Maximum number of rows and wake-ups that all nodes together may process. */
+  /** Maximum total number of rows and wake-ups processed across all nodes. */
   readonly work: number;
   readonly inputRows: number;
   /** Maximum number of characters of sample data. */
@@ -77,12 +77,12 @@ export interface PreviewLimits {
   readonly groups: number;
   readonly nodes: number;
   /**
-   * Maximum number of points shown for each node. Further ones are only counted. The same limit applies to requests and
-   * log lines.
+   * Maximum number of points shown per node. The rest are only counted. The same limit applies to requests and log
+   * lines.
    */
   readonly pointsPerNode: number;
   readonly alerts: number;
-  /** Maximum number of characters in any text of the result. */
+  /** Maximum length of any string in the result, in characters. */
   readonly textLength: number;
 }
 

@@ -28,7 +28,7 @@ export interface PreviewShown {
   readonly nodes: readonly PreviewNode[];
   readonly alerts: readonly PreviewAlert[];
   readonly cutAlerts: number;
-  /** The values that each alert node checked. Alert nodes whose conditions name no field have no curve. */
+  /** The values that each alert node checked. An alert node has no curve if its conditions don't reference a field. */
   readonly curves: readonly PreviewCurve[];
   /** The error that stopped the task, such as `alert2: …`. Null if there was none. */
   readonly taskError: string | null;
@@ -50,7 +50,7 @@ export interface PreviewCurve {
   readonly alert: string;
   readonly field: string;
   readonly limits: readonly AlertLimit[];
-  /** One line for each set of tags, with times in milliseconds since 1970. */
+  /** One line per tag set, with timestamps in milliseconds since 1970. */
   readonly lines: readonly {
     readonly tags: Readonly<Record<string, string>>;
     readonly timesMs: readonly number[];
@@ -63,9 +63,9 @@ export interface PreviewNode {
   readonly name: string;
   readonly kind: string;
   readonly provides: 'stream' | 'batch' | 'none';
-  /** Number of points that the node passed on. For batches, the number of batches. */
+  /** Number of points that the node emitted, or number of batches if it emits batches. */
   readonly emitted: number;
-  /** The first points that the node passed on. */
+  /** The first points that the node emitted. */
   readonly points: readonly PreviewPoint[];
   readonly batches: readonly PreviewBatch[];
   /** Number of points that are not shown, including those in batches. */

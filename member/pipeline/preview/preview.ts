@@ -4,10 +4,10 @@
  * closures, and the time comes from the sample. It is in this layer because it needs the pipeline, the alerts and
  * InfluxDB's data, and because the page can't import any layer above (`tasks`, `daemon`).
  *
- * Guarantees: it never throws, whatever the script and the sample contain. It ends within its limits (`PreviewLimits`),
- * but a single step can be interrupted only when a node passes rows on. It keeps a limited part of the nodes' results
- * and counts the rest. It knows nothing about topic handlers, files, or configured endpoints and InfluxDB servers. As a
- * last resort, a page can terminate its worker.
+ * Guarantees: it never throws, whatever the script and the sample contain. It finishes within its limits
+ * (`PreviewLimits`), but a single step can be interrupted only when a node emits rows. It keeps a limited number of the
+ * nodes' results and counts the rest. It knows nothing about topic handlers, files, or configured endpoints and
+ * InfluxDB servers. As a last resort, a page can terminate its worker.
  */
 import type { Millis } from '../../base/deadline.ts';
 import { err, ok } from '../../base/result.ts';
@@ -188,7 +188,7 @@ class Player {
     this.startNs = world.wallNs;
   }
 
-  /** If this instant is in the future, moves the clock there and runs everything that becomes due. */
+  /** If this instant is in the future, advances the clock to it and runs everything that becomes due. */
   advanceTo(wallNs: bigint): void {
     const { run, world, bounds } = this;
     const end = Number(wallNs - this.startNs) / 1e6;

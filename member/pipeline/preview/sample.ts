@@ -1,4 +1,4 @@
-/** Reads the sample for a preview, and splits it into parts that are processed one by one. */
+/** Reads the sample for a preview, and splits it into slices that are processed one at a time. */
 import { err, ok } from '../../base/result.ts';
 import type { Result } from '../../base/result.ts';
 import { AnswerReader } from '../../influx/answer-reader.ts';
@@ -23,7 +23,7 @@ export interface Slice {
 }
 
 export interface Sample {
-  /** Time of the first point. Undefined if there are no points. */
+  /** Timestamp of the first point. Undefined if there are no points. */
   readonly startNs: bigint | undefined;
   /** Number of points for a stream task, number of batches for a batch task. */
   readonly size: number;
@@ -39,7 +39,7 @@ interface ReadOptions {
   readonly place: Dbrp;
   readonly wallNs: bigint;
   readonly limits: PreviewLimits;
-  /** If true, one part may contain points with different times. */
+  /** If true, a slice may contain points with different timestamps. */
   readonly isStill: boolean;
 }
 
@@ -92,10 +92,10 @@ function rowTime(block: Block, row: number): bigint {
   return timeNs(block.seconds[row] ?? 0, block.nanos[row] ?? 0);
 }
 
-/** Maximum number of rows in one part, so that the limits are checked often. */
+/** Maximum number of rows per slice, so that the limits are checked often. */
 const sliceRows = 256;
 
-/** Parts follow the order of the sample. All rows in a part have the same time, unless the clock does not move. */
+/** Yields slices in sample order. All rows in a slice have the same timestamp, unless the clock is frozen. */
 function* slicesOf(bodies: readonly WriteBody[], size: number, isStill: boolean): Generator<Slice> {
   let left = size;
   for (const body of bodies) {
@@ -114,7 +114,7 @@ function* slicesOf(bodies: readonly WriteBody[], size: number, isStill: boolean)
   }
 }
 
-/** The first row after `start` with a different time, or `limit`. */
+/** The first row after `start` with a different timestamp, or `limit`. */
 function sameTimeEnd(block: Block, start: number, limit: number): number {
   let row = start + 1;
   while (row < limit && block.seconds[row] === block.seconds[start] && block.nanos[row] === block.nanos[start]) row++;
@@ -150,7 +150,7 @@ export interface NamedPlan extends QueryPlan {
   readonly name: string;
 }
 
-/** Batches from all queries, the earliest first. The error says which response can't be read. */
+/** Batches from all queries, earliest first. On failure, the error says which response couldn't be read. */
 export function readAnswers(
   answers: Readonly<Record<string, readonly PreviewAnswer[]>>,
   plans: readonly NamedPlan[],
@@ -174,7 +174,7 @@ export function readAnswers(
       if (!batches.ok) return err(`answer to ${name}: ${batches.error}`);
       for (const read of batches.value) {
         rows += read.timesNs.length;
-        // As with a live query, batches keep their own time only if the query groups by time.
+        // As with a live query, batches keep their own timestamp only if the query groups by time.
         const batch = isGroupedByTime && read.timeNs !== null ? read : { ...read, timeNs: stopNs };
         slices.push({ timeNs: stopNs, points: 1, load: { kind: 'batch', query, batch } });
       }

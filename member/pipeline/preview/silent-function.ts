@@ -11,7 +11,7 @@ import type { UdfConnection, UdfPort, UdfReceiver } from '../nodes/udf/udf-port.
 
 export interface SilentFunctionOptions {
   readonly isKnown: (name: string) => boolean;
-  /** Holds a response back until the current step has ended. */
+  /** Defers a response until the current step has finished. */
   readonly later: (answer: () => void) => void;
   readonly took: (name: string, points: number) => void;
 }

@@ -1,4 +1,4 @@
-/** Keeps the first items that each node passes on, and counts the rest. */
+/** Keeps the first items that each node emits, and counts the rest. */
 import { setOwn } from '../../base/own-members.ts';
 import { timeNs } from '../../influx/block.ts';
 import type { ResultValue } from '../../influx/result.ts';
@@ -78,7 +78,7 @@ export class Watcher {
     else seen.sent.push(effect);
   }
 
-  /** Lines with tags or values are the normal output of `log` nodes. Of the others, only errors are kept. */
+  /** Lines with tags or values are the normal output of `log` nodes. Other lines are kept only if they are errors. */
   log(entry: LogEntry): void {
     if (entry.tags !== undefined || entry.values !== undefined) this.sent(entry.node, { kind: 'log', ...entry });
     else if (entry.level === 'error') {

@@ -1,4 +1,4 @@
-/** The environment of a previewed task. Nothing is sent, every request succeeds, and the caller moves the clock. */
+/** The environment for a previewed task. Nothing is sent, every request succeeds, and the caller advances the clock. */
 import type { EventState } from '../../alerts/alerts-io.ts';
 import type { HandlerSpec } from '../../alerts/event.ts';
 import { Inhibitors } from '../../alerts/inhibitors.ts';
@@ -77,7 +77,7 @@ export class PreviewWorld implements RunWatch {
     };
   }
 
-  /** Sends all waiting responses, including those to requests made in the meantime. */
+  /** Sends all pending responses, including responses to requests made along the way. */
   answerAll(): void {
     for (let answer = this.answers.shift(); answer !== undefined; answer = this.answers.shift()) {
       this.options.bounds.spend(1);

@@ -233,7 +233,7 @@ function cellValue(value: ResultValue): unknown {
   return typeof value === 'object' && value !== null ? formatRfc3339(value.timeNs) : value;
 }
 
-/** `  cpu,host=a 00:00:10 v=1`, without the date in 1970. */
+/** `  cpu,host=a 00:00:10 v=1`, with the 1970 date omitted. */
 function rowLine(
   name: string,
   tags: Readonly<Record<string, unknown>>,

@@ -42,7 +42,7 @@ export class FakeWorld {
   readonly selects: { readonly statement: string; readonly receiver: AnswerReceiver }[] = [];
   readonly logs: LogEntry[] = [];
   readonly loopbacks: WriteBody[] = [];
-  /** If not empty, points can't be written back, and this is the error. */
+  /** If not empty, loopback writes fail with this error. */
   loopbackProblem = '';
   /** InfluxDB's response to writes and statements. Null means success. */
   influxFailure: InfluxFailure | null = null;
@@ -117,12 +117,12 @@ export class FakeWorld {
     return startNs + BigInt(Math.round(this.nowMs * 1e6));
   }
 
-  /** Adds a response, which is sent together with the responses to requests. */
+  /** Queues a response to be sent along with the pending responses to requests. */
   later(answer: () => void): void {
     this.answers.push(answer);
   }
 
-  /** Sends all waiting responses, including those to requests made in the meantime. */
+  /** Sends all pending responses, including responses to requests made along the way. */
   answerAll(): void {
     for (let answer = this.answers.shift(); answer !== undefined; answer = this.answers.shift()) answer();
   }

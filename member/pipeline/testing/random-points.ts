@@ -1,5 +1,6 @@
 /**
- * Random points for property tests, with only a few different tag values. Times increase, repeat or go back a little.
+ * Random points for property tests, with only a few distinct tag values. Timestamps increase, repeat or go back
+ * slightly.
  */
 import fc from 'fast-check';
 
@@ -24,7 +25,7 @@ export const randomLines: fc.Arbitrary<readonly string[]> = fc
     });
   });
 
-/** Splits the list into parts with these lengths, which are used in turn. */
+/** Splits the list into chunks, cycling through the given lengths. */
 export function inPieces<T>(list: readonly T[], lengths: readonly number[]): readonly (readonly T[])[] {
   const pieces: T[][] = [];
   for (let start = 0, turn = 0; start < list.length; turn++) {

@@ -1,6 +1,6 @@
 /**
- * Random series for comparing the engine with simple implementations. They have several groups, gaps and equal times,
- * and are sorted by time.
+ * Random series for comparing the engine with naive implementations. They have several groups, gaps and duplicate
+ * timestamps, and are sorted by time.
  */
 import fc from 'fast-check';
 

@@ -42,7 +42,7 @@ export class RunningScript {
     this.world.answerAll();
   }
 
-  /** Lets time pass, and wakes the script whenever it is due. Requests made in the meantime get no response yet. */
+  /** Advances the clock, and wakes the script whenever it is due. Requests made in the meantime stay pending. */
   readonly passTo = (nowMs: number): void => {
     while (this.run.nextDeadline() <= nowMs) {
       this.world.nowMs = this.run.nextDeadline();

@@ -1,4 +1,4 @@
-/** Reads and sets the capacity of AWS Auto Scaling groups, with two actions of the Query API, which returns XML. */
+/** Reads and sets the capacity of AWS Auto Scaling groups using two Query API actions. The API returns XML. */
 import { err, ok, type Result } from '../../base/result.ts';
 import type { HttpSender } from '../outgoing/http-sender.ts';
 import { timeoutMs, type ScalingClient } from './scaling-client.ts';
@@ -8,7 +8,7 @@ export interface Ec2Options {
   readonly region: string;
   readonly accessKey: string;
   readonly secretKey: string;
-  /** Empty means AWS itself. */
+  /** Empty means the real AWS endpoint. */
   readonly endpoint: string;
   readonly sender: HttpSender;
   /** Milliseconds since 1970. A signature is valid only for a few minutes. */
@@ -44,7 +44,7 @@ export function createEc2Client(options: Ec2Options): ScalingClient {
   };
 }
 
-/** The response body if the status is 200. Otherwise the code and message of the error. */
+/** Returns the response body if the status is 200, otherwise the error code and message. */
 async function act(options: Ec2Options, parameters: Readonly<Record<string, string>>): Promise<Result<string, string>> {
   const { region, accessKey, secretKey, sender, wallMs } = options;
   if (accessKey === '' || secretKey === '') return err('EmptyStaticCreds: static credentials are empty');

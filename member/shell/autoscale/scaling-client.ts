@@ -1,4 +1,4 @@
-/** The code that all clients of scaling systems share. */
+/** Code shared by all scaling system clients. */
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { isObject } from '../../base/shape.ts';
@@ -28,7 +28,7 @@ export interface ServersOptions {
   readonly sender: HttpSender;
 }
 
-/** A server that does not answer must not block a task forever, as it could in 1.5.4. */
+/** An unresponsive server must not block a task forever, as it could in 1.5.4. */
 export const timeoutMs = 30_000;
 
 export type Ask = (exchange: Exchange) => Promise<OutgoingOutcome>;
@@ -53,7 +53,7 @@ function originOf(server: string): string {
   return /^[A-Za-z][A-Za-z0-9+.-]*:\/\/[^/?#]*/.exec(server)?.[0] ?? server;
 }
 
-/** Parses an answer that must be a JSON object. */
+/** Parses a response that must be a JSON object. */
 export function jsonObject(text: string): Result<Record<string, unknown>, string> {
   try {
     const value: unknown = JSON.parse(text);

@@ -71,7 +71,7 @@ export function createScalingClusters(options: ScalingClustersOptions): ScalingC
       cluster(system, id) {
         const found = client(system, id);
         if (!found.ok) return found;
-        // Looked up on each use, so that a changed configuration takes effect at once.
+        // Looked up on each use, so that configuration changes take effect immediately.
         const use = <T>(
           work: (current: ScalingClient) => Promise<Result<T, string>>,
           done: (outcome: Result<T, string>) => void,
@@ -98,7 +98,7 @@ const makeKubernetes: Make<'kubernetes'> = (element, { sender, environment }) =>
 
 const podSecrets = '/var/run/secrets/kubernetes.io/serviceaccount';
 
-/** Creates a client for the cluster in which this member runs, with the settings that Kubernetes gives to every pod. */
+/** Creates a client for the cluster this member runs in, using the settings that Kubernetes provides to every pod. */
 function fromWithin(
   sender: HttpSender,
   environment: ScalingClustersOptions['environment'],

@@ -12,7 +12,7 @@ export interface SwarmOptions {
 
 interface Service {
   readonly id: string;
-  /** The service's version when it was read. The server refuses an update if the version has changed since. */
+  /** The service's version when it was read. The server rejects an update if the version has changed since. */
   readonly version: number;
   /** The complete specification, because an update replaces all of it. */
   readonly spec: Record<string, unknown>;

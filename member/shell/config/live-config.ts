@@ -22,7 +22,7 @@ import {
 
 /** Reacts to changes in a section. */
 export interface SectionListener {
-  /** Returns the reason if the new values can't be used. The change is then refused, and nothing is saved. */
+  /** Returns the reason if the new values can't be used. The change is then rejected, and nothing is saved. */
   readonly problem?: (config: MemberConfig) => string | undefined | Promise<string | undefined>;
   /** Called when the new values have been stored and are active. */
   readonly apply?: () => void;
@@ -91,7 +91,7 @@ export class LiveConfig implements ConfigApi {
     body: WireValue,
   ): Promise<Result<void, UpdateError>> {
     const result = this.queue.then(() => this.change(path, body));
-    // The caller gets the error. The next change starts anyway.
+    // The caller receives the error, which must not block the next change.
     this.queue = result.catch(() => undefined);
     return result;
   }

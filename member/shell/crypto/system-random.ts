@@ -1,4 +1,4 @@
-/** Random numbers from the system, read in blocks. Cluster keys are created from them. */
+/** Random numbers from the operating system, read in blocks. Used to generate cluster keys. */
 import { randomFillSync } from 'node:crypto';
 import type { Random } from '../../base/random.ts';
 

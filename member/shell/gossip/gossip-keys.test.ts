@@ -30,7 +30,7 @@ describe('gossip with keys', () => {
       const attacker = network.start(name, stranger);
       for (const member of members) network.join(attacker, member);
       network.runFor(5_000);
-      // Sends "I am leaving" while pretending to be m2.
+      // Sends a leave message while impersonating m2.
       network.command(attacker, { kind: 'leave', timeoutMs: 100 });
       network.runFor(20_000);
       expect(attacker.events.filter(({ event }) => event.kind === 'join').length).toBe(1);

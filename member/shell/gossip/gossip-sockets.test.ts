@@ -101,7 +101,7 @@ async function startThree(changes: Partial<GossipLinkOptions> = {}): Promise<rea
   return three;
 }
 
-/** Waits until each peer knows `size` members, all alive. */
+/** Waits until each peer knows of `size` members, all alive. */
 async function areAlive(peers: readonly Peer[], size: number): Promise<void> {
   await until(
     () => peers.map((peer) => Object.values(peer.view()).join()),
@@ -331,7 +331,10 @@ describe('strangers that use the port', () => {
 });
 
 describe('invariant 6: a process that was paused', () => {
-  /** Blocks the thread that all members share. Meanwhile, all deadlines pass, and all responses wait in the sockets. */
+  /**
+   * Blocks the thread that all members share. Meanwhile, all deadlines expire, and all responses queue up in the
+   * sockets.
+   */
   const standStill = (ms: number) => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
 
   test('reads what was said meanwhile before it judges others', async () => {
@@ -355,7 +358,7 @@ describe('invariant 6: a process that was paused', () => {
     third.sockets.setLinkFaults([cutTo(first), cutTo(second)]);
     await until(() => first.view()['m3'] === 'suspect');
     for (const peer of everyone) peer.sockets.setLinkFaults([]);
-    // This is longer than the four seconds after which a suspected member is declared dead.
+    // Longer than the four seconds it takes for a suspected member to be declared dead.
     standStill(4_500);
     await areAlive(everyone, 3);
     expect(everyone.flatMap((peer) => peer.events.filter((event) => event.kind === 'leave'))).toEqual([]);

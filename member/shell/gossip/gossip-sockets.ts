@@ -1,7 +1,7 @@
 /**
- * Manages gossip's two sockets, UDP and TCP on the same port. Carries out what the state machine requests, and passes
- * incoming data to it. No queue here grows with the traffic: packets are processed as the system delivers them. If the
- * system's own buffer is full, packets are lost, as on any network.
+ * Manages gossip's two sockets, UDP and TCP on the same port. Executes the state machine's requests and passes incoming
+ * data to it. No queue here grows with traffic: packets are processed as the OS delivers them. If the OS buffer is
+ * full, packets are lost, as on any network.
  */
 import { lookup } from 'node:dns/promises';
 import { createSocket, type Socket as PacketSocket } from 'node:dgram';
@@ -24,13 +24,13 @@ export interface GossipSocketsOptions {
   /** 0 picks a port that is free for both protocols. */
   readonly bindPort: number;
   /**
-   * The address announced to others: a host (names are resolved) and a port (0 means the bound port). Required if
-   * `bindHost` is a wildcard.
+   * The address advertised to other members: a host (names are resolved) and a port (0 means the bound port). Required
+   * if `bindHost` is a wildcard.
    */
   readonly advertise: Endpoint | null;
   /** Decides which packets a lossy link drops. */
   readonly random: Random;
-  /** Called for system errors that do not concern a single packet or stream. */
+  /** Called for system errors that aren't specific to one packet or stream. */
   readonly onError: (text: string) => void;
 }
 
@@ -48,12 +48,12 @@ export interface TrafficCounters {
 }
 
 const receiveBufferBytes = 2 * 1024 * 1024;
-/** Maximum number of packets that may wait for the system or on a slow link. */
+/** Maximum number of packets that may be queued for the OS or on a slow link. */
 const outstandingLimit = 4_096;
 const bindAttempts = 20;
 /**
- * Each turn of the event loop reads about 32 packets. This many turns are enough to empty a full receive buffer, but
- * the wait still ends during a flood.
+ * Each turn of the event loop reads about 32 packets. This many turns is enough to drain a full receive buffer, while
+ * keeping the wait bounded during a flood.
  */
 const drainTurns = 64;
 
@@ -123,8 +123,8 @@ export class GossipSockets {
   }
 
   /**
-   * Connects a new state machine: passes everything that arrives from now on to `receive`, and closes all streams of
-   * the previous state machine.
+   * Attaches a new state machine: passes all further input to `receive`, and closes all of the previous state machine's
+   * streams.
    */
   attach(receive: (input: GossipNetworkInput) => void): void {
     this.#streams.clear();
@@ -158,7 +158,9 @@ export class GossipSockets {
     }
   }
 
-  /** Sets the faults for outgoing data (rule D30). `incomingCuts`: gossip addresses from which nothing may arrive. */
+  /**
+   * Sets the faults for outgoing data (rule D30). `incomingCuts`: gossip addresses whose incoming traffic is blocked.
+   */
   setLinkFaults(outgoing: readonly LinkFault[], incomingCuts: readonly string[] = []): void {
     this.#faults.replace(outgoing, incomingCuts);
     for (const stream of this.#open) stream.flush();
@@ -291,7 +293,8 @@ async function resolveHost(host: string): Promise<Result<readonly string[], stri
 }
 
 /**
- * The single address that members announce for a host. If a name has IPv4 and IPv6 addresses, IPv4 is used, as in Go.
+ * The single address that members advertise for a host. If a name has both IPv4 and IPv6 addresses, IPv4 is used, as in
+ * Go.
  */
 async function addressOf(host: string): Promise<Result<string, string>> {
   const resolved = await resolveHost(host);
@@ -358,7 +361,7 @@ function growReceiveBuffer(packets: PacketSocket): void {
       packets.setRecvBufferSize(bytes);
       return;
     } catch {
-      // The system refused this size, but may allow half of it.
+      // The OS rejected this size, but may allow half of it.
       continue;
     }
   }

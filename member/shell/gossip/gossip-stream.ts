@@ -13,7 +13,7 @@ export class GossipStream {
   readonly #faults: LinkFaults;
   readonly #onGone: (stream: GossipStream) => void;
   readonly #waiting: { readonly dueMs: number; readonly run: () => void }[] = [];
-  /** The other side's gossip address, once it is known. */
+  /** The peer's gossip address, once it is known. */
   #peer: Endpoint | null;
   #socket: Socket | null = null;
   #timer: NodeJS.Timeout | null = null;
@@ -47,8 +47,8 @@ export class GossipStream {
   }
 
   /**
-   * Sends what is waiting, then closes. Data from the other side is no longer needed, but must still be read. Otherwise
-   * the system would reset the connection, and our last data could be lost.
+   * Flushes pending data, then closes. Data from the peer is no longer needed, but must still be read. Otherwise the OS
+   * would reset the connection, and the last data we sent could be lost.
    */
   end(): void {
     this.#socket?.removeAllListeners('data').removeAllListeners('end').resume();

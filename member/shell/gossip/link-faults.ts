@@ -15,7 +15,7 @@ export class LinkFaults {
     this.#random = random;
   }
 
-  /** Replaces all faults. `incomingCuts`: addresses from which nothing may arrive. */
+  /** Replaces all faults. `incomingCuts`: addresses whose incoming traffic is blocked. */
   replace(outgoing: readonly LinkFault[], incomingCuts: readonly string[] = []): void {
     this.#outgoing = new Map(
       outgoing.flatMap((fault) => fault.peerAddresses.map((address) => [address, fault] as const)),

@@ -3,7 +3,7 @@ import type { AesGcm } from '../../gossip/wire/aes-gcm.ts';
 
 const tagBytes = 16;
 
-/** Gossip's cryptography with OpenSSL. */
+/** Gossip cryptography, implemented with OpenSSL. */
 export const nodeAesGcm: AesGcm = {
   nonce: () => new Uint8Array(randomBytes(12)),
   seal(key, nonce, plain, additionalData) {

@@ -44,15 +44,15 @@ export interface ApiServerOptions {
    * constantly send them to every member.
    */
   readonly isInCluster?: () => boolean;
-  /** Decides who may do what. Without it, no credentials are required. */
+  /** Authorizes requests. If omitted, no credentials are required. */
   readonly admit?: Admission;
   readonly isPprofEnabled: boolean;
-  /** Processes a write in the fast path. If this function is missing, there is no fast path. */
+  /** Processes a write on the fast path. If omitted, the fast path is disabled. */
   readonly takeWrite?: (query: Query, body: Buffer) => LaneOutcome;
   readonly guard: GuardSettings;
   /** If given, other users of this computer can use only the routes that are open to everybody. */
   readonly ownerGate?: OwnerGate;
-  /** How long a request or an answer may go without progress. Default: 30 s. */
+  /** How long a request or response may go without progress. Default: 30 s. */
   readonly patienceMs?: number;
   readonly tls?: {
     readonly cert: Buffer;
@@ -65,7 +65,7 @@ export interface ApiServerOptions {
 export interface ApiServer {
   readonly address: { readonly host: string; readonly port: number };
   /**
-   * Stops accepting connections and waits up to the limit for running requests. Then closes whatever is still open,
+   * Stops accepting connections and waits up to the limit for in-flight requests. Then closes whatever is still open,
    * such as log sessions and streams.
    */
   close(limitMs: number): Promise<void>;
@@ -218,7 +218,7 @@ function closeServer(server: Server, streams: ReadonlySet<ServerResponse>, limit
       clearInterval(poll);
       resolve();
     });
-    // Log sessions and streams of observations never end by themselves.
+    // Log sessions and observation streams never end on their own.
     for (const response of streams) response.end();
     server.closeIdleConnections();
   });
@@ -301,7 +301,7 @@ async function answer(request: IncomingMessage, response: ServerResponse, arriva
   let path = arrival.path;
   let route = options.router().find(method, path);
   if (route === undefined && path.startsWith(`${previewPath}/`)) {
-    // The rewritten request passes the same filters again, as in 1.5.4.
+    // The rewritten request goes through the same filters again, as in 1.5.4.
     headers.push('X-Kapacitor-Version', options.version);
     path = basePath + path.slice(previewPath.length);
     route = options.router().find(method, path);
@@ -311,7 +311,8 @@ async function answer(request: IncomingMessage, response: ServerResponse, arriva
     return send(response, [...headers, ...ownerChallenge], failure(401, ownerRefusal), false, method);
   }
   const isOpen = route?.needsNoLogin === true || (route?.isDebug === true && options.isPprofEnabled);
-  // The owner's secret gives every permission. Without this, a lab's own calls would fail on members with users.
+  // The owner's secret grants every permission. Otherwise, a lab's own calls would fail on members that have user
+  // accounts.
   if (options.admit !== undefined && !isOpen && options.ownerGate?.hasSecret(request) !== true) {
     const admitted = await options.admit({ method, path, query, authorization: request.headers.authorization });
     if (!admitted.ok) {
@@ -421,7 +422,7 @@ function redirect(request: IncomingMessage, response: ServerResponse, location: 
 
 interface AccessEntry {
   readonly requestId: string;
-  /** When the request began, by the wall clock and by the monotonic clock, in milliseconds. */
+  /** When the request began, in wall-clock and monotonic milliseconds. */
   readonly startedAt: number;
   readonly begunAt: number;
   readonly query: Query;
@@ -430,7 +431,7 @@ interface AccessEntry {
   readonly options: ApiServerOptions;
 }
 
-/** Logs one info line for each request after it has been answered. Passwords in the query are hidden. */
+/** Logs one info line per request after the response has been sent. Passwords in the query are masked. */
 function logWhenDone(request: IncomingMessage, response: ServerResponse, entry: AccessEntry): void {
   const host = request.socket.remoteAddress ?? '';
   response.once('close', () => {

@@ -1,6 +1,6 @@
 /** Normalizes request paths as 1.5.4 does. */
 
-/** Removes double slashes and resolves `.` and `..`. A trailing slash stays. The path must begin with `/`. */
+/** Removes double slashes and resolves `.` and `..`. A trailing slash is preserved. The path must begin with `/`. */
 export function cleanPath(path: string): string {
   if (!unclean.test(path)) return path;
   const kept: string[] = [];

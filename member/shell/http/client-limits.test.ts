@@ -123,7 +123,7 @@ async function start({ onStreamEnd, onWrite, patienceMs = 50, lastWord }: Scene 
   return opened.value.address.port;
 }
 
-/** Sends a string and then nothing more. Resolves with the answer once the server has closed the connection. */
+/** Sends a string and then goes silent. Resolves with the response once the server has closed the connection. */
 function leave(port: number, text: string): Promise<string> {
   return new Promise((resolve) => {
     const socket = connect(port, '127.0.0.1', () => void socket.write(text));
@@ -159,7 +159,7 @@ test('a stream stays open if its reader keeps up, however long nothing is sent',
   const lastWord = new Promise<string>((resolve) => (speak = resolve));
   const port = await start({ lastWord });
   const answer = await fetch(`http://127.0.0.1:${port}/quiet`);
-  // Each of these takes as long as the server's time limit.
+  // Each of these calls lasts until the server times out.
   for (let i = 0; i < 3; i++) await leave(port, 'GET /ping HTTP/1.1\r\n');
   speak('last word');
   expect(await answer.text()).toBe('first word, last word');

@@ -6,7 +6,7 @@
 import type { ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 
-/** Within this time a client must send `leastBytes` of a request that it has begun, or read part of the response. */
+/** Within this time, a client must send `leastBytes` of an in-progress request, or read part of the response. */
 export const patienceMs = 30_000;
 const leastBytes = 1_000;
 /** Maximum total size of incomplete request bodies and unread responses, in bytes. */
@@ -24,10 +24,10 @@ export class ClientLimits {
     this.patienceMs = patience;
   }
 
-  /** Call this when the rest of a request is still to come. */
+  /** Call this when a request has been only partly received. */
   expect(socket: Socket): void {
     if (this.awaited.has(socket)) return;
-    // −1 makes the first check skip this connection, because the connection may be only a moment old by then.
+    // −1 makes the first check skip this connection, which may have only just opened by then.
     this.awaited.set(socket, -1);
     this.timer ??= setInterval(() => this.look(), this.patienceMs).unref();
   }
@@ -71,8 +71,8 @@ export class ClientLimits {
 }
 
 /**
- * Handles a socket's `timeout` event, which means that no data has moved for a while. Only a client with unread data is
- * disconnected. Others may stay idle forever.
+ * Handles a socket's `timeout` event, which means that no data has been transferred for a while. Only clients with
+ * unread data are disconnected. Others may stay idle forever.
  */
 export function endUnread(socket: Socket): void {
   if (socket.writableLength > 0) socket.destroy();

@@ -36,7 +36,7 @@ function readBasic(authorization: string): { readonly name: string; readonly pas
   return colon < 0 ? undefined : { name: text.slice(0, colon), password: text.slice(colon + 1) };
 }
 
-/** The user name for the access log, or `-` without credentials. They are not checked here. */
+/** The user name for the access log, or `-` if there are no credentials. Credentials are not verified here. */
 export function nameForLog(authorization: string | undefined, query: Query): string {
   const basic = authorization === undefined ? undefined : readBasic(authorization);
   const name = basic?.name ?? query.get('u');

@@ -7,7 +7,7 @@ export interface Exchange {
   readonly method: string;
   /** The decoded path. Preview paths have already been rewritten. */
   readonly path: string;
-  /** The URI as sent, including the query. Some lists return it as their own link. */
+  /** The URI as sent, including the query. Some lists return it as their self link. */
   readonly uri: string;
   readonly query: Query;
   header(name: string): string | undefined;
@@ -31,7 +31,7 @@ export type PlainReply =
       readonly fileName?: string;
     };
 
-/** Writes its own headers and body. Resolves when the answer is complete. */
+/** Writes its own headers and body. Resolves when the response is complete. */
 export interface StreamReply {
   readonly kind: 'stream';
   readonly write: (response: ServerResponse) => Promise<void>;

@@ -57,7 +57,7 @@ function scalar(value: null | undefined | boolean | number | bigint | string | o
     case 'string':
       return jsonText(value);
     case 'number':
-      // Go refuses to encode NaN and infinities. With null, the response stays valid JSON.
+      // Go refuses to encode NaN and infinities. Writing null keeps the response valid JSON.
       return jsonFloat(value) ?? 'null';
     case 'bigint':
     case 'boolean':

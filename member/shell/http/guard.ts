@@ -1,13 +1,13 @@
 /**
- * A web page must not be able to define an `exec` handler (rule D26). Browsers say where a request comes from, so every
- * member refuses requests from pages that `[http] allowed-origins` does not name. Members also refuse unknown host
- * names, because a page can make its own name point to this address (DNS rebinding).
+ * A web page must not be able to define an `exec` handler (rule D26). Browsers report a request's origin, so every
+ * member rejects requests from pages not listed in `[http] allowed-origins`. Members also reject unknown host names,
+ * because a page can point its own host name at this address (DNS rebinding).
  */
 export interface GuardSettings {
-  /** Origins or plain host names. `*` disables the check, which 1.5.4 does not have. */
+  /** Origins or plain host names. `*` disables the check. 1.5.4 has no such check. */
   readonly allowedOrigins: readonly string[];
   /**
-   * This member's own names: its hostname and the names that it announces. IP addresses and `localhost` are always
+   * This member's own names: its hostname and the names it advertises. IP addresses and `localhost` are always
    * accepted.
    */
   readonly hosts: readonly string[];
@@ -26,7 +26,7 @@ export interface Arrival {
 const forAnyHost = /^(\/kapacitor\/v1(preview)?)?\/(write|ping)$|^\/(health|metrics)$/;
 const address = /^(\d{1,3}(\.\d{1,3}){3}|\[[\da-f:.]+(%[^\]]*)?\])$/;
 
-/** Why the request is refused, or undefined. */
+/** Returns the reason for rejecting the request, or undefined if it is allowed. */
 export function refusal({ allowedOrigins, hosts }: GuardSettings, arrival: Arrival): string | undefined {
   if (allowedOrigins.includes('*')) return undefined;
   const { path, host, origin, site } = arrival;

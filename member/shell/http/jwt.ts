@@ -1,5 +1,5 @@
 /**
- * Bearer tokens: JSON Web Tokens signed with HMAC and the shared secret. Any other algorithm is refused
+ * Bearer tokens: JSON Web Tokens signed with HMAC and the shared secret. Any other algorithm is rejected
  * (http-api.md#who-may-call).
  */
 import { createHmac, timingSafeEqual } from 'node:crypto';
@@ -11,7 +11,7 @@ const hashes: ReadonlyMap<string, string> = new Map([
   ['HS512', 'sha512'],
 ]);
 
-/** The user name in the token. `nowMs` is the wall clock. */
+/** Returns the user name from the token. `nowMs` is the wall-clock time. */
 export function verifyToken(token: string, secret: string, nowMs: number): Result<string, string> {
   if (secret === '') return err('invalid token: [http] shared-secret is not set');
   const segments = token.split('.');

@@ -18,7 +18,7 @@ let onRequest: (request: IncomingMessage) => void = () => undefined;
 const server = createServer((request) => onRequest(request));
 afterAll(() => void server.close());
 
-/** What Node reads from the bytes: its requests in order, until it refuses one or has read everything. */
+/** The requests that Node parses from the bytes, in order, until it rejects one or reaches the end. */
 function readByNode(bytes: Buffer): Promise<readonly Read[]> {
   return new Promise((resolve) => {
     const requests: Read[] = [];

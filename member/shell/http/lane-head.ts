@@ -1,6 +1,6 @@
 /**
- * The header of a request that the fast path for writes accepts: `POST` to `/write` in HTTP/1.1, with a length, and
- * only with headers that writers usually send. Everything else goes to the full HTTP server.
+ * The request head accepted by the fast path for writes: an HTTP/1.1 `POST` to `/write` with a content length and only
+ * the headers that writers usually send. Everything else goes to the full HTTP server.
  */
 
 export interface LaneHead {

@@ -1,6 +1,6 @@
 /**
- * Puts the fast path for writes in front of an HTTP server. Connections begin there and move to the server if
- * necessary.
+ * Puts the fast path for writes in front of an HTTP server. Connections start on the fast path and are handed over to
+ * the server if necessary.
  */
 import type { Server } from 'node:http';
 import type { Socket } from 'node:net';
@@ -9,8 +9,8 @@ import { WriteLane, type WriteLaneOptions } from './write-lane.ts';
 
 export interface LaneSplitter {
   /**
-   * Closes the connections in the fast path. A connection with a running write is closed once that write has been
-   * answered.
+   * Closes the fast path's connections. A connection with a write in progress is closed once the response has been
+   * sent.
    */
   close(): void;
 }

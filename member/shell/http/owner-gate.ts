@@ -1,7 +1,7 @@
 /**
- * Lets only the user who runs the member use its API, because an `exec` handler runs commands as that user. Every user
- * may write points and read `ping` and `debug/vars`. On Linux the owner needs no password, because the kernel says who
- * is calling. On other systems, and for callers in another container, the URL must contain `[http] owner-secret`.
+ * Restricts the API to the user who runs the member, because an `exec` handler runs commands as that user. Any user may
+ * write points and read `ping` and `debug/vars`. On Linux the owner needs no password, because the kernel identifies
+ * the caller. On other systems, and for callers in another container, the URL must contain `[http] owner-secret`.
  */
 import { createHash, timingSafeEqual } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
@@ -13,7 +13,7 @@ export const ownerRefusal =
   "only the user who runs this member may call this, and the system can't confirm that you are that user;  " +
   "add the member's owner-secret to the address, as in http://lab:SECRET@127.0.0.1:9092 (it is in kapacitor.conf)";
 
-/** Makes browsers ask for a name and a password. */
+/** Makes browsers prompt for a user name and password. */
 export const ownerChallenge = ['WWW-Authenticate', 'Basic realm="Kapacitor"'];
 
 export class OwnerGate {
@@ -42,7 +42,7 @@ export class OwnerGate {
   }
 }
 
-/** All digests have the same length, so the comparison takes equally long for any input. */
+/** All digests have the same length, so the comparison takes constant time for any input. */
 function digest(text: string): Buffer {
   return createHash('sha256').update(text).digest();
 }

@@ -7,10 +7,10 @@ import type { Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import type { ClientLimits } from './client-limits.ts';
 
-/** Also applies to the decompressed size. By default InfluxDB refuses bodies above 25 MB. */
+/** Also applies to the decompressed size. By default, InfluxDB rejects bodies over 25 MB. */
 export const largestBody = 64 * 1024 * 1024;
 
-/** Thrown if the body can't be read. The response has this text and status. */
+/** Thrown if the body can't be read. The error's message and status are used for the response. */
 export class BodyError extends Error {
   readonly status: number;
   constructor(message: string, status = 400) {

@@ -17,7 +17,7 @@ export interface Route {
   readonly isDebug?: boolean;
   /** Never needs credentials. */
   readonly needsNoLogin?: boolean;
-  /** Other users of this computer may also call it. Everything else is only for the member's owner. */
+  /** Other users on this computer may also call this route. All other routes are restricted to the member's owner. */
   readonly isForEverybody?: boolean;
   /** Has its own encoding, so it is never compressed. */
   readonly isPlain?: boolean;

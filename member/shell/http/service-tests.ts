@@ -55,7 +55,7 @@ export function createServiceTests(config: () => MemberConfig, services: TestedS
   };
 }
 
-/** A test without the name of a cluster is refused, as in 1.5.4. */
+/** A test without a cluster name is rejected, as in 1.5.4. */
 async function testInflux(cluster: string, clusters: InfluxClusters): Promise<Outcome> {
   const client = clusters.client(cluster);
   if (cluster === '' || !client.ok)

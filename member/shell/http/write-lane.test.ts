@@ -19,7 +19,7 @@ const sink: LineSink = { write: () => undefined, close: () => Promise.resolve() 
 
 interface Scene {
   readonly port: number;
-  /** Query and body of each write. Those from the fast path are marked. */
+  /** The query and body of each write. Writes that took the fast path are marked. */
   readonly writes: string[];
   readonly server: ApiServer;
 }
@@ -57,7 +57,7 @@ async function scene(outcome: (body: string) => LaneOutcome = () => undefined, g
   );
   if (!opened.ok) throw new Error(opened.error);
   servers.push(opened.value);
-  // The server learns that it is ready only in the next turn of the event loop.
+  // The server does not see that it is ready until the next turn of the event loop.
   await new Promise((resolve) => setImmediate(resolve));
   return { port: opened.value.address.port, writes, server: opened.value };
 }
@@ -68,7 +68,7 @@ const write = (db: string, body: string, ...headers: readonly string[]): string 
   );
 const hello = 'GET /hello HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n';
 
-/** Sends the chunks one after another. Collects the status of every answer until there are `answers` of them. */
+/** Sends the chunks in sequence and collects status codes until `answers` responses have arrived. */
 function talk(port: number, pieces: readonly string[], answers: number): Promise<readonly string[]> {
   return new Promise((resolve, reject) => {
     const socket = connect(port, '127.0.0.1');

@@ -1,7 +1,7 @@
 /**
  * The fast path for small writes (W9a in performance.md). It serves connections that send only plain writes, without
- * the objects of the full HTTP server. If a client sends any other request, or a write whose answer is not 204, the
- * full server takes over the connection for good. It reads that request from its first byte.
+ * allocating the full HTTP server's objects. If a client sends any other request, or a write whose response is not 204,
+ * the full server takes over the connection permanently and reads that request from its first byte.
  */
 import type { Socket } from 'node:net';
 import type { ClientLimits } from './client-limits.ts';
@@ -9,22 +9,22 @@ import { LaneHeadReader, type LaneHead } from './lane-head.ts';
 import { largestBody } from './read-body.ts';
 
 /**
- * Undefined: accepted. A promise: accepted, and answered when it resolves. `declined`: nothing was done, and the full
- * server must answer.
+ * Undefined: accepted. A promise: accepted, and the response is sent when it resolves. `declined`: nothing was done,
+ * and the full server must respond.
  */
 export type LaneOutcome = undefined | Promise<void> | 'declined';
 
 export interface WriteLaneOptions {
   /** The caller checks `Host`, as for every request (rule D26). */
   readonly take: (queryText: string, body: Buffer) => LaneOutcome;
-  /** Gives the connection to the full server, which reads `bytes` first. */
+  /** Hands the connection over to the full server, which reads `bytes` first. */
   readonly handOver: (socket: Socket, bytes: Buffer) => void;
-  /** The headers of a 204, including the blank line. */
+  /** The headers for a 204 response, including the blank line. */
   readonly answer: () => string;
   readonly limits: ClientLimits;
 }
 
-/** The full server refuses larger bodies. */
+/** The full server rejects larger bodies. */
 const bodyLimit = largestBody;
 const noBytes: Buffer = Buffer.alloc(0);
 
@@ -38,11 +38,11 @@ export class WriteLane {
   private head: LaneHead | undefined;
   private isBusy = false;
   private isClosing = false;
-  /** The client does not read its answers, so its writes are no longer accepted. */
+  /** True if the client is not reading its responses, in which case no more of its writes are accepted. */
   private isUnread = false;
-  /** How many bytes of an incomplete request have been counted for the limits. */
+  /** How many bytes of an incomplete request have been counted against the limits. */
   private held = 0;
-  /** Number of accepted writes that need an answer. */
+  /** Number of accepted writes still awaiting a response. */
   private unanswered = 0;
 
   constructor(socket: Socket, options: WriteLaneOptions) {
@@ -56,7 +56,7 @@ export class WriteLane {
     options.limits.expect(socket);
   }
 
-  /** Closes the connection as soon as it has no running request. */
+  /** Closes the connection as soon as no request is in progress. */
   close(): void {
     this.isClosing = true;
     if (this.isBusy) return;
@@ -112,7 +112,7 @@ export class WriteLane {
 
   private awaitRest(): void {
     const { limits } = this.options;
-    // The full server refuses the request and explains why.
+    // Let the full server reject the request and explain why.
     if (!limits.hold(this.size - this.held)) return this.handOver();
     this.held = this.size;
     limits.expect(this.socket);

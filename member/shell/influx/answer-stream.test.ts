@@ -74,7 +74,7 @@ test('while there is no room, the rest of the answer stays with InfluxDB; later 
   let taken = 0;
   const done = vi.fn();
   client.select('SELECT 1', { line: () => taken++, done, hasRoom: () => hasRoom });
-  // The response has 50 MB, and the network buffers hold only a few of them.
+  // The response is 50 MB, and the network buffers hold only a few megabytes.
   let before = -1;
   await vi.waitUntil(
     () => {
@@ -112,7 +112,7 @@ test('cancelling a query while its short answer is read throws nothing', async (
   const uncaught = vi.fn();
   process.on('uncaughtException', uncaught);
   cleanups.push(() => process.off('uncaughtException', uncaught));
-  // Headers and body are in one packet, so the answer is complete before its first line is processed.
+  // The headers and body arrive in one packet, so the response is complete before its first line is processed.
   const client = await clientOf((response) => void response.end('{"a":1}\n'));
   const lines: string[] = [];
   for (let run = 0; run < 3; run++) {

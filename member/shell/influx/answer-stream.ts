@@ -14,7 +14,7 @@ export interface AnswerStreamOptions {
   readonly errorOf: (status: number, body: string) => string;
 }
 
-/** How often to check whether there is room again. */
+/** How often to check whether the consumer has room for more data. */
 const roomPollMs = 5;
 
 export function streamAnswer(options: AnswerStreamOptions): () => void {

@@ -1,4 +1,4 @@
-/** Sends queries and writes to one InfluxDB 1.x, using the first of its URLs that answers. */
+/** Sends queries and writes to one InfluxDB 1.x, using the first of its URLs that responds. */
 import type { InfluxFailure } from '../../pipeline/environment.ts';
 import { streamAnswer } from './answer-stream.ts';
 import { err, ok, type Result } from '../../base/result.ts';
@@ -26,15 +26,18 @@ export interface AnswerLines {
   line(text: string): void;
   /** Called once after the last line, but not after a cancellation. */
   done(error: string | null): void;
-  /** Returns false to read the rest of the answer later. */
+  /** Return false to pause reading the response. */
   hasRoom?(): boolean;
 }
 
 export interface InfluxClient {
-  /** Runs a query whose answer arrives in parts. Each line is a JSON document. Returns a function that cancels it. */
+  /**
+   * Runs a query with a chunked response, in which each line is a JSON document. Returns a function that cancels the
+   * query.
+   */
   select(statement: string, lines: AnswerLines): () => void;
   query(statement: string, database?: string): Promise<Result<readonly InfluxSeries[], string>>;
-  /** Runs a statement without a result. */
+  /** Runs a statement that returns no result. */
   execute(statement: string, done: (failure: InfluxFailure | null) => void): void;
   write(
     parameters: Readonly<Record<string, string>>,
@@ -119,7 +122,7 @@ interface Asked {
   readonly path: string;
   readonly contentType?: string;
   readonly body: string;
-  /** Overrides the configured limit. */
+  /** Overrides the configured timeout. */
   readonly timeoutMs?: number;
 }
 
@@ -182,7 +185,7 @@ function listOf(value: unknown): readonly Readonly<Record<string, unknown>>[] {
     : [];
 }
 
-/** Writes an identifier in InfluxQL. */
+/** Quotes an identifier for InfluxQL. */
 export function quoteName(name: string): string {
   return `"${name.replaceAll('\\', '\\\\').replaceAll('"', '\\"').replaceAll('\n', '\\n')}"`;
 }

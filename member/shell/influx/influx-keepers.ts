@@ -19,7 +19,7 @@ export interface KeepersOptions {
   readonly member: { readonly memberId: string; clusterId(): string };
   /** The API's port, once it is bound. */
   readonly apiPort: number;
-  /** What InfluxDB sends to identify itself. Undefined if no credentials are required. */
+  /** The tokens that InfluxDB authenticates with. Undefined if no credentials are required. */
   readonly tokens: SubscriptionTokens | undefined;
   readonly logger: Logger;
   readonly udp: InputOptions;
@@ -128,7 +128,7 @@ async function listen({ element, databases, own, ports, listeners, udp, logger }
 }
 
 /**
- * Opens the same port as in the previous run, because InfluxDB still sends there, and a firewall may allow only this
+ * Reopens the port from the previous run, because InfluxDB is still sending to it and a firewall may allow only that
  * port.
  */
 async function openAgain(

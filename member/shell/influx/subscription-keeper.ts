@@ -1,7 +1,7 @@
 /**
- * Maintains a member's subscriptions on one InfluxDB. Creates them at startup and whenever they are missing or wrong.
- * Checks them regularly, with increasing pauses while InfluxDB does not respond. The member also runs without InfluxDB,
- * and only logs that it does not respond.
+ * Maintains a member's subscriptions on one InfluxDB. Creates them at startup and whenever they are missing or
+ * incorrect. Checks them periodically, backing off while InfluxDB is not responding. The member keeps running without
+ * InfluxDB and just logs the outage.
  */
 import { hidePasswords } from '../../base/hide-passwords.ts';
 import { err, ok, type Result } from '../../base/result.ts';
@@ -11,11 +11,11 @@ import { quoteName } from './influx-client.ts';
 import { dropStatement, planSubscriptions, type Subscription, type Wanted } from './subscription-plan.ts';
 
 export interface SubscriptionKeeper {
-  /** Checks now, even during a pause (POST /subscriptions). */
+  /** Checks immediately, without waiting for the next scheduled check (POST /subscriptions). */
   sync(): Promise<Result<void, string>>;
   /** Number of this member's subscriptions at the last check. */
   count(): number;
-  /** Why points arrived twice, according to the last check. */
+  /** The causes of duplicate points that the last check found. */
   warnings(): readonly string[];
   close(): void;
 }
@@ -105,7 +105,7 @@ export function startSubscriptionKeeper(options: KeeperOptions): SubscriptionKee
   };
 }
 
-/** A call during a run causes another run, because the running one may have missed the reason for the call. */
+/** A call during a run queues another run, because the current one may have missed whatever prompted the call. */
 function oneAtATime<T>(work: () => Promise<T>): () => Promise<T> {
   let running: Promise<T> | undefined;
   let next: Promise<T> | undefined;

@@ -18,7 +18,7 @@ export interface Wanted {
   /** The address to which InfluxDB must send the points of this database and retention policy. */
   readonly destination: (db: string, rp: string) => string;
   /**
-   * False if this member's address is a loopback address and InfluxDB runs on another host. The address then leads to
+   * False if this member's address is a loopback address and InfluxDB runs on another host. The address then points to
    * InfluxDB's own host, where another member may be running.
    */
   readonly ownsAddress: boolean;
@@ -92,8 +92,8 @@ function addressOf(destination: string): string {
 }
 
 /**
- * What is excluded is never wanted. If `included` names databases, only those are wanted. An empty list of policies
- * means all policies of a database.
+ * Exclusions always win. If `included` lists databases, only those are subscribed to. An empty policy list means all of
+ * a database's policies.
  */
 function isWanted(db: string, rp: string, wanted: Wanted): boolean {
   if (names(wanted.excluded, db, rp)) return false;

@@ -87,7 +87,7 @@ async function openGraphite(element: MemberConfig['graphite'][number], options: 
   });
 }
 
-/** Invalid lines are skipped. The log names only the first, because a client with an error repeats it in every line. */
+/** Invalid lines are skipped. Only the first is logged, because a buggy client repeats its mistake on every line. */
 function toLineProtocol(lines: Buffer, reader: GraphiteReader, nowNs: bigint, logger: Logger): Buffer {
   let text = '';
   let wrong = 0;

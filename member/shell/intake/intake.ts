@@ -1,11 +1,11 @@
 /**
- * All points reach the tasks through here, whatever their source. Bodies are processed in the order of arrival, one
- * task after another. After a few milliseconds of work the event loop gets a turn, so that alerts, pings and gossip are
- * not delayed. A writer gets its response when every task has accepted its body and no task has too large a backlog.
- * Points that tasks write back have a separate queue and are never delivered while a task is working. So if tasks send
- * points to each other in a loop, their calls are not nested, and other tasks are not blocked. The two queues take
- * turns, and while much is being written back, outside writers wait. If a body has passed through more tasks than
- * exist, it must be in a loop. Such points are refused, because they would fill the memory.
+ * All points pass through here on their way to the tasks, whatever their source. Bodies are processed in arrival order,
+ * one task at a time. The intake yields to the event loop every few milliseconds, so that alerts, pings and gossip are
+ * not delayed. A writer gets its response once every task has accepted the body and no task's backlog is too large.
+ * Points that tasks write back have a separate queue and are never delivered while a task is executing. So tasks that
+ * send points to each other in a loop neither recurse nor block other tasks. The two queues take turns, and external
+ * writers wait while write-back traffic is heavy. A body with more hops than there are tasks must be in a loop. Such
+ * points are rejected, because they would exhaust memory.
  */
 import { err, ok, type Result } from '../../base/result.ts';
 import type { WriteBody } from '../../influx/block.ts';
@@ -18,14 +18,15 @@ export interface Intake {
   /** Returns undefined if all tasks have already processed the body. `way` is `write_points` by default. */
   readonly accept: (body: WriteBody, db: string, rp: string, way?: IntakeWay) => Promise<void> | undefined;
   /**
-   * Points that a task writes back, all for one database and retention policy. May be called while a task is working.
+   * Accepts points that a task writes back, all for one database and retention policy. May be called while a task is
+   * executing.
    */
   readonly loopBack: (body: WriteBody) => Result<void, string>;
   /** Number of points from this source. */
   readonly arrived: (way: IntakeWay) => number;
-  /** Number of waiting bodies. */
+  /** Number of queued bodies. */
   readonly waiting: number;
-  /** Resolves when nothing is waiting, or when the time limit is reached. */
+  /** Resolves when the queues are empty or the timeout expires. */
   readonly drained: (limitMs: number) => Promise<void>;
 }
 
@@ -35,7 +36,7 @@ export interface IntakeOptions {
   readonly now: () => number;
   /** Called for all points that arrive, even if no task reads them. */
   readonly received: (points: number, db: string, rp: string) => void;
-  /** Gets every body as it arrived, even if no task reads it. */
+  /** Receives every body unmodified, even if no task reads it. */
   readonly tap: (body: WriteBody) => void;
   /** Called after tasks have received data, because a task may have failed or its next deadline may have changed. */
   readonly settled: () => void;
@@ -43,17 +44,14 @@ export interface IntakeOptions {
 
 const sliceMs = 5;
 const backlogPollMs = 5;
-/**
- * Limits on the rows that tasks have written back and that are still waiting. The first limit is for rows in a loop,
- * the second for all rows together.
- */
+/** Limits on queued rows that tasks have written back. The first applies to rows in a loop, the second to the total. */
 const circlingLimit = 5_000;
 const returningLimit = 4_000_000;
 
 interface Waiting {
   readonly body: WriteBody;
   readonly targets: readonly string[];
-  /** How many tasks have written this body back, one after another. */
+  /** How many successive tasks have written this body back. */
   readonly hops: number;
   next: number;
   readonly done: () => void;
@@ -194,7 +192,7 @@ class TaskIntake implements Intake {
     });
   }
 
-  /** Tries again after a short time. Used when nothing can be delivered, because the tasks' backlog is too large. */
+  /** Retries after a short delay. Used when the tasks' backlog is too large to deliver anything. */
   private scheduleLater(): void {
     if (this.isScheduled) return;
     this.isScheduled = true;
@@ -208,7 +206,7 @@ class TaskIntake implements Intake {
     return this.options.runner.backlog() > backlogLimit;
   }
 
-  /** Whether so much is being written back that outside writers must wait. */
+  /** Whether write-back traffic is so heavy that external writers must wait. */
   private isHeld(): boolean {
     return this.returningRows > backlogLimit;
   }

@@ -1,8 +1,8 @@
 /**
- * `[load]` creates and changes templates, tasks and handlers from files in a folder, as the API does. It removes them
- * when their files are gone. `TaskApi` and `TopicApi` do the work. Loading ends at the first file that can't be loaded.
- * The error contains the file's name and the API's error text, and nothing is removed. If this happens at startup, the
- * member does not start. Messages are worded as in 1.5.4. These rules differ from 1.5.4:
+ * `[load]` creates and updates templates, tasks and handlers from files in a folder, as the API does. It removes them
+ * when their files are gone. `TaskApi` and `TopicApi` do the work. Loading stops at the first file that can't be
+ * loaded. The error contains the file name and the API's error message, and nothing is removed. If this happens at
+ * startup, the member does not start. Messages are worded as in 1.5.4. The following rules differ from 1.5.4:
  *
  * - Tasks and templates that have not changed since they were last loaded are left alone. This matters because
  *   `logrotate` sends SIGHUP every night, and a restarted task loses its windows.
@@ -45,11 +45,11 @@ const defaultRetryMs = 5_000;
 export class LoadService {
   private readonly options: LoadOptions;
   private readonly items = new Map<string, LoadedItem>();
-  /** The files of tasks and templates, and the object created from each file. */
+  /** Task and template files, each with the object created from it. */
   private readonly results = new Map<string, { readonly text: string; readonly made: unknown }>();
-  /** What the files in the current load define. */
+  /** The items defined by the files in the current load. */
   private seen = new Set<string>();
-  /** Changes to handlers that wait until the topic's owners respond, by the handler's key. */
+  /** Handler changes that are waiting for the topic's owners to respond, by handler key. */
   private readonly waiting = new Map<string, () => Promise<Done>>();
   private retry: NodeJS.Timeout | undefined;
   private queue: Promise<unknown> = Promise.resolve();
@@ -167,7 +167,7 @@ export class LoadService {
     return this.loaded({ folder: 'templates', topic: '', id });
   }
 
-  /** An existing task is changed and restarted. */
+  /** An existing task is updated and restarted. */
   private async loadTask(id: string, body: WireObject): Promise<Done> {
     const { tasks } = this.options;
     if (!tasks.catalog().tasks.has(id)) {
@@ -273,7 +273,7 @@ export class LoadService {
 }
 
 /**
- * Whether a handler's change failed because an owner of its topic does not respond or this member's clock is wrong
+ * Whether a handler change failed because one of the topic's owners is not responding or this member's clock is wrong
  * (rule D24).
  */
 function mustWait(error: string): boolean {
@@ -312,7 +312,7 @@ function isSame(held: HandlerSpec, body: WireObject): boolean {
   return held.kind === body['kind'] && held.match === body['match'] && textOf(held.options) === textOf(body['options']);
 }
 
-/** Returns the same text for equal values, whatever the order of their properties. */
+/** Returns the same string for equal values, regardless of property order. */
 function textOf(value: JsonValue | WireObject[string] | undefined): string {
   return JSON.stringify(value, (_key, member: unknown) => {
     if (typeof member === 'bigint') return Number(member);

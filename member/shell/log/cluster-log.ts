@@ -1,7 +1,7 @@
 /**
- * Writes cluster events to the member's log: which members were suspected, died and returned, whose alerts this member
+ * Writes cluster events to the member's log: which members were suspected, died and came back, whose alerts this member
  * took over, and what was delivered twice or lost. A healthy cluster logs nothing. For events that come in bursts, such
- * as many takeovers from a dead member, the first is logged at once, followed by one line per minute with a count.
+ * as many takeovers from a dead member, the first is logged immediately, followed by one line per minute with a count.
  */
 import type { MemberStatus, Observation } from '../../base/observation.ts';
 import type { LogField, LogValue } from './log-event.ts';
@@ -39,7 +39,7 @@ export class ClusterLog {
   readonly #unwatch: () => void;
   readonly #bursts = new Map<string, Burst>();
   readonly #warned = new Set<string>();
-  /** RPC addresses, because people know hosts and not IDs. Kept for removed members too. */
+  /** RPC addresses, because people recognize hosts, not IDs. Kept for removed members too. */
   readonly #addresses = new Map<string, string>();
   /** Gossip forgets a member some time after its death, but its return must still be logged. */
   readonly #statuses = new Map<string, MemberStatus>();
@@ -53,7 +53,7 @@ export class ClusterLog {
     this.#unwatch = member.observations.watch((observation) => this.#tell(observation));
   }
 
-  /** Problems that do not stop the member. Each is logged once. */
+  /** Logs a non-fatal problem. Each one is logged only once. */
   warn(warning: string): void {
     if (this.#warned.has(warning)) return;
     this.#warned.add(warning);
@@ -107,7 +107,7 @@ export class ClusterLog {
     this.#statuses.set(member, status);
     // A member that is alive when it is first seen has not come back from a failure, so there is nothing to log.
     if (member === this.#member.memberId || (previous === undefined && status === 'alive')) return null;
-    // Gossip also reports that a removed member has left, which need not be logged.
+    // Gossip also reports that a removed member has left. There is no need to log that.
     if (!this.#member.clusterView().members.some(({ id }) => id === member)) return null;
     this.#learnAddresses();
     const who = this.#who(member);

@@ -14,13 +14,13 @@ export interface LineSink {
 }
 
 export interface OpenedSink extends LineSink {
-  /** Continues in a new file with the same name after `logrotate` has moved the old one. */
+  /** Switches to a new file with the same name after `logrotate` has moved the old one. */
   reopen(): Result<void, string>;
 }
 
 /**
- * `target` is `STDERR`, `STDOUT` or a path whose folder is created. A file is opened at once, so that a wrong path
- * prevents startup.
+ * `target` is `STDERR`, `STDOUT` or a file path, whose folder is created if needed. The file is opened immediately, so
+ * that an invalid path prevents startup.
  */
 export function openLineSink(target: string): Result<OpenedSink, string> {
   if (target === 'STDERR' || target === 'STDOUT') {
@@ -65,13 +65,13 @@ function openFile(path: string): Result<number, string> {
 
 interface Target {
   append(text: string, done: (error?: Error | null) => void): void;
-  /** Writes the remaining text when the process ends. */
+  /** Flushes the remaining text when the process exits. */
   appendNow?(text: string): void;
   release(): void;
 }
 
 interface Batched extends LineSink {
-  /** Runs when no write is in progress, because only then may a file be closed. */
+  /** Calls `run` when no write is in progress, which is the only safe time to close a file. */
   whenIdle(run: () => void): void;
 }
 
@@ -85,7 +85,7 @@ function batched(target: Target): Batched {
   const flush = (): void => {
     isScheduled = false;
     if (isWriting) return;
-    // The waiting text still belongs to the old file, so it must be written before the file is closed.
+    // The buffered text still belongs in the old file, so it must be written before that file is closed.
     if (waiting === '' || closed === undefined) {
       const runs = onIdle;
       onIdle = [];

@@ -19,7 +19,7 @@ export type LogValue = string | number | bigint | boolean | readonly string[] | 
 export type LogField = readonly [key: string, value: LogValue];
 
 export interface LogEvent {
-  /** Wall clock in milliseconds since 1970. */
+  /** Wall-clock time in milliseconds since 1970. */
   readonly atMs: number;
   readonly level: LogLevel;
   readonly message: string;
@@ -33,7 +33,7 @@ export function isAtLeast(level: LogLevel, floor: LogLevel): boolean {
   return severity[level] >= severity[floor];
 }
 
-/** Accepts upper and lower case, as 1.5.4 does. */
+/** Case-insensitive, as in 1.5.4. */
 export function parseLogLevel(text: string): LogLevel | undefined {
   const level = text.toLowerCase();
   return level === 'debug' || level === 'info' || level === 'error' ? level : undefined;

@@ -56,7 +56,7 @@ export function localTime(timeMs: number): string {
   return `${text.slice(0, -1)}${aheadMinutes < 0 ? '-' : '+'}${offset}`;
 }
 
-/** Values with spaces, `=`, quotes or control characters are quoted, so that a line stays one line. */
+/** Values with spaces, `=`, quotes or control characters are quoted, so that each entry stays on one line. */
 function quoted(text: string): string {
   return needsQuotes.test(text) ? JSON.stringify(text) : text;
 }

@@ -10,13 +10,13 @@ export interface Logger {
   debug(message: string, ...fields: LogField[]): void;
   info(message: string, ...fields: LogField[]): void;
   error(message: string, ...fields: LogField[]): void;
-  /** Returns a logger that puts these fields first in its lines. */
+  /** Returns a logger that puts these fields first on every line. */
   with(...fields: LogField[]): Logger;
-  /** False if nobody would see an event at this level. Code that runs often checks this first. */
+  /** False if nobody would see an event at this level. Hot paths check this first. */
   isHeard(level: LogLevel): boolean;
 }
 
-/** Gets every event, whatever the log's level. */
+/** Receives every event, regardless of the log level. */
 export type LogListener = (event: LogEvent) => void;
 
 export interface Log extends Logger {

@@ -7,8 +7,8 @@ const programBytes = 60e6;
 const tableShare = 0.1;
 
 /**
- * The memory that each of these may use: event states, the outbox, events held by owners, completed events, and known
- * series.
+ * The memory limit for each of the following: event states, the outbox, events held by owners, completed events, and
+ * known series.
  */
 export function tableBytesLimit(): number {
   return tableShare * Math.max(programBytes, getHeapStatistics().heap_size_limit - programBytes);
@@ -17,11 +17,11 @@ export function tableBytesLimit(): number {
 /** The young generation is part of V8's heap limit. This is its default size. */
 const youngBytes = 48 * 1024 * 1024;
 const limitBytes = getHeapStatistics().heap_size_limit - youngBytes;
-/** With less free space than this, V8 collects garbage almost without a break, and then gives up. */
+/** With less free space than this, V8 collects garbage almost continuously and eventually gives up. */
 const spareBytes = youngBytes / 3;
-/** Applies to what is in use after a garbage collection. */
+/** The threshold for heap usage after a garbage collection. */
 const nearlyFullBytes = Math.max(0.7 * limitBytes, 0.95 * limitBytes - spareBytes);
-/** Applies at any time. Only a task that needs a lot of memory at once can exceed this. */
+/** This threshold applies at all times. Only a task that suddenly needs a lot of memory can exceed it. */
 const fullBytes = Math.max(0.9 * limitBytes, limitBytes - spareBytes);
 
 function usedBytes(): number {
@@ -34,7 +34,7 @@ export function isHeapFull(): boolean {
   return usedBytes() > fullBytes;
 }
 
-/** Calls `listener` after each complete garbage collection. */
+/** Calls `listener` after each full garbage collection. */
 export function watchHeap(listener: (isNearlyFull: boolean) => void): { dispose(): void } {
   const isComplete = (entry: PerformanceEntry & { readonly detail?: { readonly kind: number } }): boolean =>
     entry.detail?.kind === constants.NODE_PERFORMANCE_GC_MAJOR;

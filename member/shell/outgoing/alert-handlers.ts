@@ -18,7 +18,7 @@ export interface AlertHandlersOptions {
   readonly config: () => MemberConfig;
   /** Empty until the member has been created. */
   readonly memberId: () => string;
-  /** The API's URL as other members reach it. */
+  /** The URL that other members use to reach the API. */
   readonly apiUrl: string;
   readonly logger: Logger;
 }
@@ -30,7 +30,7 @@ export interface AlertHandlers {
   readonly test: (service: AlertService, options: TestOptions) => Promise<string | null>;
   /** Call this after the configuration has changed. */
   readonly reload: () => void;
-  /** Waits up to the limit for running attempts, and then closes all connections. */
+  /** Waits up to `limitMs` for in-flight attempts, then closes all connections. */
   readonly close: (limitMs: number) => Promise<void>;
 }
 
@@ -71,8 +71,8 @@ export function createAlertHandlers(options: AlertHandlersOptions): AlertHandler
             ['event', event.id],
             ['err', error],
           );
-          // An attempt may fail before it sends anything. If that were reported at once, the event loop would be
-          // blocked until the whole queue had failed.
+          // An attempt may fail before it sends anything. Reporting that synchronously would block the event loop until
+          // the whole queue had failed.
           setImmediate(settle);
         });
       },

@@ -3,7 +3,7 @@ import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 
-/** How much of a program's output is kept. That is enough for an error message. */
+/** How much of a program's output to keep: enough for an error message. */
 const keptOutputBytes = 64 * 1024;
 
 export interface CommandEnd {
@@ -14,8 +14,8 @@ export interface CommandEnd {
 }
 
 /**
- * Kills the program after the limit (null: no limit). The error means that the program could not be started or took too
- * long.
+ * Kills the program when the timeout expires (null: no timeout). An error means that the program could not be started
+ * or timed out.
  */
 export function runCommand(command: {
   readonly program: string;
@@ -58,7 +58,7 @@ export function runCommand(command: {
   });
 }
 
-/** Node throws some errors at once: an empty name, a zero byte, or a file where a folder is expected. */
+/** Node throws synchronously for some errors: an empty name, a null byte, or a file where a folder is expected. */
 export function startProgram(
   program: string,
   args: readonly string[],
@@ -71,12 +71,12 @@ export function startProgram(
   }
 }
 
-/** How a program ended, in Go's words: `exit status 3`, `signal: killed`. */
+/** How a program exited, in Go's wording: `exit status 3`, `signal: killed`. */
 export function endText(code: number | null, signal: NodeJS.Signals | null): string {
   return signal === null ? `exit status ${code}` : `signal: ${signalName(signal)}`;
 }
 
-/** Go's name for the signal that ended a program. */
+/** Go's name for the signal that terminated a program. */
 function signalName(signal: NodeJS.Signals): string {
   const names: Readonly<Record<string, string>> = {
     SIGKILL: 'killed',

@@ -1,4 +1,4 @@
-/** Tests every alert service in the registry with receivers that fail. New kinds are included automatically. */
+/** Tests every alert service in the registry against failing receivers. New kinds are included automatically. */
 import { createServer, type RequestListener } from 'node:http';
 import { createServer as createTcpServer, type AddressInfo, type Server, type Socket } from 'node:net';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
@@ -30,7 +30,7 @@ const event: AlertEvent = {
 };
 
 const services = [...alertServices.values()].filter(({ name }) => name !== 'httppost');
-/** The required options of each kind of handler. */
+/** The required options for each kind of handler. */
 const needed: Readonly<Record<string, HandlerSpec['options']>> = {
   kafka: { cluster: 'name', topic: 't' },
   mqtt: { topic: 't' },

@@ -1,8 +1,8 @@
-/** Appends to a file for the `log` handler. The file is opened each time, so that it may be moved between two lines. */
+/** Appends to a file for the `log` handler. The file is reopened each time, so that it can be moved between writes. */
 import { open } from 'node:fs/promises';
 import { errorText } from '../../base/error-text.ts';
 
-/** `mode` and the process's umask determine the mode of a new file. Texts for the same path are written in order. */
+/** `mode` and the process's umask determine the mode of a new file. Writes to the same path happen in order. */
 export function createFileAppender(): (
   path: string,
   text: string,

@@ -1,6 +1,6 @@
 /**
- * The member's outgoing HTTP requests: posts from handlers and `httpPost` nodes, writes and queries to InfluxDB.
- * Connections are kept and reused. Every request gets exactly one result.
+ * The member's outgoing HTTP requests: posts from handlers and `httpPost` nodes, and InfluxDB writes and queries.
+ * Connections are kept alive and reused. Every request gets exactly one result.
  */
 import {
   Agent as HttpAgent,
@@ -25,8 +25,8 @@ export interface OutgoingRequest {
   readonly timeoutMs: number | null;
   readonly tls?: ClientTls;
   /**
-   * Gets the response body in chunks if the status is 200. The result's body is then empty. The next chunk is read only
-   * after the returned promise has resolved.
+   * Receives the response body in chunks if the status is 200. The result's body is then empty. The next chunk is read
+   * only after the returned promise has resolved.
    */
   readonly onBody?: (piece: string) => Promise<void> | undefined;
   /** How much of the response body is kept. The rest is read and dropped. Default: 16 MiB. */
@@ -54,10 +54,10 @@ export type OutgoingOutcome =
 
 export interface HttpSender {
   send(request: OutgoingRequest, done: (outcome: OutgoingOutcome) => void): void;
-  /** Like `send`, but returns a promise, for callers where speed does not matter. */
+  /** Like `send`, but returns a promise. For callers that are not performance-critical. */
   exchange(request: OutgoingRequest): Promise<OutgoingOutcome>;
   /**
-   * Resolves when no request is open, including requests that were sent in reaction to a response. Waits at most
+   * Resolves when no requests are in flight, including follow-up requests triggered by a response. Waits at most
    * `limitMs`.
    */
   drained(limitMs: number): Promise<void>;
@@ -69,9 +69,9 @@ const drainPollMs = 5;
 
 /** Where a request is sent: to the server itself or to a proxy. */
 interface Target extends RequestOptions {
-  /** For a proxy that gets the complete URL and forwards the request itself. */
+  /** Used when the proxy receives the full URL and forwards the request itself. */
   readonly proxyHeaders: Readonly<Record<string, string>>;
-  /** For a proxy that only opens a connection, because the request is encrypted. */
+  /** Used when the request is encrypted, so the proxy only opens a tunnel. */
   readonly tunnel: Proxy | null;
 }
 
@@ -115,8 +115,8 @@ function tlsOf(tls: ClientTls | undefined): HttpsAgentOptions {
 }
 
 /**
- * Lists each property, because objects created with spread syntax would stay in V8's old space after the request has
- * ended.
+ * Lists each property explicitly, because objects created with spread syntax would stay in V8's old space after the
+ * request has finished.
  */
 function optionsOf(request: OutgoingRequest, target: Target, agent: HttpAgent): RequestOptions {
   const { body } = request;
@@ -170,7 +170,7 @@ export function createHttpSender(environment: Environment = process.env): HttpSe
               ),
             );
     } catch (error) {
-      // The runtime refused a header, so the request was never sent.
+      // The runtime rejected a header, so the request was never sent.
       queueMicrotask(() => done({ kind: 'failed', reason: errorText(error) }));
       return;
     }
@@ -221,8 +221,8 @@ function settle(
   };
   const giveUp = (why: string): void => {
     finish({ kind: 'failed', reason: `${shownRequest(request)}: ${why}` });
-    // `destroy` gets no error object. After a complete response, the runtime would emit that error on the socket, which
-    // has no error listener.
+    // Don't pass an error to `destroy`. After a complete response, the runtime would emit it on the socket, which has
+    // no error listener.
     outgoing.destroy();
   };
   const onAbort = (): void => giveUp('the request was cancelled');
@@ -230,8 +230,8 @@ function settle(
   if (request.timeoutMs !== null)
     timer = setTimeout(() => giveUp(`timeout of ${request.timeoutMs} ms exceeded`), request.timeoutMs);
   outgoing.on('error', (error: NodeJS.ErrnoException) => {
-    // The server had already closed this reused connection, so it has not seen the request. The request is repeated on
-    // a new connection. Another reused one could fail too, because servers close all idle connections at the same time.
+    // The server had already closed this reused connection, so it never saw the request. Retry on a new connection.
+    // Another reused one could fail too, because servers close all idle connections at the same time.
     if (!isOver && !isRetry && outgoing.reusedSocket && (error.code === 'ECONNRESET' || error.code === 'EPIPE')) {
       isOver = true;
       clearTimeout(timer);
@@ -273,7 +273,7 @@ function collect(
   response.on('aborted', () => finish({ kind: 'failed', reason: `${shownRequest(request)}: unexpected EOF` }));
 }
 
-/** For error messages, which appear in logs and answers. */
+/** Describes the request for error messages, which appear in logs and responses. */
 function shownRequest({ method, url }: OutgoingRequest): string {
   return `${method} ${hidePasswords(url)}`;
 }

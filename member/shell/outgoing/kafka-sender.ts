@@ -19,7 +19,7 @@ export interface KafkaSender {
 
 export function createKafkaSender(): KafkaSender {
   const connections = new KeptConnections<KafkaRequest['server'], Cluster>(open, ({ producer }) => {
-    // Nobody waits for the connection to close, and a broker that is gone can't confirm it.
+    // Nothing waits for the disconnect, and a broker that is gone can't acknowledge it.
     producer.disconnect().catch(() => undefined);
   });
   return {

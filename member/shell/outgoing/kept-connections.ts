@@ -1,6 +1,6 @@
 /**
- * Connections to servers that accept one message after another. Each connection is kept for the next message to the
- * same server with the same settings. It is closed after it has been idle for some time, or when a message has failed.
+ * Persistent connections to servers that accept multiple messages per connection. Each is reused for the next message
+ * to the same server with the same settings. It is closed after an idle timeout, or when a message fails.
  */
 
 interface Kept<Connection> {
@@ -15,8 +15,8 @@ export class KeptConnections<Settings, Connection> {
   readonly #kept = new Map<string, Kept<Connection>>();
 
   /**
-   * `open` creates a connection, and need not wait until the server has accepted it. It calls `gone` when the server
-   * has closed the connection.
+   * `open` creates a connection and does not have to wait for the server to accept it. It calls `gone` when the server
+   * closes the connection.
    */
   constructor(
     open: (settings: Settings, gone: () => void) => Promise<Connection>,

@@ -47,7 +47,7 @@ export function keptScaling(port: AutoscalePort, { isKept, logger }: Keeping): A
   };
 }
 
-/** Remembers the replica numbers that tasks set, so that tasks see the effect of their own decisions. */
+/** Remembers the replica counts that tasks set, so that tasks see the effect of their own decisions. */
 function recordingCluster(logger: Logger, system: string): ScalingCluster {
   const replicas = new Map<string, number>();
   const keyOf = (resource: object): string => JSON.stringify(resource);

@@ -20,7 +20,8 @@ export function createMailSender(): MailSender {
     send: ({ server: { idleMs, ...server }, message }, limitMs) =>
       connections.use(server, { limitMs, idleMs }, async (transport) => {
         const { from, to, subject, html } = message;
-        // Header names are capitalized as in 1.5.4. The text of an event must not make the library read files or URLs.
+        // Header names are capitalized as in 1.5.4. An event's text must not be able to make the library read files or
+        // URLs.
         const body = { content: html, contentType: 'text/html; charset=UTF-8' };
         try {
           await transport.sendMail({
@@ -49,7 +50,7 @@ async function open({ host, port, username, password, isInsecure }: Server) {
     host,
     port,
     secure: port === implicitTlsPort,
-    // As in 1.5.4, a password is sent unencrypted only to this machine.
+    // As in 1.5.4, a password is only sent unencrypted if the server is on this machine.
     requireTLS: username !== '' && !/^(?:localhost|127\.[\d.]+|::1)$/.test(host),
     ...(username === '' ? {} : { auth: { user: username, pass: password } }),
     tls: { rejectUnauthorized: !isInsecure },
@@ -59,7 +60,7 @@ async function open({ host, port, username, password, isInsecure }: Server) {
   });
 }
 
-/** Whether the server itself refused the message. */
+/** Whether the server itself rejected the message. */
 function isRefusal(error: unknown): error is Error {
   return error instanceof Error && typeof Reflect.get(error, 'responseCode') === 'number';
 }

@@ -12,7 +12,7 @@ interface Broker {
   readonly client: MqttClient;
   /** Resolves once the broker has accepted the client. */
   readonly accepted: Promise<DeliveryAnswer>;
-  /** Rejects when the connection ends. */
+  /** Rejects when the connection closes. */
   readonly lost: Promise<never>;
 }
 
@@ -49,8 +49,8 @@ async function open(
     clean: true,
     protocolVersion: protocol311,
     connectTimeout: dialLimitMs,
-    // A lost connection is not reopened, because the next message creates a new one. Two connections with the same
-    // client ID would keep closing each other.
+    // Don't reconnect automatically, because the next message opens a new connection. Two connections with the same
+    // client ID would keep kicking each other off.
     reconnectPeriod: 0,
     ...tlsSettings(tls),
   });
@@ -59,7 +59,7 @@ async function open(
     client.once('connect', () => resolve({ refusal: null }));
     client.on('error', (error) => {
       failure = error;
-      // Errors from the broker have a number as their code, and network errors have a name.
+      // Broker errors have numeric codes, while network errors have string codes.
       if (typeof Reflect.get(error, 'code') === 'number') resolve({ refusal: error.message });
       else reject(error);
     });

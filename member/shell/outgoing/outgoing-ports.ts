@@ -21,7 +21,7 @@ export interface Endpoint {
   readonly rowTemplate: string;
 }
 
-/** Undefined if there is no endpoint with that name. Called on each use, so that changes take effect at once. */
+/** Undefined if there is no endpoint with that name. Called on each use, so that changes take effect immediately. */
 export function endpointOf(config: MemberConfig, name: string): Endpoint | undefined {
   const element = config.httppost.find((candidate) => candidate.endpoint === name);
   if (element === undefined) return undefined;
@@ -48,7 +48,7 @@ export function texts(map: Readonly<Record<string, unknown>>): Record<string, st
   );
 }
 
-/** Why an endpoint can't be used: one of its templates can't be read or is invalid. */
+/** Returns an error if one of an endpoint's templates is unreadable or invalid. */
 export function endpointProblem(config: MemberConfig): string | undefined {
   for (const element of config.httppost) {
     for (const name of ['alert-template', 'row-template'] as const) {
@@ -141,7 +141,7 @@ function influxSettings(element: MemberConfig['influxdb'][number]): InfluxSettin
   };
 }
 
-/** Why an enabled element can't be used: one of its certificates can't be read. */
+/** Returns an error if a certificate for an enabled element can't be read. */
 export function influxProblem(config: MemberConfig, sender: HttpSender): string | undefined {
   for (const element of config.influxdb) {
     const client = element.enabled ? createInfluxClient(influxSettings(element), sender) : undefined;

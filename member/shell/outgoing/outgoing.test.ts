@@ -92,7 +92,7 @@ test('several reused connections that the server closes at the same time cause n
     request.resume();
     if (used.has(request.socket)) return void request.socket.destroy();
     used.add(request.socket);
-    // The first three requests arrive at once, each on its own connection.
+    // The first three requests arrive simultaneously, each on its own connection.
     request.on('end', () => setImmediate(() => response.end('ok')));
   });
   const http = sender();
@@ -189,7 +189,7 @@ test('drained waits for open requests and those that follow from their answers, 
   const http = sender();
   let isFollowed = false;
   http.send(post(url, null), () => http.send(post(url, null), () => (isFollowed = true)));
-  // Called while only the first request is open.
+  // Called while only the first request is in flight.
   const all = http.drained(20_000);
   await until(() => waiting.length === 2);
   await http.drained(50);

@@ -33,7 +33,7 @@ test.each([
   expect(proxy && `${proxy.hostname}:${proxy.port}`).toBe(expected);
 });
 
-/** A proxy that answers plain requests itself, and connects every tunnel to `target`. */
+/** A proxy that responds to plain requests itself and connects every tunnel to `target`. */
 async function proxyServer(target: number): Promise<{ url: string; asked: IncomingMessage[] }> {
   const asked: IncomingMessage[] = [];
   const server = createServer((request, response) => {

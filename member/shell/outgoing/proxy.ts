@@ -1,4 +1,4 @@
-/** Finds proxies as 1.5.4 does: in HTTP_PROXY, HTTPS_PROXY and NO_PROXY, with Go's rules. */
+/** Reads proxy settings as 1.5.4 does: from HTTP_PROXY, HTTPS_PROXY and NO_PROXY, following Go's rules. */
 import { request as httpRequest } from 'node:http';
 import { Agent as HttpsAgent, type AgentOptions } from 'node:https';
 import type { Duplex } from 'node:stream';
@@ -7,13 +7,13 @@ import { connect as connectTls } from 'node:tls';
 export interface Proxy {
   readonly hostname: string;
   readonly port: number;
-  /** The value of `Proxy-Authorization`. Null without a login. */
+  /** The value of `Proxy-Authorization`. Null if there are no credentials. */
   readonly authorization: string | null;
 }
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-/** Null means a direct connection, which is always used for this machine. */
+/** Null means a direct connection. Requests to this machine are never proxied. */
 export function proxyFor(target: URL, environment: Environment): Proxy | null {
   const read = (name: string): string => environment[name] || environment[name.toLowerCase()] || '';
   const setting = read(target.protocol === 'https:' ? 'HTTPS_PROXY' : 'HTTP_PROXY');
@@ -29,7 +29,7 @@ export function proxyFor(target: URL, environment: Environment): Proxy | null {
   };
 }
 
-/** `example.org` includes its subdomains, `.example.org` means only those, and `*` means everything. */
+/** `example.org` matches the domain and its subdomains, `.example.org` only the subdomains, and `*` everything. */
 function isExcepted({ hostname, port }: URL, exceptions: string): boolean {
   const host = hostname.replace(/^\[|\]$/g, '').toLowerCase();
   if (host === 'localhost' || host === '::1' || host.startsWith('127.')) return true;

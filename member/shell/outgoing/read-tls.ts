@@ -3,7 +3,7 @@ import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { ClientTls } from './http-sender.ts';
 
-/** Paths of certificate files. Empty paths are ignored. */
+/** Paths to certificate files. Empty paths are ignored. */
 export interface TlsPaths {
   readonly ca: string;
   readonly cert: string;

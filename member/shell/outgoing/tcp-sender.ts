@@ -25,7 +25,7 @@ export function sendTcp({ address, text, timeoutMs, isAnswered = false }: TcpMes
       socket.destroy();
       resolve(result);
     };
-    // This limit applies to the whole exchange, because a server that never stops sending must not block the handler.
+    // The timeout covers the whole exchange, because a server that never stops sending must not block the handler.
     const timer = setTimeout(() => finish(err(`dial tcp ${address}: i/o timeout`)), timeoutMs);
     socket.setEncoding('utf8');
     socket.on('error', (error) => finish(err(`dial tcp ${address}: ${error.message}`)));

@@ -20,7 +20,7 @@ export interface Profile {
   readonly durationMs: number;
 }
 
-/** The message `Profile` from profile.proto. */
+/** Encodes the `Profile` message from profile.proto. */
 export function encodePprof({ type, unit, samples, durationMs }: Profile): Uint8Array {
   const texts = new Numbered(['']);
   const frames = new Numbered<string>();

@@ -1,4 +1,4 @@
-/** `-cpuprofile` and `-memprofile`: profiles of the runtime, written when the process ends. */
+/** `-cpuprofile` and `-memprofile`: runtime profiles, written when the process exits. */
 import { writeFileSync } from 'node:fs';
 import type { Session } from 'node:inspector/promises';
 

@@ -1,13 +1,13 @@
 /**
- * Creates the profiles that 1.5.4 offers, with data about Node. Node has no equivalent of Go's locks and threads, so
- * the profiles about them are valid but empty.
+ * Creates the profiles that 1.5.4 offers, using data from Node. Node has no equivalent of Go's locks and threads, so
+ * those profiles are valid but empty.
  */
 import type { Profiler } from 'node:inspector';
 import { setTimeout as delay } from 'node:timers/promises';
 import { getHeapSpaceStatistics } from 'node:v8';
 import type { Frame, Profile, Sample } from './pprof.ts';
 
-/** Profiles that show the current state and need no recording time. */
+/** Profiles that are snapshots of the current state and need no recording period. */
 export const momentProfiles: Readonly<Record<string, () => Profile>> = {
   allocs: heap,
   block: () => profile('delay', 'nanoseconds', []),
@@ -35,7 +35,7 @@ function activeResources(): Profile {
   return profile('goroutine', 'count', [...counts]);
 }
 
-/** Records the process's CPU use for this duration. */
+/** Records the process's CPU usage for the given duration. */
 export async function recordCpu(durationMs: number): Promise<Profiler.Profile> {
   const { Session } = await import('node:inspector/promises');
   const session = new Session();

@@ -18,7 +18,7 @@ export interface Pace extends ReplayTimes {
   readonly nowNs: () => bigint;
 }
 
-/** Maximum number of points in one body. With the real clock, each point is sent separately when its time comes. */
+/** Maximum number of points in one body. With the real clock, each point is sent separately when it is due. */
 const bodyPoints = 1000;
 
 export async function feedPoints(run: PrivateRun, points: AsyncIterable<RecordedPoint>, pace: Pace): Promise<void> {
@@ -61,7 +61,7 @@ export async function* pointsOf(lines: AsyncIterable<string>): AsyncGenerator<Re
   if (held.length > 0) throw new WorkFailure('invalid replay file format, expected another line');
 }
 
-/** Each source belongs to one query. The sources' next batches are compared, and the earliest is sent first. */
+/** There is one source per query. Compares the next batch from each source and sends the earliest first. */
 export async function feedBatches(
   run: PrivateRun,
   sources: readonly AsyncIterable<QueriedBatch>[],

@@ -1,4 +1,4 @@
-/** The separate copy of a task for a replay. It has its own runner, so no live points reach it. */
+/** A replay's private copy of a task. It has its own runner, so no live points reach it. */
 import type { Result } from '../../base/result.ts';
 import type { WriteBody } from '../../influx/block.ts';
 import type { QueriedBatch } from '../../influx/queried-batch.ts';
@@ -16,7 +16,7 @@ export interface RunTimer {
 export interface PrivateRunOptions {
   readonly task: Task;
   readonly definition: PipelineDefinition;
-  /** `act` runs the code with which a node handles a response. */
+  /** `act` runs a node's response-handling code. */
   readonly environment: (act: (work: () => void) => void) => PipelineEnvironment;
   /** Wakes the runner when its next deadline is reached, and then calls `settled`. */
   readonly createTimer: (runner: TaskRunner, settled: () => void) => RunTimer;
@@ -29,7 +29,7 @@ export interface PrivateRunOptions {
 export class Cancelled extends Error {}
 
 const pollMs = 5;
-/** After this much work, the event loop gets a turn. */
+/** Yield to the event loop after working for this long. */
 const sliceMs = 5;
 
 export class PrivateRun {
@@ -72,7 +72,7 @@ export class PrivateRun {
     await this.calm();
   }
 
-  /** Call this after the last data. Resolves when nothing in the run is waiting. */
+  /** Call this after all data has been fed in. Resolves when the run has no pending work. */
   async drain(): Promise<void> {
     this.runner.finish(this.task.id);
     this.settle();

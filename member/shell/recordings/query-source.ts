@@ -8,7 +8,7 @@ import type { InfluxPort } from '../../pipeline/environment.ts';
 
 export type QueryPort = Pick<InfluxPort, 'check' | 'select'>;
 
-/** Why a recording or replay failed. The text is shown as its error. */
+/** The reason a recording or replay failed. The message is shown as that recording's or replay's error. */
 export class WorkFailure extends Error {}
 
 /** Returns the batches of a query plan, one time range after another. */

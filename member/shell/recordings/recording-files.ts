@@ -1,4 +1,4 @@
-/** The folder with recordings: `ID.srpl` and `ID.brpl`, in 1.5.4's format. */
+/** The recordings folder, which holds `ID.srpl` and `ID.brpl` files in 1.5.4's format. */
 import { createReadStream, createWriteStream, existsSync, readdirSync, statSync } from 'node:fs';
 import { rm, stat, unlink } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -72,7 +72,7 @@ export class RecordingFiles {
     return unlink(this.path(id, type));
   }
 
-  /** Removes the incomplete file of a failed recording. */
+  /** Removes the partial file left by a failed recording. */
   removeRemains(id: string, type: TaskType): Promise<void> {
     return rm(this.path(id, type), { force: true });
   }
@@ -81,7 +81,7 @@ export class RecordingFiles {
     this.makeFolder();
     const gzip = createGzip();
     const done = pipeline(gzip, createWriteStream(this.path(id, 'stream'), { mode: privateFileMode }));
-    // `close` reports this error. Until then it must not count as unhandled.
+    // `close` reports this error later. Avoid an unhandled rejection in the meantime.
     done.catch(() => undefined);
     return {
       write: (text) => {
@@ -136,7 +136,7 @@ async function written(to: Writable, text: string, done: Promise<void>): Promise
   await Promise.race([new Promise<void>((resolve) => to.once('drain', resolve)), done]);
 }
 
-/** A point without a retention policy has an empty line for it, so no line may be skipped. */
+/** Empty lines must not be skipped, because a point's missing retention policy is stored as an empty line. */
 async function* linesOf(stream: Readable): AsyncGenerator<string> {
   stream.setEncoding('utf8');
   let pending = '';

@@ -1,6 +1,6 @@
 /**
- * Records streams, the queries of batch tasks, and single queries. The request is answered once the recording is in the
- * store. The work continues afterwards, and its errors are stored in the recording.
+ * Records streams, batch task queries, and one-off queries. The response is sent once the recording is in the store.
+ * The work continues in the background, and any errors are stored in the recording.
  */
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
@@ -111,7 +111,7 @@ export class RecordingService implements RecordingApi {
     return this.begin(request.value.id, request.value.type, () => this.writeQuery(request.value));
   }
 
-  /** The points are checked before the request is answered, as for a write. */
+  /** As with a write, the points are validated before the response is sent. */
   async recordPoints(body: WireValue): Promise<Result<Recording, ApiError>> {
     const request = readRecordPoints(body, this.context());
     if (!request.ok) return request;
@@ -169,7 +169,7 @@ export class RecordingService implements RecordingApi {
     if (!removed.ok) return err(serverError(removed.error));
     this.taps.get(id)?.complete();
     try {
-      // A failed recording must leave no file.
+      // A failed recording must not leave a file behind.
       if (recording.status === 'failed') await files.removeRemains(id, recording.type);
       else await files.remove(id, recording.type);
       return ok(undefined);
@@ -189,7 +189,7 @@ export class RecordingService implements RecordingApi {
     }
   }
 
-  /** Stops stream recordings. They count as failed when the member starts again. */
+  /** Stops stream recordings. They are marked as failed when the member restarts. */
   async close(): Promise<void> {
     const taps = [...this.taps.values()];
     this.taps.clear();

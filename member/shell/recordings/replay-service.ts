@@ -1,6 +1,6 @@
 /**
- * Sends recordings and the results of live queries to separate copies of tasks. The request is answered once the replay
- * is in the store. The work continues afterwards, and its errors are stored in the replay.
+ * Sends recordings and live query results to separate copies of tasks. The response is sent once the replay is in the
+ * store. The work continues in the background, and any errors are stored in the replay.
  */
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
@@ -86,7 +86,7 @@ export class ReplayService implements ReplayApi {
     const recording = this.options.recordingOf(request.value.recording);
     if (recording === undefined) return err(notFound('recording not found: no recording exists'));
     const feed: Feed = (run, pace) => this.feedRecording(run, recording.id, pace);
-    // As in 1.5.4, an existing ID is not an error here. The new replay replaces the old one when it ends.
+    // As in 1.5.4, an existing ID is not an error here. When the new replay finishes, it replaces the old one.
     return this.begin(request.value, recording.id, task.value, feed, true);
   }
 
@@ -124,7 +124,7 @@ export class ReplayService implements ReplayApi {
     return this.begin(request.value, '', task.value, feed, false);
   }
 
-  /** A running replay is not stopped, but its result is not stored. */
+  /** A replay in progress keeps running, but its result is discarded. */
   async remove(id: string): Promise<Result<void, ApiError>> {
     const replay = this.options.table.get(id);
     if (replay === undefined) return ok(undefined);
@@ -134,7 +134,7 @@ export class ReplayService implements ReplayApi {
     return ok(undefined);
   }
 
-  /** Stops running replays. They count as failed when the member starts again. */
+  /** Stops running replays. They are marked as failed when the member restarts. */
   async close(): Promise<void> {
     this.abort.abort();
     await Promise.all(this.working);

@@ -1,4 +1,4 @@
-/** Reads the entries of a zip archive as streams, in the order of its directory. */
+/** Reads a zip archive's entries as streams, in directory order. */
 import { createReadStream } from 'node:fs';
 import { open, type FileHandle } from 'node:fs/promises';
 import { Readable } from 'node:stream';

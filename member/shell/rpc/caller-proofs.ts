@@ -16,8 +16,8 @@ export type Proof =
 export class CallerProofs {
   readonly #identities: TlsIdentities;
   /**
-   * Maps each connection's remote address to what the caller has proved. With the user's own certificates, this is the
-   * caller's certificate, because the proof is sent with each call.
+   * Maps each connection's remote address to what the caller has proved. With user-supplied certificates, it stores the
+   * caller's certificate instead, because the proof is sent with each call.
    */
   readonly #callers = new Map<string, Proof | { readonly kind: 'certificate'; readonly fingerprint: string }>();
   known: KnownSecrets = { keys: () => [], joinSecret: '' };

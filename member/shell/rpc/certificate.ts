@@ -1,6 +1,6 @@
 /**
- * Writes X.509 certificates for members, because Node can check certificates but not create them. The format is DER
- * (ITU-T X.690), with only the fields that members need. Writing a certificate takes less than a millisecond.
+ * Generates X.509 certificates for members, because Node can verify certificates but not create them. The format is DER
+ * (ITU-T X.690), with only the fields that members need. Generating a certificate takes less than a millisecond.
  */
 import { sign, type KeyObject } from 'node:crypto';
 
@@ -14,13 +14,13 @@ export interface CertificateSubject {
 
 export interface CertificateIssuer {
   readonly name: string;
-  /** A key on the curve P-256. */
+  /** A key on the P-256 curve. */
   readonly privateKey: KeyObject;
 }
 
 /**
- * In PEM format. Valid from 2000 to 9999, so that a wrong clock does not disconnect a member (rule D28). Tests create
- * certificates that expire earlier.
+ * Returns PEM. The certificate is valid from 2000 to 9999, so that an incorrect clock does not disconnect a member
+ * (rule D28). Tests create certificates that expire earlier.
  */
 export function writeCertificate(subject: CertificateSubject, issuer: CertificateIssuer, lastYear = 9_999): string {
   const signed = sequence(
@@ -59,7 +59,7 @@ function sequence(...parts: readonly Buffer[]): Buffer {
   return tagged(0x30, Buffer.concat(parts));
 }
 
-/** Only for 0 to 127. */
+/** Supports only 0 to 127. */
 function integer(value: number): Buffer {
   return tagged(0x02, Buffer.of(value));
 }

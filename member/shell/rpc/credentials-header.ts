@@ -9,11 +9,9 @@ const names = {
   clusterId: 'kapacitor-cluster',
   member: 'kapacitor-member',
   epoch: 'kapacitor-epoch',
-  /**
-   * The address at which the caller itself can be called. Faults on the link to this address also affect the response.
-   */
+  /** The address where the caller can be reached. Faults on the link to this address also affect the response. */
   from: 'kapacitor-from',
-  /** With the user's own certificates: proves that the caller knows a key or the join secret. */
+  /** Used with user-supplied certificates. Proves that the caller knows a key or the join secret. */
   proof: 'kapacitor-proof',
 } as const;
 const refusalHeader = 'kapacitor-refusal-bin';
@@ -67,12 +65,12 @@ export function refusalOf(metadata: Metadata | undefined): Refusal | undefined {
     const read = readRefusal(decodeMessage(refusalMessage, bytes));
     return read.ok ? read.value : undefined;
   } catch {
-    // The refusal does not come from a member. The status alone says that the call failed.
+    // The refusal did not come from a member. The status is enough to show that the call failed.
     return undefined;
   }
 }
 
-/** Members have used TLS since version 2 of the RPC service. So a caller without TLS has version 1 (rule D7). */
+/** Members have used TLS since version 2 of the RPC service, so a caller without TLS must be on version 1 (rule D7). */
 export const earlierVersion: Refusal = {
   kind: 'versions',
   service: 'rpc',

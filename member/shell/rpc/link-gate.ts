@@ -4,8 +4,8 @@ import type { Endpoint } from '../../gossip/input.ts';
 import { LinkFaults } from '../gossip/link-faults.ts';
 
 /**
- * Applies link faults to the messages of calls (rule D30). While a link is cut, requests and responses wait until it is
- * restored. On a slow link they are delayed. Nothing is refused.
+ * Applies link faults to RPC messages (rule D30). While a link is cut, requests and responses are held until it is
+ * restored. On a slow link they are delayed. Nothing is rejected.
  */
 export class LinkGate {
   readonly #faults: LinkFaults;
@@ -23,7 +23,7 @@ export class LinkGate {
     for (const { to, run } of held) this.pass(to, run);
   }
 
-  /** Runs at once if the link has no fault. */
+  /** Runs immediately if the link has no fault. */
   pass(to: string, run: () => void): void {
     const peer = endpointOf(to);
     if (this.#faults.isStalled(peer)) {

@@ -112,7 +112,7 @@ function writeJson(writer: BinaryWriter, value: JsonValue): void {
   writer.join();
 }
 
-/** JSON that is nested deeper is refused, because it could overflow the stack of code that processes it. */
+/** More deeply nested JSON is rejected, because processing it could overflow the stack. */
 const depthLimit = 100;
 
 function readJson(reader: Reader): unknown {
@@ -128,7 +128,7 @@ function wireTypeOf(wire: Wire): WireType {
   return part === undefined ? WireType.LengthDelimited : wireTypeOf(part);
 }
 
-/** Lists and maps are new each time, because values are added to them. */
+/** Returns a fresh list or map each time, because values are added to it. */
 function initialOf(wire: Wire): unknown {
   if (typeof wire === 'string') return formats[wire].initial;
   return 'list' in wire ? [] : 'map' in wire ? {} : null;
@@ -166,12 +166,12 @@ function writePart(writer: BinaryWriter, number: number, part: WirePart, value: 
 }
 
 /**
- * Members of earlier versions lose a value named `__proto__`. So this name is sent with an extra underscore in front.
- * Names that would then look the same also get one.
+ * Members running earlier versions lose a value named `__proto__`, so that name is sent with an extra leading
+ * underscore. Names that would then collide also get one.
  */
 const protoName = /^__+proto__$/;
 
-/** Reads a length and then the fields up to that point. */
+/** Reads a length prefix, then that many bytes of fields. */
 function readFields(reader: Reader, fields: WireFields, length = reader.uint32()): Record<string, unknown> {
   const end = reader.pos + length;
   const values: Record<string, unknown> = {};

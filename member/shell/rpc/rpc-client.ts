@@ -14,7 +14,7 @@ import type { TlsIdentities, TlsIdentity } from './tls-identity.ts';
 
 type Done = (result: Result<MemberResponse, RpcFailure>) => void;
 
-/** Maximum number of open channels. Above this, the least recently used is closed. */
+/** Maximum number of open channels. Beyond this, the least recently used one is closed. */
 const channelLimit = 64;
 
 export class RpcClient {
@@ -96,7 +96,7 @@ export class RpcClient {
     );
   }
 
-  /** The next call to this address connects again. */
+  /** The next call to this address reconnects. */
   #disconnect(address: string, isMeant: (channel: Client) => boolean): void {
     for (const [id, channel] of this.#channels) {
       if (!id.startsWith(`${address} `) || !isMeant(channel)) continue;
@@ -134,8 +134,8 @@ export class RpcClient {
 }
 
 /**
- * If a member becomes unreachable while this one connects to it, the system repeats the attempt with pauses of up to a
- * minute. A new attempt succeeds as soon as the member is back.
+ * If a member becomes unreachable during a connection attempt, the system retries with a backoff of up to a minute. A
+ * fresh attempt succeeds as soon as the member is back.
  */
 function isNotReady(channel: Client): boolean {
   return channel.getChannel().getConnectivityState(false) !== connectivityState.READY;

@@ -22,7 +22,7 @@ export type MemberResponse =
   | { readonly service: 'cluster'; readonly message: ClusterResponse }
   | { readonly service: 'alerts'; readonly message: PeerAnswer };
 
-/** One method as both sides use it: converts the cores' checked messages to bytes and back. */
+/** One method, shared by client and server. Converts the cores' validated messages to and from bytes. */
 export interface RpcMethod {
   readonly path: string;
   writeRequest(request: MemberRequest): Buffer;
@@ -58,7 +58,7 @@ export function methodOf(request: MemberRequest): RpcMethod {
 
 export const allMethods: readonly RpcMethod[] = [...Object.values(clusterMethods), ...Object.values(alertsMethods)];
 
-/** The method in grpc-js's format. It passes only bytes, because we convert and check messages ourselves. */
+/** The method in grpc-js's format. It passes raw bytes through, because we convert and validate messages ourselves. */
 export function definitionOf({ path }: RpcMethod): MethodDefinition<Buffer, Buffer> {
   const asItIs = (bytes: Buffer): Buffer => bytes;
   return {
@@ -102,7 +102,7 @@ function inService<Service extends string, Message>(
   return read.ok ? ok({ service, message: read.value }) : read;
 }
 
-/** Invalid bytes become an empty message, which the cores' checks refuse. */
+/** Invalid bytes become an empty message, which fails the cores' validation. */
 function read(type: Check, bytes: Uint8Array): Readonly<Record<string, unknown>> {
   try {
     return decodeMessage(type, bytes);

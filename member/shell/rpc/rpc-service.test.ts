@@ -168,7 +168,7 @@ describe('gRPC between members', () => {
       ({ ok }) => ok,
       10_000,
     );
-    // The longest pause between two attempts is half a second. The rest of the limit is a margin for busy machines.
+    // The longest delay between attempts is half a second. The rest of the limit is headroom for busy machines.
     expect(performance.now() - startMs).toBeLessThan(2_000);
     expect(result).toMatchObject({ ok: true, value: answered });
   });

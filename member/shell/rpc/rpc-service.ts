@@ -1,6 +1,6 @@
 /**
- * Implements the cores' RPC port with gRPC over mutual TLS. It transports checked messages, lets callers prove which
- * secret they know, enforces time limits, and applies link faults. The cores decide whose calls to accept.
+ * Implements the cores' RPC port with gRPC over mutual TLS. It carries validated messages, lets callers prove which
+ * secret they know, enforces timeouts, and applies link faults. The cores decide whose calls to accept.
  */
 import {
   logVerbosity,
@@ -30,9 +30,9 @@ import { TlsIdentities, type OwnCertificates } from './tls-identity.ts';
 export type MemberCalls = RpcPort<MemberRequest, MemberResponse>;
 
 export interface RpcServiceOptions {
-  /** Used for the jitter of slow links. */
+  /** Used for jitter on slow links. */
   readonly random: Random;
-  /** Called for errors that do not belong to a single call, such as an answer that can't be written. */
+  /** Called for errors that are not tied to a single call, such as a response that can't be written. */
   readonly onError?: (text: string) => void;
   /** `[rpc] enable-grpc-logging`: gRPC's own messages are written to standard error. */
   readonly isLogging?: boolean;
@@ -44,14 +44,14 @@ export interface RpcService {
   /** The port that was bound. */
   readonly port: number;
   readonly calls: MemberCalls;
-  /** Sets the faults on the requests and answers that this member sends (rule D30). */
+  /** Sets the faults that apply to the requests and responses this member sends (rule D30). */
   setLinkFaults(faults: readonly LinkFault[]): void;
 }
 
-/** How long running calls may take when the member stops. */
+/** The grace period for in-flight calls when the member stops. */
 const shutdownMs = 500;
 
-/** Binds the address. Port 0 selects a free port. Errors are those of the operating system. */
+/** Binds to the address. Port 0 selects a free port. Errors come from the operating system. */
 export async function openRpc(
   bind: { readonly host: string; readonly port: number },
   options: RpcServiceOptions,

@@ -50,7 +50,7 @@ export class SecureListener {
     });
   }
 
-  /** Accepts no more connections. */
+  /** Stops accepting connections. */
   stopListening(): void {
     this.#server.close();
   }

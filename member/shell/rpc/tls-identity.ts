@@ -17,20 +17,20 @@ import { createSecureContext, type SecureContext } from 'node:tls';
 import { writeCertificate } from './certificate.ts';
 
 export interface TlsIdentity {
-  /** Distinguishes identities with the same name. */
+  /** Distinguishes between identities that have the same name. */
   readonly id: string;
-  /** The caller sends this name first, so that the called member knows which secret to use. */
+  /** The caller sends this name first, so that the receiving member knows which secret to use. */
   readonly serverName: string;
   readonly context: SecureContext;
-  /** With the user's own certificates: sent with each call to prove that the caller knows the secret. */
+  /** Used with user-supplied certificates. Sent with each call to prove that the caller knows the secret. */
   readonly proof?: string;
   /** Whether a caller with this certificate has proved that it knows the same secret. */
   readonly isProvenBy?: (proof: string, fingerprint: string) => boolean;
 }
 
 /**
- * The user's own certificates in PEM format. They replace those that members create. Their certificate authority must
- * sign only members' certificates.
+ * User-supplied certificates in PEM format, used instead of the ones that members generate. Their certificate authority
+ * must sign only member certificates.
  */
 export interface OwnCertificates {
   readonly ca: Buffer;
@@ -39,7 +39,7 @@ export interface OwnCertificates {
 }
 
 const domain = 'kapacitor.internal';
-/** For callers that need not prove anything. */
+/** For callers that don't have to prove anything. */
 export const strangerName = `stranger.${domain}`;
 /** For callers that know `[rpc] join-secret`. */
 export const adderName = `adder.${domain}`;
@@ -53,12 +53,12 @@ export function memberName(clusterKey: string): string {
   return `${createHmac('sha256', clusterKey).update('name').digest('hex').slice(0, 32)}.${domain}`;
 }
 
-/** Anybody can create this identity. It encrypts but proves nothing. */
+/** Anyone can create this identity. It provides encryption but no authentication. */
 export function strangerIdentity(): TlsIdentity {
   return createIdentity(strangerName, '');
 }
 
-/** People choose join secrets, so this is deliberately slow to make guessing expensive. */
+/** Join secrets are chosen by people, so the derivation is deliberately slow to make guessing expensive. */
 export function adderIdentity(joinSecret: string): TlsIdentity {
   return createIdentity(adderName, stretch(joinSecret));
 }
@@ -67,7 +67,7 @@ function stretch(joinSecret: string): string {
   return joinSecret === '' ? '' : scryptSync(joinSecret, domain, 32).toString('hex');
 }
 
-/** Creates each identity when it is first needed, and keeps it. */
+/** Creates each identity on first use and caches it. */
 export class TlsIdentities {
   readonly #made = new Map<string, TlsIdentity>();
   /** The user's own identity, which is used for all connections. */
@@ -94,7 +94,7 @@ export class TlsIdentities {
 
   #get(id: string, make: () => TlsIdentity): TlsIdentity {
     const identity = this.#made.get(id) ?? make();
-    // The least recently used identity comes first and is removed, because replaced keys must not stay in memory.
+    // The least recently used identity comes first and is evicted, because superseded keys must not stay in memory.
     this.#made.delete(id);
     this.#made.set(id, identity);
     const [oldest] = this.#made.keys();
@@ -130,14 +130,14 @@ export class OwnIdentity implements TlsIdentity {
   }
 }
 
-/** `fingerprint` is that of the caller's certificate. */
+/** `fingerprint` identifies the caller's certificate. */
 function proveKnowledge(secret: string, fingerprint: string): string {
   return createHmac('sha256', secret).update(`call ${fingerprint}`).digest('hex');
 }
 
 /**
- * Enough for two keys during a key rotation, and for strangers, adding members, and a cluster that this member has just
- * left.
+ * Enough for two keys during a key rotation, plus the identities for strangers, for adding members, and for a cluster
+ * that this member has just left.
  */
 const identityLimit = 6;
 
@@ -153,12 +153,12 @@ function createIdentity(serverName: string, secret: string): TlsIdentity {
   return { id: randomUUID(), serverName, context: createSecureContext({ ca, cert, key, minVersion: 'TLSv1.3' }) };
 }
 
-/** Order of the curve P-256. */
+/** The order of the P-256 curve. */
 const curveOrder = 0xffffffff00000000ffffffffffffffffbce6faada7179e84f3b9cac2fc632551n;
 
 /**
- * Every member with this secret derives the same private key (FIPS 186-5, A.2.1: takes more bits than needed, then the
- * remainder).
+ * Every member with this secret derives the same private key (FIPS 186-5, A.2.1: generate more bits than needed, then
+ * take the remainder).
  */
 function authorityKey(secret: string): ReturnType<typeof createPrivateKey> {
   const bits = Buffer.from(hkdfSync('sha256', secret, domain, 'authority', 48)).toString('hex');

@@ -1,4 +1,4 @@
-/** Finds the tests in a folder, and runs each with the files that it names (script-tests.md). */
+/** Finds the tests in a folder and runs each one with the files it references (script-tests.md). */
 import { readdir, readFile } from 'node:fs/promises';
 import { basename, dirname, extname, join, relative } from 'node:path';
 import { errorText } from '../../base/error-text.ts';
@@ -14,13 +14,13 @@ import { RecordingFiles } from '../recordings/recording-files.ts';
 const ending = '.test.yml';
 
 export interface FinishedTest {
-  /** The path of the test's file, relative to the searched folder and without `.test.yml`. */
+  /** The test file's path, relative to the folder being searched and without `.test.yml`. */
   readonly name: string;
   /** An error says why the test could not run. */
   readonly result: Result<TestResult, string>;
 }
 
-/** Tests in this folder and all folders below, in order of their names. Throws if the folder can't be read. */
+/** Runs the tests in this folder and all subfolders, sorted by name. Throws if the folder can't be read. */
 export async function* runTestsIn(folder: string): AsyncGenerator<FinishedTest> {
   for (const file of await testFiles(folder)) {
     const name = relative(folder, file).slice(0, -ending.length);

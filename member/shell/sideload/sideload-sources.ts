@@ -1,5 +1,5 @@
 /**
- * The folders that `sideload` nodes read. Each is read once, shared by all nodes that name it, and read again on
+ * The folders that `sideload` nodes read. Each is read once, shared by all nodes that reference it, and reloaded on
  * request. Files are read only when a task starts or on a reload, so points never wait for the disk. A failed reload
  * keeps the previous values.
  */
@@ -12,7 +12,7 @@ import { readValues, type Values } from './read-values.ts';
 import { sourceFolder } from './source-folder.ts';
 
 export interface SideloadSources extends SideloadPort {
-  /** Reads all open sources again. The error names the first source that failed. */
+  /** Reloads all open sources. The error names the first source that failed. */
   reload(): Result<void, string>;
 }
 
@@ -63,7 +63,7 @@ function sourceOf(shared: Shared, forget: () => void): { files(): SideloadFiles;
   };
 }
 
-/** Different spellings of a folder mean the same source. */
+/** Normalizes the path, so that different ways of writing it map to the same source. */
 function cleanFolder(path: string): string {
   const clean = normalize(path);
   return clean.length > 1 && clean.endsWith('/') ? clean.slice(0, -1) : clean;

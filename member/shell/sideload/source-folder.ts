@@ -1,8 +1,8 @@
 import { err, ok, type Result } from '../../base/result.ts';
 
 /**
- * The folder named by a sideload source. As in 1.5.4, `file:///path/to/folder` is the only form, and host, query and
- * fragment are ignored. Errors are also worded as in 1.5.4.
+ * The folder that a sideload source refers to. As in 1.5.4, `file:///path/to/folder` is the only supported form, and
+ * the host, query and fragment are ignored. Errors are also worded as in 1.5.4.
  */
 export function sourceFolder(url: string): Result<string, string> {
   const [withoutFragment = ''] = url.split('#');

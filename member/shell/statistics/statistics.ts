@@ -12,7 +12,7 @@ export interface StatisticsSource {
   readonly topics: () => readonly { readonly id: string; readonly collected: number }[];
   /** The number of points from each source. */
   readonly arrivals: () => readonly { readonly way: IntakeWay; readonly points: number }[];
-  /** Number of failed loads of the `[load]` folder. */
+  /** How many times the `[load]` folder has failed to load. */
   readonly loadErrors: () => number;
 }
 
@@ -114,7 +114,7 @@ export interface StatsWriterOptions {
   readonly nowNs: () => bigint;
 }
 
-/** Regularly writes the statistics as points, which the member sends to itself. */
+/** Periodically writes the statistics as points, which the member sends to itself. */
 export function startStatsWriter(options: StatsWriterOptions): { dispose(): void } {
   const { database, retentionPolicy } = options;
   const timer = setInterval(() => {

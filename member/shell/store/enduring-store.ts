@@ -1,7 +1,7 @@
 /**
- * The store as the cores use it. A full disk must stop neither a member nor its alerts. So data that can't be written
- * stays in memory, and the cores continue as if it had been written. It is written as soon as there is space. Only a
- * crash before that would lose it, so the member warns until then.
+ * The cores' view of the store. A full disk must not stop a member or its alerts, so data that can't be written stays
+ * in memory and the cores continue as if it had been saved. It is written as soon as there is space. A crash before
+ * then would lose it, so the member shows a warning in the meantime.
  */
 import { ok, type Result } from '../../base/result.ts';
 import type { StoreBatch, StoreWrite } from '../../base/store.ts';
@@ -12,7 +12,7 @@ const retryMs = 1_000;
 
 interface Owed {
   readonly write: StoreWrite;
-  /** Number of the batch that contained this value. */
+  /** The sequence number of the batch that contained this value. */
   readonly batch: number;
 }
 
@@ -42,7 +42,7 @@ export class EnduringStore {
     ];
   }
 
-  /** Why nothing can be saved at the moment. Writes a small row to find out. */
+  /** Returns the reason saving is currently failing, if it is. Checks by writing a small row. */
   async problem(): Promise<string | undefined> {
     if (this.failure === undefined)
       await this.commit({ durability: 'sync', writes: [{ table: 'probe', key: 'disk', value: this.batches }] });
@@ -83,13 +83,13 @@ export class EnduringStore {
     for (const write of writes) {
       const row = rowOf(write);
       if ((this.owed.get(row)?.batch ?? 0) > batch) continue;
-      // Drops rows that were created and deleted while the disk was full. Otherwise they would fill the memory.
+      // Drops rows that were created and deleted while the disk was full. Otherwise they would pile up in memory.
       if (write.value === null && this.underWay === 0 && !this.store.has(write.table, write.key)) this.owed.delete(row);
       else this.owed.set(row, { write, batch });
     }
   }
 
-  /** Forgets rows that are now on disk. Rows that a later batch has changed again must still be written. */
+  /** Stops tracking rows that are now on disk. Rows that a later batch has changed again must still be written. */
   private forget(writes: readonly StoreWrite[], upTo: number): void {
     if (this.owed.size === 0) return;
     for (const write of writes) {

@@ -1,7 +1,7 @@
 /**
  * The durable store: one LMDB environment in one file, with rows as JSON under `table/key`. A `sync` batch is one
  * transaction and resolves when it is on disk. `group` batches wait a few milliseconds to share a transaction, and are
- * never written after a later `sync` batch. After a crash, LMDB has the state of the last committed transaction.
+ * never written after a later `sync` batch. After a crash, LMDB recovers to the last committed transaction.
  */
 import { open, type RootDatabase } from 'lmdb';
 import { randomUUID } from 'node:crypto';
@@ -24,13 +24,13 @@ export interface DurableStore {
   rows(table: string): StoreRows;
   has(table: string, key: string): boolean;
   /**
-   * Resolves when the batch is as durable as requested. After a failure, nothing in it was written. An empty `sync`
-   * batch waits for everything that was committed before it.
+   * Resolves when the batch has reached the requested durability. On failure, none of it is written. An empty `sync`
+   * batch waits for all earlier commits.
    */
   commit(batch: StoreBatch): Promise<Result<void, string>>;
   /** Opens a consistent copy of all committed data. The copy is deleted when it is closed. */
   backup(): Promise<Result<FileHandle, string>>;
-  /** Writes waiting data, then closes. */
+  /** Flushes pending writes, then closes the store. */
   close(): Promise<void>;
 }
 
@@ -40,7 +40,7 @@ export interface DurableStore {
  */
 const groupDelayMs = 50;
 
-/** `configured` is `[storage] boltdb`. Fails if another process uses the store. */
+/** `configured` is `[storage] boltdb`. Fails if another process is using the store. */
 export function openStore(configured: string): Result<DurableStore, string> {
   try {
     const file = locateStoreFile(configured);
@@ -56,7 +56,7 @@ export function openStore(configured: string): Result<DurableStore, string> {
       noSubdir: true,
       encoding: 'json',
       compression: false,
-      // With this option, a failed commit would also reject a promise that no code can catch.
+      // If this were enabled, a failed commit would also reject a promise that no code can catch.
       eventTurnBatching: false,
     });
     return ok(new LmdbStore(database, file, lock.value));
@@ -80,7 +80,7 @@ class LmdbStore implements DurableStore {
   /** The latest value for each row, so a counter that changes a hundred times is written once. */
   private waiting = new Map<string, StoreWrite>();
   private timer: NodeJS.Timeout | undefined;
-  /** Batches that are waiting for the current transaction to end. They all share the next one. */
+  /** Batches waiting for the current transaction to finish. They all share the next one. */
   private queue: Queued[] = [];
   private isWriting = false;
   private hasFailed = false;
@@ -95,7 +95,7 @@ class LmdbStore implements DurableStore {
 
   rows(table: string): StoreRows {
     const from = `${table}/`;
-    // '0' comes after '/', so this is the end of the table's rows.
+    // '0' sorts after '/', so it marks the end of the table's key range.
     return this.database
       .getRange({ start: from, end: `${table}0` })
       .map(({ key, value }) => [key.slice(from.length), value] as const);
@@ -107,7 +107,7 @@ class LmdbStore implements DurableStore {
 
   async commit(batch: StoreBatch): Promise<Committed> {
     if (batch.durability === 'group') return batch.writes.length === 0 ? ok(undefined) : this.joinGroup(batch.writes);
-    // Earlier group writes go first in the same transaction, so that a row never returns to an older value.
+    // Earlier group writes go first in the same transaction, so that a row never reverts to an older value.
     const group = this.takeGroup();
     const writes = [...group.writes, ...batch.writes];
     const result = await this.write(writes);
@@ -125,7 +125,7 @@ class LmdbStore implements DurableStore {
     } catch (error) {
       return err(`cannot back up the store: ${errorText(error)}`);
     } finally {
-      // An open file can still be read after its name is deleted, and a crash leaves nothing behind.
+      // An open file can still be read after it is unlinked, and this way a crash leaves nothing behind.
       await rm(copy, { force: true });
     }
   }
@@ -137,7 +137,7 @@ class LmdbStore implements DurableStore {
     await this.lock.release();
   }
 
-  /** Only one transaction runs at a time, so that a failure affects no other. */
+  /** Only one transaction runs at a time, so that a failed one can't affect the others. */
   private write(writes: readonly StoreWrite[]): Promise<Committed> {
     return new Promise((settle) => {
       this.queue.push({ writes, settle });
@@ -205,7 +205,7 @@ class LmdbStore implements DurableStore {
   }
 }
 
-/** The folder for copies that are being written. After a crash, the next start removes any copies left in it. */
+/** The folder for backups in progress. Any that a crash leaves behind are removed at the next startup. */
 function backupFolder(path: string): string {
   return `${path}.backups`;
 }

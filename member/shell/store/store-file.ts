@@ -1,6 +1,6 @@
 /**
- * Finds the store's file. `[storage] boltdb` names it, so that a backup copied there is used
- * (command-lines.md#where-the-data-lies). If 1.5.4's BoltDB file is at that path, it is left unchanged, and our file is
+ * Locates the store file. The path comes from `[storage] boltdb`, so that a backup copied there is picked up
+ * (command-lines.md#where-the-data-lies). If 1.5.4's BoltDB file is at that path, it is left untouched, and our file is
  * created next to it.
  */
 import { closeSync, existsSync, openSync, readSync } from 'node:fs';
@@ -17,7 +17,7 @@ export interface StoreFile {
   readonly boltPath: string | undefined;
 }
 
-/** Creates the folder. Throws the file system's error, to which the caller must add the configuration key. */
+/** Creates the folder. Throws on file system errors; the caller must add the configuration key to the message. */
 export function locateStoreFile(configured: string): StoreFile {
   const path = resolve(configured);
   makePrivateFolder(dirname(path));

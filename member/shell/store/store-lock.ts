@@ -1,9 +1,8 @@
 /**
  * Prevents a second member from using the same store. Both would have the same member ID and overwrite each other's
- * data. The lock is a separate, empty LMDB environment beside the store. The process that uses the store keeps a read
- * transaction open there. LMDB ties this transaction to an operating system lock. The system releases that lock when
- * the process ends for any reason, but not while the process is frozen. A later process with the same process ID does
- * not inherit the lock.
+ * data. The lock is a separate, empty LMDB environment next to the store. The process using the store keeps a read
+ * transaction open there, which LMDB ties to an operating system lock. The system releases that lock when the process
+ * exits for any reason, but not while it is frozen. A later process with the same process ID does not inherit the lock.
  */
 import { open, type RootDatabase, type Transaction } from 'lmdb';
 import { err, ok, type Result } from '../../base/result.ts';
@@ -13,7 +12,7 @@ export interface StoreLock {
   release(): Promise<void>;
 }
 
-/** The error is the ID of the process that uses the store. Throws the file system's errors. */
+/** The error value is the ID of the process that is using the store. Throws on file system errors. */
 export function lockStore(path: string): Result<StoreLock, number> {
   preparePrivateFile(`${path}.owner`);
   preparePrivateFile(`${path}.owner-lock`);
@@ -25,8 +24,8 @@ export function lockStore(path: string): Result<StoreLock, number> {
     mapSize: 64 * 1024,
     maxReaders: 16,
   });
-  // Only one write transaction runs at a time across all processes. So if two members start together, one of them is
-  // first.
+  // Only one write transaction runs at a time across all processes, so if two members start simultaneously, exactly one
+  // wins.
   const taken = lock.transactionSync((): Result<Transaction, number> => {
     lock.readerCheck();
     const [owner] = processesReading(lock);

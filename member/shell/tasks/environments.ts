@@ -29,9 +29,9 @@ export interface PipelinePorts {
   readonly server: ServerInfo;
   readonly logger: Logger;
   readonly timingInterval: number;
-  /** Runs the code with which a node of this task handles a response. */
+  /** Runs the response-handling code for one of this task's nodes. */
   readonly act: (task: string, work: () => void) => void;
-  /** Whether this task's backlog is so large that it must get no more data for now. */
+  /** Whether this task's backlog is too large for it to receive more data right now. */
   readonly isBackedUp: (task: string) => boolean;
 }
 
@@ -41,7 +41,7 @@ export interface ReplayContext {
   readonly act: Act;
 }
 
-/** Runs code of a task's nodes. An exception ends only that task. */
+/** Runs code in a task's nodes. An exception stops only that task. */
 export type Act = (work: () => void) => void;
 
 export type EnvironmentOf = (task: Task, replay?: ReplayContext) => PipelineEnvironment;
@@ -73,7 +73,7 @@ export function createEnvironments(ports: PipelinePorts): EnvironmentOf {
           }),
         execute: (cluster, statement, done) => ports.influx.execute(cluster, statement, taking(act, done)),
       },
-      // As in 1.5.4, a replay has its own environment. The points that it writes back reach no other task.
+      // As in 1.5.4, a replay has its own environment. The points it writes back do not reach other tasks.
       loopback: replay === undefined ? ports.loopback : { write: () => ok(undefined) },
       sideload: ports.sideload,
       autoscale: autoscalePort(ports.autoscale, act),

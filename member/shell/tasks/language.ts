@@ -35,8 +35,8 @@ const keptDefinitions = 64;
 const keptFormatted = 256;
 
 /**
- * A single request needs its script's definition several times: to check, start and show it. So definitions are cached
- * by text. Scripts with variables or with `now()`, the time of the request, are not cached.
+ * Definitions are cached by script text, because a single request needs one several times: to validate, start and
+ * display the script. Scripts that use variables or `now()` (the request time) are not cached.
  */
 function keeping(define: Define): Define {
   const kept = new Map<string, ReturnType<Define>>();
@@ -54,7 +54,7 @@ function keeping(define: Define): Define {
 
 type Format = (script: string) => Result<string, unknown>;
 
-/** Monitoring tools request a task repeatedly, and each answer contains its script. */
+/** Cached because monitoring tools poll tasks, and each response contains the script. */
 function keepingFormatted(format: Format): Format {
   let kept = new Map<string, Result<string, unknown>>();
   return (script) => {

@@ -1,7 +1,7 @@
 /**
- * Changes tasks and templates one after another: checks a change, stores it durably, applies it, and then stops and
- * starts tasks. A confirmed change is on disk, and a refused one has had no effect. A task that can't start or that
- * ends by itself keeps its error.
+ * Changes tasks and templates one at a time: validates a change, stores it durably, applies it, and then stops and
+ * starts tasks. An acknowledged change is on disk, and a rejected one has no effect. If a task fails to start or stops
+ * on its own, its error is recorded.
  */
 import { errorStack } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
@@ -93,7 +93,7 @@ export class TaskService implements TaskApi {
     return this.removal(() => deleteTemplate(this.current, id));
   }
 
-  /** Starts every enabled task, sorted by ID. Resolves when each one runs or has failed. */
+  /** Starts every enabled task in ID order. Resolves when each one is running or has failed. */
   startEnabled(): Promise<void> {
     return this.inTurn(async () => {
       for (const task of this.current.tasks.values()) {
@@ -106,7 +106,7 @@ export class TaskService implements TaskApi {
     });
   }
 
-  /** Records tasks that have ended by themselves. */
+  /** Records tasks that have stopped on their own. */
   reap(): void {
     for (const { task, error, stack } of this.view.runner.takeFailures()) {
       if (stack !== undefined) this.logThrown(task, stack);
@@ -114,15 +114,15 @@ export class TaskService implements TaskApi {
     }
   }
 
-  /** Ends the running task that keeps state for the most groups, if there is one. */
+  /** Stops the running task that keeps state for the most groups, if there is one. */
   endLargest(reasonOf: (groups: number) => string): void {
     this.view.runner.endLargest(reasonOf);
     this.options.settled();
   }
 
   /**
-   * Requests the state of all nodes whose state survives a restart. Stores each task's state when the task has
-   * responded.
+   * Requests a snapshot from every node whose state survives a restart. Stores each task's state once the task
+   * responds.
    */
   saveSnapshots(): void {
     const { runner } = this.view;
@@ -144,7 +144,7 @@ export class TaskService implements TaskApi {
     if (!written.ok) this.options.logger.error('failed to save snapshot', ['task', key], ['err', written.error]);
   }
 
-  /** Waits for running changes, then ends all runs. */
+  /** Waits for changes in progress, then stops all runs. */
   async close(): Promise<void> {
     await this.queue;
     this.view.runner.stopAll();
@@ -172,8 +172,8 @@ export class TaskService implements TaskApi {
       const written = await this.commit(wanted);
       if (!written.ok) return written;
       const failure = await this.perform(wanted);
-      // Alert levels are deleted only together with an enabled task. As in 1.5.4, they are kept if the task was
-      // disabled first or got another ID. They apply again when a task with the old ID is defined.
+      // Alert levels are deleted only when an enabled task is deleted. As in 1.5.4, they are kept if the task was
+      // disabled first or renamed. They apply again when a task with the old ID is defined.
       const isRenamed = wanted.tasks.size > 1;
       for (const [id, task] of wanted.tasks) {
         const gone = task === null && !isRenamed ? held.get(id) : undefined;
@@ -190,7 +190,7 @@ export class TaskService implements TaskApi {
     return result.ok ? ok(undefined) : result;
   }
 
-  /** First on disk, then in memory. */
+  /** Applies the change on disk first, then in memory. */
   private async commit(change: CatalogChange): Promise<Result<void, ApiError>> {
     const written = await this.options.store.commit({ durability: 'sync', writes: changeWrites(change) });
     if (!written.ok) return err(serverError(written.error));

@@ -1,4 +1,4 @@
-/** The only timer for all running tasks. It wakes them at the earliest of their deadlines. */
+/** A single timer shared by all running tasks. It wakes them at the earliest deadline. */
 import type { TaskRunner } from '../../tasks/task-runner.ts';
 
 export interface WakeTimer {

@@ -1,4 +1,4 @@
-/** Reads lines over TCP. If tasks are slower than the sender, the connection slows the sender down. */
+/** Reads lines over TCP. If tasks can't keep up, the connection applies backpressure to the sender. */
 import { createServer, type Socket } from 'node:net';
 import { err, ok, type Result } from '../../base/result.ts';
 import { formatHostPort, listenFailure, type ListenAddress } from '../http/listen-address.ts';
@@ -7,7 +7,7 @@ import type { PointListener } from '../udp/udp-listener.ts';
 /** Longer lines can't be valid. */
 const longestLine = 64 * 1024;
 
-/** `take` gets complete lines, and resolves when more may arrive. */
+/** `take` receives complete lines and resolves when it is ready for more. */
 export function openTcpListener(
   address: ListenAddress,
   take: (lines: Buffer) => Promise<void> | undefined,
@@ -16,7 +16,7 @@ export function openTcpListener(
   const server = createServer((socket) => {
     sockets.add(socket);
     socket.once('close', () => sockets.delete(socket));
-    // A broken connection ends with a `close` event.
+    // Safe to ignore, because a broken connection also emits `close`.
     socket.on('error', () => undefined);
     readLines(socket, take);
   });

@@ -1,11 +1,11 @@
 /**
- * Finds ports for programs that tests start, often several times on the same port. Port 0 would not work for that,
- * because once a program has ended, anybody can take its port, even for an outgoing connection.
+ * Finds ports for programs that tests start and often restart on the same port. Port 0 would not work for that: once a
+ * program exits, anything can take its port, even an outgoing connection.
  */
 import { createSocket } from 'node:dgram';
 import { createServer } from 'node:net';
 
-/** Above the labs' ports, and below those that systems choose automatically. */
+/** Above the labs' ports and below the ephemeral port range. */
 const firstPort = 20_000;
 const endPort = 32_000;
 const blockLength = 50;
@@ -15,8 +15,8 @@ let endOfBlock = firstPort;
 let turn: Promise<unknown> = Promise.resolve();
 
 /**
- * Returns ports that are all different, were free for TCP and UDP on 127.0.0.1 a moment ago, and are given to no other
- * test on this machine.
+ * Returns distinct ports that were free for TCP and UDP on 127.0.0.1 a moment ago. No other test on this machine will
+ * be given them.
  */
 export function freePorts(count: number): Promise<number[]> {
   const ports = turn.then(() => take(count));
@@ -35,7 +35,7 @@ async function take(count: number): Promise<number[]> {
 }
 
 /**
- * Reserves a block of ports for as long as this process lives. The process keeps the first port open and hands out only
+ * Reserves a block of ports for the lifetime of this process. The process keeps the first port open and hands out only
  * the others.
  */
 async function claimBlock(): Promise<void> {

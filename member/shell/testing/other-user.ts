@@ -1,10 +1,10 @@
-/** Sends requests and runs programs as another user of this computer. Only root can do this. */
+/** Sends requests and runs programs as a different local user. Only root can do this. */
 import { spawn } from 'node:child_process';
 
 /** A user ID that no system uses. */
 const userId = 54_321;
 
-/** Whether tests about other users can run. If not, they are skipped and their names say why. */
+/** Whether tests involving other users can run. If not, they are skipped and their names say why. */
 export const canBeOtherUser = process.platform === 'linux' && process.getuid?.() === 0;
 
 export interface OtherUsersAnswer {
@@ -12,7 +12,7 @@ export interface OtherUsersAnswer {
   readonly body: string;
 }
 
-/** Sends one HTTP request from a process of that user. */
+/** Sends one HTTP request from a process running as the other user. */
 export async function callAsOtherUser(
   url: string,
   request: {
@@ -30,7 +30,7 @@ export async function callAsOtherUser(
   ) as OtherUsersAnswer;
 }
 
-/** Runs a program as that user. Returns its standard output, followed by its standard error. */
+/** Runs a program as the other user. Returns its standard output, followed by its standard error. */
 export function runAsOtherUser(program: string, words: readonly string[]): Promise<string> {
   const child = spawn(program, words, { uid: userId, gid: userId, cwd: '/', env: { PATH: process.env['PATH'] ?? '' } });
   let [output, trouble] = ['', ''];

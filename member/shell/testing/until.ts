@@ -1,4 +1,4 @@
-/** Waits with a time limit, for tests with real sockets and processes. */
+/** Polls with a timeout, for tests that use real sockets and processes. */
 import { setTimeout as delay } from 'node:timers/promises';
 
 /** Calls `read` every 20 ms until its value is accepted, and returns that value. The error shows the last value. */

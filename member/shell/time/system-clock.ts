@@ -4,13 +4,13 @@ import { localZone, type TimeZone } from '../../base/time-zone.ts';
 import { zoneNames } from './zone-names.ts';
 
 export interface SystemClock {
-  /** Monotonic. Continues while the process is frozen. */
+  /** Monotonic. Keeps advancing while the process is frozen. */
   readonly nowMs: () => Millis;
   /** Milliseconds since 1970. May jump. */
   readonly wallMs: () => number;
   /** Nanoseconds since 1970, as precise as the wall clock. */
   readonly wallNs: () => bigint;
-  /** The machine's time zone, or the one in the variable TZ. */
+  /** The machine's time zone, or the one set in the TZ variable. */
   readonly zone: TimeZone;
 }
 

@@ -3,7 +3,9 @@ import { readFileSync } from 'node:fs';
 
 const folder = '/usr/share/zoneinfo/';
 
-/** The names in this machine's time zone, by seconds ahead of UTC. Empty if the system has no such files. */
+/**
+ * The names for this machine's time zone, keyed by seconds ahead of UTC. Empty if the system has no time zone files.
+ */
 export function zoneNames(zone = new Intl.DateTimeFormat().resolvedOptions().timeZone): ReadonlyMap<number, string> {
   try {
     // The last line contains the rule for future times.
@@ -18,7 +20,10 @@ export function zoneNames(zone = new Intl.DateTimeFormat().resolvedOptions().tim
   }
 }
 
-/** Reads a rule such as `CET-1CEST,M3.5.0,M10.5.0/3` or `<+0330>-3:30`: names, and how far their clocks are behind UTC. */
+/**
+ * Parses a rule such as `CET-1CEST,M3.5.0,M10.5.0/3` or `<+0330>-3:30`, which lists zone names and how far each is
+ * behind UTC.
+ */
 export function namesOfRule(rule: string): ReadonlyMap<number, string> {
   const name = '(<[^>]+>|[A-Za-z]+)';
   const behind = String.raw`([-+]?\d+(?::\d+)*)`;

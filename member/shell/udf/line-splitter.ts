@@ -1,7 +1,7 @@
 /** Longer lines are split. */
 const longestLine = 64 * 1024;
 
-/** Splits text that arrives in chunks into lines. */
+/** Splits chunked text into lines. */
 export class LineSplitter {
   readonly #take: (line: string) => void;
   #rest = '';

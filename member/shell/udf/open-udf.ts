@@ -2,12 +2,12 @@ import type { UdfConnection } from '../../pipeline/nodes/udf/udf-port.ts';
 
 /** A connection to a function, with operations that only the service may use. */
 export interface OpenUdf extends UdfConnection {
-  /** Kills the function at once. */
+  /** Kills the function immediately. */
   kill(): void;
 }
 
 export interface UdfEnds {
-  /** Logs that the function has not ended in time and is being killed. */
+  /** Logs that the function did not exit in time and is being killed. */
   killing(reason: string): void;
   gone(): void;
 }

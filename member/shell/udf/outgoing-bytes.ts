@@ -1,9 +1,9 @@
 import type { Writable } from 'node:stream';
 
-/** Above this many bytes a writer must wait, so that unread data does not grow without limit. */
+/** Writers must wait once more than this many bytes are buffered, so that unread data does not grow without bound. */
 const roomBytes = 64 * 1024;
 
-/** A stream that reports when there is room again. */
+/** A stream that signals when it can accept more data. */
 export class OutgoingBytes {
   readonly #stream: Writable;
   readonly #drained: () => void;

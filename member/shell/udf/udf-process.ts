@@ -1,5 +1,5 @@
 /**
- * A function that runs as a child process. It uses the protocol on its standard input and output, and its standard
+ * A function that runs as a child process. It speaks the protocol over standard input and output, and its standard
  * error goes to the log.
  */
 import type { ChildProcessWithoutNullStreams } from 'node:child_process';
@@ -11,7 +11,7 @@ import { LineSplitter } from './line-splitter.ts';
 import { OutgoingBytes } from './outgoing-bytes.ts';
 import type { OpenUdf, UdfEnds } from './open-udf.ts';
 
-/** If writing to the process fails, the process is usually ending. Waits this long for the exact reason. */
+/** A failed write usually means the process is exiting. Wait this long to get the exact reason. */
 const brokenInputMs = 1_000;
 
 export class UdfProcess implements OpenUdf {
@@ -85,7 +85,7 @@ export class UdfProcess implements OpenUdf {
       this.#gone(code === 0 ? null : `process exited unexpectedly: ${endText(code, signal)}`);
     });
     stdin.on('error', (error: NodeJS.ErrnoException) => this.#inputBroke(error));
-    // If reading the outputs fails, the process ends too, and `close` reports the reason.
+    // If reading the output fails, the process exits too, and `close` reports the reason.
     for (const output of [stdout, stderr]) output.on('error', () => undefined);
     stdout.on('data', (bytes: Buffer<ArrayBuffer>) => this.#receiver?.received(bytes));
     stderr.setEncoding('utf8');

@@ -245,7 +245,7 @@ describe('a failing function ends only its own task', () => {
       ok: false,
       error: 'failed to load process info for "missing": fork/exec /no/such/program: no such file or directory',
     });
-    // Exceptions that Node throws at once must also become errors, and must not crash the member.
+    // Exceptions that Node throws synchronously must also become errors instead of crashing the member.
     const inFile = udfService({ inFile: { ...missing, program: `${process.execPath}/function` } });
     expect(await inFile.start()).toEqual({
       ok: false,

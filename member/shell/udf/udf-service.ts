@@ -1,6 +1,6 @@
 /**
  * The functions in `[udf.functions]`. At startup, each is asked for its description, as in 1.5.4. If one does not
- * answer, the member does not start. Later, every node that uses a function gets its own connection.
+ * respond, the member does not start. Later, every node that uses a function gets its own connection.
  */
 import type { UdfFunction } from '../../config/config.ts';
 import { err, ok, type Result } from '../../base/result.ts';
@@ -13,7 +13,7 @@ import type { OpenUdf, UdfEnds } from './open-udf.ts';
 import { UdfProcess } from './udf-process.ts';
 import { UdfSocket } from './udf-socket.ts';
 
-/** When the member stops, functions that continue after the end of their input are killed after this time. */
+/** On shutdown, functions that are still running this long after their input was closed are killed. */
 const lastGraceMs = 5_000;
 
 export interface UdfServiceOptions {
@@ -24,7 +24,7 @@ export interface UdfServiceOptions {
 }
 
 export class UdfService implements UdfPort {
-  /** The functions that scripts may use. Filled by `start`. */
+  /** The functions that scripts may use. Populated by `start`. */
   readonly infos = new Map<string, UdfInfo>();
   readonly #options: UdfServiceOptions;
   readonly #open = new Set<OpenUdf>();
@@ -61,12 +61,12 @@ export class UdfService implements UdfPort {
     return opened;
   }
 
-  /** Number of connections that have not ended yet, including those that are being closed. */
+  /** Number of connections that are still open, including those that are closing. */
   get openCount(): number {
     return this.#open.size;
   }
 
-  /** Closes all connections and waits until they have ended. */
+  /** Closes all connections and waits for them to finish closing. */
   async close(): Promise<void> {
     for (const opened of this.#open) opened.close();
     if (this.#open.size === 0) return;

@@ -8,7 +8,7 @@ import { everything, type Refusal, type User } from './permissions.ts';
 import { createSubscriptionTokens } from './subscription-tokens.ts';
 import type { KnownUser, UserSource } from './user-source.ts';
 
-/** For the password "changeit". */
+/** The hash of the password "changeit". */
 const hash = '$2b$04$abcdefghijklmnopqrstuudwGrhhx5JklpO9.j/ckWDCf3exvs1/2';
 const alice: KnownUser = { name: 'alice', hash, permissions: everything };
 const tokens = createSubscriptionTokens('key');
@@ -127,7 +127,7 @@ test('checking an unknown user takes as much work as a known one', async () => {
   };
   await timeOf(slow, 'warm up');
   const [known, unknown] = [await timeOf(slow, 'a'), await timeOf(undefined, 'b')];
-  // Without the dummy hash, an unknown user would be refused a hundred times faster.
+  // Without the dummy hash, an unknown user would be rejected a hundred times faster.
   expect(unknown).toBeGreaterThan(known / 4);
 });
 

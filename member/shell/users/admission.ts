@@ -20,11 +20,11 @@ export interface Entry {
   readonly authorization: string | undefined;
 }
 
-/** Returns a cached result without a promise, because writers send the same credentials with every request. */
+/** Returns cached results synchronously, because writers send the same credentials with every request. */
 export type Admission = (entry: Entry) => Result<User, Refusal> | Promise<Result<User, Refusal>>;
 
 export interface AdmissionOptions {
-  /** `anybody`: any name with any password may do everything, as in 1.5.4. */
+  /** `anybody`: any name and password grant full access, as in 1.5.4. */
   readonly users: UserSource | 'anybody';
   readonly tokens: SubscriptionTokens;
   readonly sharedSecret: string;
@@ -38,7 +38,7 @@ export interface AdmissionOptions {
 
 type Identity = Result<User, Refusal>;
 
-/** Maximum number of passwords that may be waiting to be checked, so that guessing can't keep the member busy. */
+/** Maximum number of queued password checks, so that password guessing can't tie up the member. */
 const mostChecks = 32;
 const mostRemembered = 1_000;
 
@@ -87,7 +87,8 @@ type Check = (name: string, password: string | null) => Identity | Promise<Ident
 function createCheck(source: UserSource, options: AdmissionOptions): Check {
   const { cacheExpirationMs, nowMs } = options;
   /**
-   * Keyed by a digest with this process's own key. So no password stays in memory, and response times reveal nothing.
+   * Keyed by a digest computed with a per-process key, so no password stays in memory and response times reveal
+   * nothing.
    */
   const remembered = new Map<string, Remembered>();
   const digestKey = randomBytes(32);
@@ -134,7 +135,7 @@ function createVerify(
     if (user?.hash === '') return source.isPassword(user.name, password);
     usualCost = costOf(user?.hash ?? '') ?? usualCost;
     const hash = user?.hash ?? `$2b$${String(usualCost).padStart(2, '0')}$${'.'.repeat(53)}`;
-    // Passwords are checked one after another, because each check uses all available CPU time.
+    // Passwords are checked one at a time, because each check uses all available CPU time.
     const compared = last.then(() => isPassword(password, hash));
     last = compared;
     return ok((await compared) && user !== undefined);

@@ -1,12 +1,12 @@
 /**
- * bcrypt, the password hash of InfluxDB Enterprise, Apache's `htpasswd` and this member's own user file. Node does not
- * provide it. It is slow by design, so the work is split into slices, and the member continues to process points and
- * alerts in between.
+ * bcrypt, the password hash used by InfluxDB Enterprise, Apache's `htpasswd` and this member's own user file. Node does
+ * not provide it. It is slow by design, so the work is split into slices, and the member continues to process points
+ * and alerts in between.
  */
 import { randomBytes, timingSafeEqual } from 'node:crypto';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 
-/** bcrypt ignores the rest of a longer password. */
+/** bcrypt ignores anything beyond this length. */
 export const longestPasswordBytes = 72;
 
 const sliceMs = 2;
@@ -33,7 +33,7 @@ export function costOf(hash: string): number | undefined {
   return cost === undefined || Number(cost) < 4 || Number(cost) > 31 ? undefined : Number(cost);
 }
 
-/** Blowfish's key schedule: 18 subkeys, then four boxes of 256 words. */
+/** Blowfish's key schedule: 18 subkeys, then four S-boxes of 256 words. */
 type Schedule = Int32Array;
 
 async function digestOf(password: string, cost: number, salt: Buffer): Promise<Buffer> {
@@ -58,7 +58,7 @@ async function digestOf(password: string, cost: number, salt: Buffer): Promise<B
   return digest.subarray(0, 23);
 }
 
-/** Mixes `key` into the subkeys, then replaces the whole schedule with values calculated from itself and the salt. */
+/** Mixes `key` into the subkeys, then regenerates the whole schedule from its current contents and the salt. */
 function expand(state: Schedule, key: Int32Array, salt: Int32Array): void {
   for (let i = 0; i < subkeys; i++) state[i] = (state[i] ?? 0) ^ (key[i] ?? 0);
   const block = new Int32Array(2);
@@ -71,7 +71,7 @@ function expand(state: Schedule, key: Int32Array, salt: Int32Array): void {
   }
 }
 
-/** Encrypts one 64-bit block in place. In the schedule, the boxes come after the subkeys. */
+/** Encrypts one 64-bit block in place. In the schedule, the S-boxes come after the subkeys. */
 function encipher(state: Schedule, block: Int32Array, at: number): void {
   let left = (block[at] ?? 0) ^ (state[0] ?? 0);
   let right = block[at + 1] ?? 0;
@@ -91,8 +91,8 @@ function mix(state: Schedule, word: number): number {
 let schedule: Schedule | undefined;
 
 /**
- * Blowfish starts with the digits of pi after the decimal point, calculated with Machin's formula: pi = 16 atan(1/5) -
- * 4 atan(1/239).
+ * Blowfish is initialized with the fractional digits of pi, calculated with Machin's formula: pi = 16 atan(1/5) - 4
+ * atan(1/239).
  */
 function initialSchedule(): Schedule {
   if (schedule !== undefined) return schedule;
@@ -114,7 +114,7 @@ function initialSchedule(): Schedule {
   return schedule;
 }
 
-/** Repeats the bytes, and returns them as words. */
+/** Cycles through the bytes to fill `count` words. */
 function words(bytes: Buffer, count: number): Int32Array {
   const byte = (i: number): number => bytes[i % bytes.length] ?? 0;
   return Int32Array.from(
@@ -123,7 +123,7 @@ function words(bytes: Buffer, count: number): Int32Array {
   );
 }
 
-/** Base64 without padding, and with bcrypt's own order of characters. */
+/** Base64 without padding, using bcrypt's own alphabet. */
 const standard = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 const translate = (text: string, from: string, to: string): string =>
   text.replace(/[^=]/g, (character) => to[from.indexOf(character)] ?? '');

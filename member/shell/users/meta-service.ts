@@ -1,6 +1,6 @@
 /**
- * Reads users from the InfluxDB Enterprise meta service that `[auth] meta-addr` names. `GET /user` returns a user's
- * permissions and password hash, and `GET /role` the permissions of roles.
+ * Reads users from the InfluxDB Enterprise meta service at `[auth] meta-addr`. `GET /user` returns a user's permissions
+ * and password hash, and `GET /role` returns role permissions.
  */
 import { err, ok, type Result } from '../../base/result.ts';
 import type { HttpSender } from '../outgoing/http-sender.ts';
@@ -63,7 +63,7 @@ export function openMetaService(settings: MetaSettings, sender: HttpSender): Res
       return ok({ ...found, permissions: joined([found.permissions, ...added.value]) });
     },
     async isPassword(name, given) {
-      // Asks for no permission, because only the password needs checking here.
+      // No permission is requested, because only the password needs checking here.
       const parameters = { name, password: given, permission: 'NoPermissions', resource: '_' };
       const answer = await get('/authorized', parameters);
       if (!answer.ok) return answer;

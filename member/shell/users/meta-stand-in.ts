@@ -1,5 +1,5 @@
 /**
- * A fake meta service of InfluxDB Enterprise, because the real one needs a licence. Users and roles are in memory. It
+ * A fake InfluxDB Enterprise meta service, because the real one needs a licence. Users and roles are kept in memory. It
  * implements the documented part of the API (`/user`, `/role`, `/authorized`).
  */
 import { createServer } from 'node:http';

@@ -1,6 +1,6 @@
 /**
- * Decides from the configuration who may use the API (rule D27). While `[http] auth-enabled` is off, no credentials are
- * required.
+ * Decides who may use the API, based on the configuration (rule D27). When `[http] auth-enabled` is off, no credentials
+ * are required.
  */
 import { join } from 'node:path';
 import { err, ok, type Result } from '../../base/result.ts';
@@ -47,7 +47,7 @@ export async function openAdmission(needs: Needs): Promise<Result<Admitting | un
   return ok({ admit, tokens: tokens.value });
 }
 
-/** The users of a member without a meta service. */
+/** The user file for a member that has no meta service. */
 export function usersFile({ auth, data_dir: dataDir }: MemberConfig): string {
   return auth['users-file'] === '' ? join(dataDir, 'users.json') : auth['users-file'];
 }

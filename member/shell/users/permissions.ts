@@ -1,6 +1,6 @@
 /**
- * What a user may do (rule D27). These are the permissions in InfluxDB Enterprise that concern Kapacitor. They apply to
- * all databases (scope "") or to one, which matters only for writing points.
+ * What a user may do (rule D27). These are the InfluxDB Enterprise permissions that are relevant to Kapacitor. They
+ * apply to all databases (scope "") or to a single one; the distinction matters only for writing points.
  */
 import { basePath } from '../http/api-server.ts';
 
@@ -8,7 +8,7 @@ export const knownPermissions = ['KapacitorAPI', 'KapacitorConfigAPI', 'WriteDat
 
 export interface User {
   readonly name: string;
-  /** Keyed by scope: a database's name, or "" for all. Unknown permissions concern InfluxDB and are ignored. */
+  /** Keyed by scope: a database name, or "" for all. Unknown permissions are meant for InfluxDB and are ignored. */
   readonly permissions: Readonly<Record<string, readonly string[]>>;
 }
 
@@ -17,24 +17,24 @@ export const everything: User['permissions'] = { '': knownPermissions };
 export interface Refusal {
   readonly status: 401 | 403 | 503;
   readonly message: string;
-  /** A refused `/write` gets plain text if the message names the database, as in 1.5.4. */
+  /** A rejected `/write` gets a plain-text response if the message names the database, as in 1.5.4. */
   readonly isPlainText?: boolean;
 }
 
 /**
- * The part of the API to which a path belongs. Any path that is not listed belongs to `api`, like tasks and handlers.
+ * The part of the API that a path belongs to. Unlisted paths, such as those for tasks and handlers, belong to `api`.
  */
 export type Area = 'ping' | 'write' | 'config' | 'api';
 
 export function areaOf(path: string): Area {
   const place = path.startsWith(`${basePath}/`) ? path.slice(basePath.length) : path;
-  // Monitoring needs a user, but no permission to change anything.
+  // Monitoring requires an authenticated user, but not permission to change anything.
   if (path === '/metrics') return 'ping';
   if (place === '/ping' || place === '/write') return place === '/ping' ? 'ping' : 'write';
   return place === '/config' || place.startsWith('/config/') ? 'config' : 'api';
 }
 
-/** Null if the user may make this request. `database` is the one to which points are written. */
+/** Null if the user may make this request. `database` is the target database for a write. */
 export function refusalOf(user: User, method: string, path: string, database: string): Refusal | null {
   if (method === 'HEAD' || method === 'OPTIONS') return null;
   const area = areaOf(path);

@@ -1,6 +1,6 @@
 /**
- * How InfluxDB identifies itself when it writes to this member: each subscription's address contains a token, with the
- * user name `~subscriber`. A token allows only writing to one database. It is derived from a key in the store, so a
+ * How InfluxDB authenticates when it writes to this member: each subscription's address contains a token, with the user
+ * name `~subscriber`. A token only allows writes to one database. It is derived from a key in the store, so a
  * subscription's address stays the same after a restart.
  */
 import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto';

@@ -1,6 +1,6 @@
 /**
- * The users of a member without a meta service, in a JSON file that only its owner can read. It has the same format as
- * the meta service's list of users, so such a list can be used directly. Changes take effect on the next request.
+ * A member without a meta service keeps its users in a JSON file that only the file's owner can read. The format
+ * matches the meta service's user list, so that list can be used as is. Changes take effect on the next request.
  */
 import { chownSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
@@ -38,7 +38,7 @@ export function openUserFile(path: string, logger: Logger): Result<UserFile, str
   });
 }
 
-/** Without a file there are no users. */
+/** A missing file means there are no users. */
 export function readUserFile(path: string): Result<readonly KnownUser[], string> {
   try {
     const { mode } = statSync(path);
@@ -54,7 +54,7 @@ export function readUserFile(path: string): Result<readonly KnownUser[], string>
   }
 }
 
-/** Replaces the file as a whole, so that a member never reads an incomplete one. */
+/** Replaces the file atomically, so that a member never reads a partial one. */
 export function writeUserFile(path: string, users: readonly KnownUser[]): Result<void, string> {
   const next = `${path}.${process.pid}`;
   try {
@@ -70,7 +70,7 @@ export function writeUserFile(path: string, users: readonly KnownUser[]): Result
   }
 }
 
-/** Before a member's first start, its data folder is missing. New folders belong to the owner of the one above them. */
+/** The data folder does not exist until the member's first start. New folders get the same owner as their parent. */
 function makeFolder(path: string): void {
   const first = makePrivateFolder(path);
   if (first === undefined || process.getuid?.() !== 0) return;

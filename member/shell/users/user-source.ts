@@ -1,4 +1,6 @@
-/** Where users come from: a meta service of InfluxDB Enterprise, or a file of this member. Both use the same format. */
+/**
+ * Where users come from: an InfluxDB Enterprise meta service, or this member's own user file. Both use the same format.
+ */
 import { err, ok, type Result } from '../../base/result.ts';
 import { isObject } from '../../base/shape.ts';
 import type { User } from './permissions.ts';
@@ -17,7 +19,7 @@ export interface UserSource {
   isPassword(name: string, password: string): Promise<Result<boolean, string>>;
 }
 
-/** Reads `{"users":[{"name","hash","permissions":{"":[...]}}]}`, the meta service's answer to `GET /user`. */
+/** Parses `{"users":[{"name","hash","permissions":{"":[...]}}]}`, the meta service's response to `GET /user`. */
 export function readUsers(text: string): Result<readonly KnownUser[], string> {
   const document = parse(text);
   if (!document.ok) return document;
@@ -36,7 +38,9 @@ export function readUsers(text: string): Result<readonly KnownUser[], string> {
   return ok(known);
 }
 
-/** Reads `{"roles":[{"name","permissions","users":[...]}]}`: what a user may do through roles. */
+/**
+ * Parses `{"roles":[{"name","permissions","users":[...]}]}` and returns the permissions that a user has through roles.
+ */
 export function rolePermissions(text: string, name: string): Result<readonly User['permissions'][], string> {
   const document = parse(text);
   if (!document.ok) return document;
@@ -72,7 +76,7 @@ function parse(text: string): Result<Readonly<Record<string, unknown>>, string> 
     const value: unknown = JSON.parse(text);
     return isObject(value) ? ok(value) : err('must be a JSON object');
   } catch (error) {
-    // The runtime's message quotes the text, which may contain a hash.
+    // Don't use the runtime's message: it quotes the input, which may contain a hash.
     if (error instanceof SyntaxError) return err('must be JSON');
     throw error;
   }

@@ -1,6 +1,6 @@
 /**
- * A cluster in virtual time, for testing individual situations. It is set up without faults. Then the test causes
- * faults, and checks which events were delivered, how often and how late.
+ * A cluster in virtual time, for testing specific situations. It is set up without faults. The test then injects faults
+ * and checks which events were delivered, how many times and how late.
  */
 import type { Publication } from '../../alerts/publication.ts';
 import { FaultInjector } from '../fault-injector.ts';
@@ -66,7 +66,7 @@ export class DeliveryLab {
     }
   }
 
-  /** Counts how often events were delivered: `{ 1: 20 }` means that twenty events were delivered exactly once. */
+  /** A histogram of delivery counts: `{ 1: 20 }` means that twenty events were delivered exactly once. */
   deliveryCounts(): Readonly<Record<number, number>> {
     const counts: Record<number, number> = {};
     for (const { deliveries } of this.ledger.events.values())

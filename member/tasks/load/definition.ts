@@ -6,7 +6,7 @@ import { err, ok, type Result } from '../../base/result.ts';
 import { readVars } from '../task-vars.ts';
 import { isWireList, isWireObject, type WireObject, type WireValue } from '../../base/wire-value.ts';
 
-/** The request body that creates or changes a task with a template. An empty document gives an empty body. */
+/** The request body that creates or updates a task from a template. An empty document produces an empty body. */
 export function taskDefinition(document: WireValue): Result<WireObject, string> {
   if (document === null) return ok({});
   if (!isWireObject(document)) return err(`expected template-id, dbrps and vars, got ${describe(document)}`);
@@ -40,7 +40,7 @@ function varOf(value: WireValue): WireValue {
 export interface LoadedHandler {
   readonly topic: string;
   readonly id: string;
-  /** The request body that creates or changes the object. */
+  /** The request body that creates or updates the object. */
   readonly body: WireObject;
 }
 
@@ -67,7 +67,7 @@ function folded(object: WireObject, names: readonly string[]): WireObject {
   return Object.fromEntries(entries);
 }
 
-/** Accepts numbers and booleans too, because a text such as `10` is often written without quotes in YAML. */
+/** Also accepts numbers and booleans, because a string such as `10` is often written without quotes in YAML. */
 function textOf(value: WireValue): string | undefined {
   if (value === null) return '';
   return typeof value === 'object' ? undefined : String(value);

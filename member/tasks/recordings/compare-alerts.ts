@@ -9,15 +9,15 @@ export interface RaisedAlert {
   readonly timeNs: bigint;
 }
 
-/** `before` is null for a gained alert, and `after` for a lost one. */
+/** `before` is null for a new alert, and `after` is null for one that is no longer raised. */
 export type ComparedAlerts<A> =
   | { readonly change: 'same' | 'moved'; readonly before: A; readonly after: A }
   | { readonly change: 'lost'; readonly before: A; readonly after: null }
   | { readonly change: 'gained'; readonly before: null; readonly after: A };
 
 /**
- * Two alerts count as the same if they have equal IDs and levels, and are nearest to each other in time, at most
- * `windowNs` apart. Each alert belongs to at most one pair. The result is sorted by time.
+ * Two alerts match if they have the same ID and level, are closest to each other in time, and are at most `windowNs`
+ * apart. Each alert belongs to at most one pair. The result is sorted by time.
  */
 export function compareAlerts<A extends RaisedAlert>(
   before: readonly A[],

@@ -2,8 +2,8 @@ import { formatLine } from '../../influx/line-protocol/write.ts';
 import type { QueriedBatch } from '../../influx/queried-batch.ts';
 
 /**
- * Returns the points from a query as one stream in line protocol, sorted by time. Points with equal times are in the
- * order of their series. Each series must already be sorted.
+ * Returns the points from a query as one stream in line protocol, sorted by time. Points with the same timestamp are
+ * ordered by series. Each series must already be sorted.
  */
 export function* pointsByTime(batches: readonly QueriedBatch[]): Generator<string> {
   const reached = batches.map(() => 0);

@@ -6,20 +6,20 @@ import type { Dbrp } from '../../pipeline/definition.ts';
 export interface RecordedWrite {
   readonly db: string;
   readonly rp: string;
-  /** Line protocol with times in nanoseconds. */
+  /** Line protocol with nanosecond timestamps. */
   readonly lines: string;
 }
 
 export interface RecordedData {
-  /** The number of all points, including those beyond the limit. */
+  /** The total number of points, including those beyond the limit. */
   readonly points: number;
-  /** The earliest and the latest time. Null without points. */
+  /** The earliest and latest timestamps. Null if there are no points. */
   readonly fromNs: bigint | null;
   readonly toNs: bigint | null;
-  /** Where the points of a stream were written. Empty for a batch recording. */
+  /** Where a stream's points were written. Empty for a batch recording. */
   readonly dbrps: readonly Dbrp[];
   readonly writes: readonly RecordedWrite[];
-  /** For a batch recording: the batches of each query, one per line. */
+  /** For a batch recording: each query's batches, one per line. */
   readonly queries: readonly string[];
 }
 
@@ -52,7 +52,7 @@ export class DataReader {
     if (known === undefined) this.dbrps.push(this.lastDbrp);
   }
 
-  /** Recorded lines always end with their time in nanoseconds. */
+  /** Recorded lines always end with a nanosecond timestamp. */
   addPoint(db: string, rp: string, line: string): void {
     this.count(BigInt(line.slice(line.lastIndexOf(' ') + 1)));
     this.notePlace(db, rp);

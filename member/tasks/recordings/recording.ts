@@ -32,7 +32,7 @@ export interface Replay extends Work {
   readonly recording: string;
   readonly hasRecordingTime: boolean;
   readonly clock: ReplayClock;
-  /** Statistics of the replay's own pipeline, once it has finished. */
+  /** Statistics for the replay's own pipeline, once it has finished. */
   readonly stats: Pick<RunStats, 'throughput' | 'nodes'> | null;
   /** The inline topics of the replay's own pipeline. They are removed together with the replay. */
   readonly topics: readonly string[];
@@ -46,12 +46,14 @@ export function ended<T extends Work>(work: T, error: string | null, dateNs: big
   return { ...work, status: error === null ? 'finished' : 'failed', error: error ?? '', progress: 1, dateNs };
 }
 
-/** Updates a stored entry after a restart: if it was still running when the member stopped, it has failed. */
+/** Updates a stored entry after a restart: if it was still running when the member stopped, it is marked as failed. */
 export function afterShutdown<T extends Work>(work: T): T {
   return work.status === 'running' ? { ...work, status: 'failed', error: shutdownError } : work;
 }
 
-/** Sorts by time in whole seconds, newest first. Entries of the same second are sorted by ID in descending order. */
+/**
+ * Sorts by time in whole seconds, newest first. Entries within the same second are sorted by ID in descending order.
+ */
 export function newestFirst<T extends Work>(works: Iterable<T>): readonly T[] {
   const second = (work: T): bigint => work.dateNs / 1_000_000_000n;
   return [...works].sort((a, b) => {

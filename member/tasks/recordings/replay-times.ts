@@ -1,18 +1,18 @@
-/** Calculates the times of points and batches in a replay, and when to send them, as 1.5.4 does. */
+/** Calculates the timestamps for a replay's points and batches, and when to send them, as 1.5.4 does. */
 import { nanosOf, secondsOf, timeNs } from '../../influx/block.ts';
 import type { WriteBody } from '../../influx/block.ts';
 import type { QueriedBatch } from '../../influx/queried-batch.ts';
 
 export interface ReplayTimes {
-  /** The wall clock at the start of the replay. The first point gets this time. */
+  /** The wall-clock time at the start of the replay. The first point gets this timestamp. */
   readonly zeroNs: bigint;
-  /** Keeps the recorded times in the data. This does not affect when the data is sent. */
+  /** Keeps the recorded timestamps in the data. This does not affect when the data is sent. */
   readonly hasRecordingTime: boolean;
 }
 
 export interface Due<T> {
   readonly item: T;
-  /** When to send the data. Undefined means at once. */
+  /** When to send the data. Undefined means immediately. */
   readonly dueNs: bigint | undefined;
 }
 
@@ -25,7 +25,7 @@ export class PointTimes {
     this.times = times;
   }
 
-  /** A request body is due when its last point is. */
+  /** A request body is due at the same time as its last point. */
   place(body: WriteBody): Due<WriteBody> {
     let newest: bigint | undefined;
     const blocks = body.blocks.map((block) => {
@@ -59,7 +59,7 @@ export class BatchTimes {
     const last = batch.timesNs.at(-1);
     const first = batch.timesNs[0];
     if (last === undefined || first === undefined) {
-      // An empty batch keeps its own time. If it has none, it gets the previous batch's time.
+      // An empty batch keeps its own timestamp. If it has none, it gets the previous batch's.
       this.newestNs = batch.timeNs ?? this.newestNs;
       return { item: { ...batch, timeNs: this.newestNs }, dueNs: undefined };
     }

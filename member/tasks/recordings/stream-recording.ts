@@ -26,7 +26,7 @@ export class StreamRecording {
     this.stopNs = stopNs;
   }
 
-  /** Keeps the order of the points in the request body. */
+  /** Preserves the order of the points in the request body. */
   take(body: WriteBody): string {
     let text = '';
     for (const [block, start, end] of runsOf(body)) text += this.takeRows(block, start, end);

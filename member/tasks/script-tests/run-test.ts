@@ -18,7 +18,7 @@ import type { TestWrite } from './test-data.ts';
 export interface TestContent {
   readonly script: string;
   readonly writes: readonly TestWrite[];
-  /** For a batch script: the recorded batches of each query. */
+  /** For a batch script: the recorded batches for each query. */
   readonly queries: readonly string[];
 }
 
@@ -29,7 +29,7 @@ export interface TestResult {
   readonly unexpected: readonly TestAlert[];
 }
 
-/** Much higher than the default limits, which are for results that people wait for in the window. */
+/** Much higher than the default limits, which are meant for interactive use in the window. */
 export const testLimits: PreviewLimits = {
   timeMs: 60_000,
   work: 1e9,

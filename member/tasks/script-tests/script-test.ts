@@ -1,4 +1,4 @@
-/** A test of a script, as read from its file `NAME.test.yml` (script-tests.md). */
+/** A script test, as read from its `NAME.test.yml` file (script-tests.md). */
 import { parse, stringify } from 'yaml';
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
@@ -9,9 +9,9 @@ import type { Dbrp } from '../../pipeline/definition.ts';
 import type { PreviewAlert } from '../../pipeline/preview/outcome.ts';
 
 export interface ScriptTest {
-  /** The file with the script. All paths are relative to the test's own folder. */
+  /** The script file. All paths are relative to the test's own folder. */
   readonly script: string;
-  /** The file with the data. For recorded batches there may be one file for each query. */
+  /** The data file. For recorded batches there may be one file per query. */
   readonly data: readonly string[];
   /** The task's ID, for templates such as `{{ .TaskName }}`. */
   readonly task: string;

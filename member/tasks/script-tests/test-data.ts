@@ -1,10 +1,10 @@
 /**
- * The data of a test as text: line protocol, with comments that say to which database the points belong. The command
- * `influx -import` reads the same comments.
+ * A test's data as text: line protocol, with comments that say which database the points belong to. The `influx
+ * -import` command reads the same comments.
  */
 import type { RecordedWrite } from '../recordings/recorded-data.ts';
 
-/** `place` is null for points without such a comment. They belong to the first database that the task reads. */
+/** `place` is null for points without a database comment. They belong to the first database that the task reads. */
 export interface TestWrite {
   readonly place: { readonly db: string; readonly rp: string } | null;
   readonly lines: string;

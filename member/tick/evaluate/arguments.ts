@@ -24,7 +24,7 @@ export interface Parameters {
   readonly rest?: ArgType | undefined;
 }
 
-/** Returns the plain values for the call. The error is the message of Go's panic. */
+/** Returns the plain values for the call. The error is Go's panic message. */
 export function checkArguments(
   { args, rest }: Parameters,
   given: readonly ScriptValue[],
@@ -49,7 +49,7 @@ export function checkArguments(
   return ok(plain);
 }
 
-/** Returns the plain value for the field. The error is the message of Go's panic. */
+/** Returns the plain value for the field. The error is Go's panic message. */
 export function checkField(type: ArgType, value: ScriptValue): Result<unknown, string> {
   if (value.type === 'nil') return err('reflect: call of reflect.Value.Set on zero Value');
   if (isAssignable(value, type)) return ok(plainValue(value, type));

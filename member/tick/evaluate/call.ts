@@ -1,4 +1,4 @@
-/** Runs a call to a method of an object or to a global function. Error messages are worded as in 1.5.4. */
+/** Calls an object's method or a global function. Error messages are worded as in 1.5.4. */
 import { err, ok } from '../../base/result.ts';
 import type { Result } from '../../base/result.ts';
 import type { CallKind, CallNode, ScriptError } from '../syntax/node.ts';
@@ -12,7 +12,7 @@ import type { ScriptValue } from './value.ts';
 
 type CallResult = Result<ScriptValue, ScriptError>;
 
-/** Runs the call `node` on the object `target`, or without an object if `target` is undefined. */
+/** Executes the call in `node` on `target`, or without an object if `target` is undefined. */
 export function makeCall(
   node: CallNode,
   target: ScriptValue | undefined,
@@ -44,7 +44,7 @@ function callGlobal(caller: Caller, args: readonly ScriptValue[], scope: Running
     return caller.refuse(`calling global function on object ${goTypeOf(target)}`);
   const callee = scope.globalFunction(node.name);
   if (callee === undefined) {
-    // If the name belongs to a value that is not a function, the original's reflection panics.
+    // If the name refers to something other than a function, the original's reflection code panics.
     const shadow = scope.get(node.name);
     if (!shadow.ok || shadow.value.type === 'nil')
       return caller.refuse(`no global function ${goQuote(node.name)} defined`);
@@ -56,7 +56,7 @@ function callGlobal(caller: Caller, args: readonly ScriptValue[], scope: Running
   return plain.ok ? caller.settle(callee.apply(plain.value, caller.call)) : caller.refusePanic(plain.error);
 }
 
-/** Undefined if the object has no member with this name and of this kind. */
+/** Undefined if the object has no member of this name and kind. */
 function callMember(
   caller: Caller,
   object: ScriptObject,
@@ -117,7 +117,7 @@ const kindNames: Readonly<Record<CallKind, string>> = {
   global: 'global',
 };
 
-/** If the name belongs to a different kind of member, the error says which sign to use for it. */
+/** If the name refers to a different kind of member, the error says which operator to use instead. */
 function noMember({ name, callKind }: CallNode, object: ScriptObject, scope: RunningScope): string {
   const has: Readonly<Record<'chain' | 'property' | 'dynamic', boolean>> = {
     property: findProperty(object, name) !== undefined,
@@ -159,7 +159,7 @@ class Caller {
     return this.failed(this.panicText(message));
   }
 
-  /** Converts the outcome of a call. `without` is used if the call returned nothing. */
+  /** Converts a call's outcome. `without` is the fallback if the call returned nothing. */
   settle(outcome: CallOutcome, without: ScriptValue = { type: 'nil' }): CallResult {
     if (outcome === undefined) return ok(without);
     if ('definition' in outcome) return ok({ type: 'object', value: outcome });

@@ -7,7 +7,7 @@ function keyOf(name: string): string {
   return first.toLowerCase() + name.slice(first.length);
 }
 
-/** The name with a capital first letter, like the names of Go's fields, for error messages. */
+/** Capitalizes the name like a Go field name, for error messages. */
 export function capitalized(name: string): string {
   const [first = ''] = name;
   return first.toUpperCase() + name.slice(first.length);

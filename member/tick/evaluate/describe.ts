@@ -1,8 +1,8 @@
 /**
  * How the pipeline layer makes its objects (nodes, alert handlers, …) available to scripts.
  *
- * A node's file declares one `ObjectDefinition`. The evaluator finds names, checks the number and
- * types of arguments, and reports errors in the words of Go's reflection. Names are written as in scripts
+ * A node's file declares one `ObjectDefinition`. The evaluator looks up names, checks the number and types of
+ * arguments, and reports errors with the same wording as Go's reflection. Names are written as in scripts
  * (`periodCount`). A script may capitalize the first letter, as in the original.
  *
  *     const windowDefinition: ObjectDefinition<WindowNode> = nodeDefinition({
@@ -33,19 +33,19 @@ export interface ScriptObject {
 export interface ObjectDefinition<Self extends ScriptObject = ScriptObject> {
   /** The original's type name, such as `*pipeline.WindowNode`, for error messages. */
   readonly goType: string;
-  /** Whether it can be an argument where a node is expected (`join`, `union`). */
+  /** Whether the object can be passed where a node is expected (`join`, `union`). */
   readonly isNode?: boolean;
   /**
    * Definitions that are searched, in this order, for names that are not found here. Their own embeds are searched too.
    */
   readonly embeds?: readonly ObjectDefinition[];
-  /** For editors: what each of its own properties and methods does. */
+  /** Editor help for each of the object's own properties and methods. */
   readonly help?: HelpTable;
   readonly properties: Readonly<Record<string, PropertyDefinition<Self>>>;
   readonly chainMethods: Readonly<Record<string, MethodDefinition<Self>>>;
 }
 
-/** The types of arguments after conversion. Integers have 64 bits, durations are nanoseconds. */
+/** The argument types after conversion. Integers are 64-bit, and durations are in nanoseconds. */
 export interface ArgValues {
   string: string;
   int: bigint;
@@ -73,7 +73,7 @@ export interface Call {
   readonly position: Position;
   /** For errors that the original returns: `line 1 char 2: MESSAGE`. */
   fail(message: string): ScriptFailure;
-  /** For errors with which the original panics: `line 1 char 2: error calling func "f" on obj *T: MESSAGE`. */
+  /** For errors that are panics in the original: `line 1 char 2: error calling func "f" on obj *T: MESSAGE`. */
   panic(message: string): ScriptFailure;
 }
 
@@ -82,8 +82,8 @@ export interface ScriptFailure {
 }
 
 /**
- * The result of a call: an object, a value, an error, or nothing. After a property without a result, the chain
- * continues with the same object.
+ * The result of a call: an object, a value, an error, or nothing. If a property returns nothing, the chain continues
+ * with the same object.
  */
 export type CallOutcome = ScriptObject | ScriptValue | ScriptFailure | undefined | void;
 
@@ -119,7 +119,7 @@ export function method<Self extends ScriptObject, const A extends readonly ArgTy
   return { kind: 'method', args, rest: undefined, apply };
 }
 
-/** A method whose last argument may be repeated. `rest` contains all repetitions. */
+/** A variadic method. `rest` contains all values passed for the last argument. */
 export function variadicMethod<Self extends ScriptObject, const A extends readonly ArgType[], const R extends ArgType>(
   args: A,
   rest: R,
@@ -155,7 +155,7 @@ export interface DynamicMethod {
   apply(self: ScriptObject, args: readonly ScriptValue[], call: Call): CallOutcome;
 }
 
-/** The names that are defined when a script starts. They keep their order, because error messages list them. */
+/** The names that are defined when a script starts. Their order is preserved, because error messages list them. */
 export interface Scope {
   readonly values: ReadonlyMap<string, ScriptValue>;
   readonly functions: ReadonlyMap<string, GlobalFunction>;

@@ -1,10 +1,10 @@
 /**
- * TICKscript, the language for tasks. `syntax/parser.ts` reads a script, `syntax/printer.ts` formats it, `evaluate`
+ * TICKscript, the language for tasks. `syntax/parser.ts` parses a script, `syntax/printer.ts` formats it, `evaluate`
  * runs it with the pipeline's objects, and `lambda/program.ts` evaluates its expressions. The parser never throws, and
  * errors give the line and character. Formatted scripts, messages and results are the same as in Kapacitor 1.5.4.
- * Integers have 64 bits and wrap around. Regular expressions follow RE2. If a lambda fails for a row, only that row
- * gets an error. The language knows nothing about nodes (they describe themselves through `describe.ts`), points beyond
- * a column (`lambda/column.ts`), clocks or time zones.
+ * Integers are 64-bit and wrap around. Regular expressions follow RE2. If a lambda fails for a row, only that row gets
+ * an error. The language knows nothing about nodes (they describe themselves through `describe.ts`), clocks or time
+ * zones, and it sees points only as columns (`lambda/column.ts`).
  */
 import { err, ok } from '../../base/result.ts';
 import type { Result } from '../../base/result.ts';
@@ -44,14 +44,14 @@ export interface EvaluateOptions {
   readonly now?: bigint;
   /** The time zone for functions such as `hour(now())`. Default: UTC. */
   readonly zone?: ZoneOffset;
-  /** For editors: continues after a statement with an error. */
+  /** For editors: keeps evaluating after a statement fails. */
   readonly skipsErrors?: boolean;
 }
 
 export interface Evaluation {
   /** The variables that the script declares, with their defaults (undefined if required) and descriptions. */
   readonly declared: ReadonlyMap<string, Var>;
-  /** The objects that calls have returned, each with the position of the first such call. */
+  /** The objects returned by calls, each with the position of the first call that returned it. */
   readonly objects: ReadonlyMap<ScriptObject, Position>;
   /** The value of the last statement, if it is an object. */
   readonly last: ScriptObject | undefined;
@@ -75,7 +75,7 @@ export function evaluate(
   return ok({ declared: evaluator.declared, objects: evaluator.objects, last: evaluator.last });
 }
 
-/** Part of a statement: a value, or something that is replaced by a value when it is used. */
+/** Part of a statement: a value, or something that resolves to a value when it is used. */
 type Operand =
   | { readonly kind: 'value'; readonly value: ScriptValue }
   | { readonly kind: 'name'; readonly node: IdentifierNode }
@@ -254,7 +254,7 @@ class Evaluator {
   }
 
   private chain(start: ChainNode): Step<ScriptValue> {
-    // The first call of a chain is innermost in the tree, so the links are collected first and then run in reverse.
+    // The first call in a chain is innermost in the tree, so the links are collected first and then run in reverse.
     const links: ChainNode[] = [];
     let first: Node = start;
     while (first.kind === 'chain') {
@@ -272,7 +272,7 @@ class Evaluator {
   private link({ right, position }: ChainNode, target: Operand): Step<Operand> {
     const operand = this.operand(right);
     if (!operand.ok) return operand;
-    // The name on the left is looked up only now, because errors in the arguments are reported first.
+    // The name on the left is not looked up until now, because errors in the arguments must be reported first.
     const left = this.valueOf(target);
     if (!left.ok) return left;
     if (operand.value.kind === 'call') {

@@ -13,7 +13,7 @@ export interface Offer {
   readonly help: Help | undefined;
 }
 
-/** Includes the names of embedded definitions. The definition's own names come first, and hide embedded ones. */
+/** Includes names from embedded definitions. The definition's own names come first and shadow embedded ones. */
 export function offersOf(definition: ObjectDefinition): readonly Offer[] {
   const found = new Map<string, Offer>();
   const add = (sign: Offer['sign'], member: PropertyDefinition | MethodDefinition, name: string, help?: Help): void => {

@@ -5,7 +5,7 @@ import type { DynamicMethod, GlobalFunction, Scope } from './describe.ts';
 import type { ScriptValue } from './value.ts';
 
 /**
- * The names that a running script knows, in order of appearance: those defined at the start, then the script's own
+ * The names in scope for a running script, in order of appearance: the predefined ones, then the script's own
  * variables.
  */
 export class RunningScope {

@@ -27,7 +27,7 @@ export type ScriptValue =
 
 export type ScriptValueType = ScriptValue['type'];
 
-/** The type's name in Go's reflection, which many error messages contain. */
+/** The type name as Go's reflection reports it. Many error messages include it. */
 export function goTypeOf(value: ScriptValue): string {
   return value.type === 'object' ? value.value.definition.goType : goTypeNames[value.type];
 }

@@ -5,7 +5,7 @@ export const varTypes = ['bool', 'int', 'float', 'string', 'regex', 'duration', 
 
 export type VarType = (typeof varTypes)[number];
 
-/** A variable of a task or template. `value` is undefined if the variable is required. */
+/** A task or template variable. `value` is undefined if the variable is required. */
 export interface Var {
   readonly type: VarType;
   readonly value: ScriptValue | undefined;

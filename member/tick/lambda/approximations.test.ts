@@ -1,6 +1,5 @@
 /**
- * Tests functions whose results may differ in the last digits, depending on the method of calculation. The expected
- * results come from the simplest method.
+ * Tests functions whose last digits may vary with the algorithm. The expected results come from the simplest algorithm.
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -60,8 +59,8 @@ function erf(x: number): number {
 }
 
 /**
- * The asymptotic series is accurate only for large numbers. So this calculates gamma for x plus a whole number (at
- * least 30 in total), and divides by the factors in between.
+ * The asymptotic series is accurate only for large numbers, so this shifts x up by an integer to at least 30,
+ * calculates gamma there, and divides by the factors in between.
  */
 function gamma(x: number): number {
   let product = 1;

@@ -23,8 +23,8 @@ function cellOf(value: ReferenceValue | undefined): Cell {
 }
 
 /**
- * Converts rows to columns. If `isSplit`, times are stored as seconds and nanoseconds. A column without missing rows
- * has no mask.
+ * Converts rows to columns. If `isSplit`, times are stored as seconds and nanoseconds. A column has a mask only if some
+ * rows are missing.
  */
 function columnsFor(names: readonly string[], data: Rows, isSplit: boolean): Column[] {
   return names.map((name) => {

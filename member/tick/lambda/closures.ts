@@ -1,5 +1,5 @@
 /**
- * The back end without generated code: a typed lambda becomes a tree of closures. For pages with a strict content
+ * The back end that avoids code generation: a typed lambda becomes a tree of closures. For pages with a strict content
  * security policy.
  */
 import { present } from '../../base/assert.ts';
@@ -88,7 +88,7 @@ function failClosure(typed: Typed & { op: 'fail' }, context: KernelContext): Row
   };
 }
 
-/** There is a closure for each number of operands. A general one would allocate a list for every row. */
+/** Each operand count has its own closure. A generic one would allocate a list for every row. */
 function applyClosure(typed: Typed & { op: 'apply' }, context: KernelContext): RowClosure {
   const { kernel, args, prefix, slot } = typed;
   const run = kernel.apply;

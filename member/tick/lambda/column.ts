@@ -2,8 +2,8 @@
  * What a lambda reads and writes: columns of one block of rows. The pipeline's blocks have the same layout, so a
  * compiled lambda reads them without copying.
  *
- * Integers have 64 bits. A safe integer is stored as a number, any other as a bigint. Every operation returns this form
- * and wraps around at 64 bits, as Go does. Times are nanoseconds since 1970 and durations are nanoseconds, in the same
+ * Integers are 64-bit. Safe integers are stored as numbers, all others as bigints. Every operation returns this form
+ * and wraps around at 64 bits, as Go does. Times (nanoseconds since 1970) and durations (nanoseconds) use the same
  * form.
  */
 export type ValueType = 'float' | 'int' | 'string' | 'bool' | 'time' | 'duration' | 'regex' | 'missing';
@@ -17,11 +17,11 @@ export interface Column {
   readonly type: ValueType;
   /** One entry per row. A Float64Array while all values are numbers, otherwise an array. */
   readonly values: ArrayLike<Cell>;
-  /** 1 where the row has a value. Missing if every row has one. */
+  /** 1 for each row that has a value. Omitted if every row has one. */
   readonly present?: Uint8Array | undefined;
   /**
    * For times only: if set, `values` contains whole seconds since 1970, and `nanos` the nanoseconds within the second
-   * (0 to 999,999,999). So no row needs a bigint.
+   * (0 to 999,999,999). This avoids a bigint per row.
    */
   readonly nanos?: ArrayLike<number> | undefined;
   /** 1 where a field and a tag both have this name, which is an error for that row. Such a row is not `present`. */

@@ -37,7 +37,7 @@ export interface CompiledLambda {
   /**
    * Evaluates the first `count` rows in `selection` and writes the results to `output`, a new column of type
    * `resultType`. Rows that fail are reported. The others are written to `into` (which may be `selection`), and their
-   * number is returned.
+   * count is returned.
    */
   map(
     columns: readonly Column[],
@@ -65,8 +65,8 @@ export interface LambdaOptions {
   /** The time zone for time functions. Default: UTC. Callers should pass the process's own, which 1.5.4 uses. */
   readonly zone?: ZoneOffset;
   /**
-   * Names of functions without arguments that return a value from the row (`level()` in a handler's match). Each is
-   * listed in `references` with its parentheses, as `level()`, and read from a column like a field.
+   * Names of zero-argument functions that return a value from the row (`level()` in a handler's match). Each is listed
+   * in `references` with its parentheses, as `level()`, and read from a column like a field.
    */
   readonly rowFunctions?: ReadonlySet<string>;
 }

@@ -28,11 +28,11 @@ export type ExpressionType = ValueType | 'invalid';
 
 interface Common {
   /**
-   * The expression's type if it does not depend on data. Comparisons are always bool, even if their sides can't be
+   * The expression's type if it does not depend on data. Comparisons are always bool, even if their operands can't be
    * compared.
    */
   readonly constType: ExpressionType;
-  /** Whether its type may differ between rows. */
+  /** Whether the expression's type may differ between rows. */
   readonly isDynamic: boolean;
 }
 
@@ -61,11 +61,11 @@ export type Expression =
 
 export interface PreparedLambda {
   readonly root: Expression;
-  /** Names of references, each once, in order of first appearance. */
+  /** The unique reference names, in order of first appearance. */
   readonly references: readonly string[];
-  /** Names of the functions that it calls. */
+  /** Names of the functions that the expression calls. */
   readonly functions: ReadonlySet<string>;
-  /** How many lambdas are nested in it. Each has its own state. */
+  /** The number of nested lambdas. Each has its own state. */
   readonly nestedLambdas: number;
 }
 
@@ -118,7 +118,7 @@ const goNodeNames: Readonly<Partial<Record<Node['kind'], string>>> = {
   chain: '*ast.ChainNode',
 };
 
-/** Work units charged for preparing, type-checking and compiling one part of an expression (see `spend`). */
+/** Work units charged for preparing, type-checking and compiling one subexpression (see `spend`). */
 const expressionWork = 20_000;
 
 class Preparation {
@@ -131,9 +131,12 @@ class Preparation {
     this.rowFunctions = rowFunctions;
   }
 
-  /** `slot` says which state stateful functions use: 0 for the lambda's own, otherwise that of a nested lambda. */
+  /**
+   * `slot` selects the state for stateful functions: 0 is the lambda's own, and other slots belong to nested lambdas.
+   */
   expression(node: Node, slot: number): Result<Expression, string> {
-    // A variable's lambda is inserted wherever its name appears, so a few lines can create millions of parts.
+    // A variable's lambda is inlined wherever its name appears, so a few lines can expand to millions of
+    // subexpressions.
     spend(expressionWork);
     switch (node.kind) {
       case 'int':

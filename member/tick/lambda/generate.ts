@@ -7,7 +7,7 @@ import { joinTime, negateInt, secondsOf } from './int64.ts';
 import type { KernelContext } from './kernel.ts';
 import type { GeneratedSource } from './source.ts';
 
-/** Builds the function from its source. Its type depends on which function source.ts has written. */
+/** Builds the function from its source. Its type depends on which function source.ts generated. */
 export function generate(
   { body, constants, kernels }: GeneratedSource,
   context: KernelContext,

@@ -1,6 +1,6 @@
 /**
  * Signed 64-bit integers, stored as described in column.ts: safe integers as numbers, all others as bigints. Results
- * wrap around, as in Go. Equal integers are equal by `===`, and `<` and similar operators compare mixed forms exactly.
+ * wrap around, as in Go. `===` works for equality, and `<` and similar operators compare mixed forms exactly.
  */
 import type { Int } from './column.ts';
 

@@ -10,7 +10,7 @@ export interface KernelContext {
   /** Set by a kernel that failed. Its result is then meaningless, and the evaluation reads the error and stops. */
   fault: string | undefined;
   now: Int;
-  /** The state for the next call of a stateful function. */
+  /** The state for the next call to a stateful function. */
   state: FunctionState;
   /** The state of the row's group, and the states of nested lambdas. */
   own: FunctionState;

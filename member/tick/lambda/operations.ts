@@ -1,4 +1,4 @@
-/** The binary operators of 1.5.4: which types each accepts, and what it calculates. */
+/** 1.5.4's binary operators: which types each accepts, and what it calculates. */
 import { byteOrder } from '../../base/byte-order.ts';
 import { countText } from '../../base/work.ts';
 import type { Pattern } from '../text/pattern.ts';
@@ -57,7 +57,7 @@ const compareStrings: Readonly<Record<Comparison, (a: string, b: string) => bool
   '>=': (a, b) => byteOrder(a, b) >= 0,
 };
 
-/** Keys are the types on both sides with the operator between them. */
+/** Each key is the two operand types with the operator between them. */
 const table = new Map<string, Kernel>();
 
 type Operation = `${ValueType} ${BinaryOperator} ${ValueType}`;
@@ -71,8 +71,8 @@ function defineFailing(operation: Operation, result: ValueType, apply: Apply): v
   table.set(operation, { result, apply: kernelFunction(apply), canFail: true });
 }
 
-// AND and OR are listed here only for their types. The typed tree has a separate node for them, because they can skip
-// their right side.
+// AND and OR are listed here only for their types. The typed tree has a separate node for them, because they
+// short-circuit.
 define('bool AND bool', 'bool', (a: boolean, b: boolean) => a && b);
 define('bool OR bool', 'bool', (a: boolean, b: boolean) => a || b);
 
@@ -112,7 +112,7 @@ define('duration / float', 'duration', (a: Int, b: number) => intFromFloat(Numbe
 defineFailing('duration / duration', 'int', checkedDivide);
 define('string + string', 'string', (a: string, b: string) => countText(a + b));
 
-/** If the divisor is known not to be zero, no check is needed. */
+/** If the divisor is known to be non-zero, no check is needed. */
 const unchecked: ReadonlyMap<string, Kernel> = new Map([
   ['int / int', kernel('int', divideInt)],
   ['int % int', kernel('int', remainderInt)],

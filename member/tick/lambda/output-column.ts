@@ -1,8 +1,8 @@
 import type { Cell, Column, ValueType } from './column.ts';
 
 /**
- * The column for a lambda's results. It does not say which rows have a result: see `CompiledLambda.map`. Numbers are in
- * a Float64Array until the first integer beyond 2^53, which moves the column into an array.
+ * The column for a lambda's results. It does not record which rows have a result: see `CompiledLambda.map`. Numbers are
+ * stored in a Float64Array until an integer exceeds 2^53, at which point the column switches to a plain array.
  */
 export class OutputColumn implements Column {
   readonly type: ValueType;

@@ -15,11 +15,14 @@ const statefulFunctions = ['count', 'sigma', 'spread'];
 
 /** A lambda expression, checked as far as possible without data. `compiled.ts` shows how to use it. */
 export class LambdaProgram {
-  /** Names of the fields and tags that it reads, each once, in order of first appearance. `time` is the row's time. */
+  /**
+   * The unique names of the fields and tags that the lambda reads, in order of first appearance. `time` is the row's
+   * timestamp.
+   */
   readonly references: readonly string[];
-  /** Whether it counts or remembers earlier values, and so needs `run.groups`. */
+  /** Whether the lambda counts or remembers earlier values, and so needs `run.groups`. */
   readonly isStateful: boolean;
-  /** Whether it reads the clock, and so needs `run.now`. */
+  /** Whether the lambda reads the clock, and so needs `run.now`. */
   readonly needsClock: boolean;
   private readonly prepared: PreparedLambda;
   private readonly options: LambdaOptions;

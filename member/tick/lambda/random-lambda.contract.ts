@@ -54,7 +54,7 @@ const exactMath =
   );
 const exactMathOfTwo = ['atan2', 'mod', 'max', 'min'];
 /**
- * The last digits of the results depend on the method of calculation, so approximations.test.ts tests these functions.
+ * The last digits of these functions' results depend on the algorithm, so they are tested in approximations.test.ts.
  */
 const otherMath = 'erf erfc exp2 gamma j0 j1 log10 log2 logb sigma y0 y1'.split(' ');
 const otherMathOfTwo = ['hypot', 'pow'];
@@ -179,7 +179,7 @@ function expressions(isExact: boolean): fc.Arbitrary<string> {
   );
 }
 
-/** Lambdas that may use every function. */
+/** Lambdas that may use any function. */
 export const lambdas = expressions(false);
 /** Lambdas that use only functions with exact results. */
 export const exactLambdas = expressions(true);

@@ -1,7 +1,6 @@
 /**
- * A slow evaluator for comparison with the back ends. It shares only the syntax and number formatting with them. For
- * each row, it walks the tree with the types that this row has. If a row fails, it reports only the failure, without
- * the error text.
+ * A slow evaluator to compare the back ends against. It shares only the syntax and number formatting with them. For
+ * each row, it walks the tree using that row's types. If a row fails, it reports the failure but no error message.
  */
 import type { Node } from '../syntax/node.ts';
 import { callReference, referenceSignature, truncated } from './reference-functions.contract.ts';

@@ -184,7 +184,7 @@ function humanBytes(signed: bigint): string {
   let power = 0;
   while (power < 6 && bytes >= 1000n ** BigInt(power + 1)) power++;
   const tenths = Math.floor((Number(bytes) / 1000 ** power) * 10 + 0.5);
-  // Like `%.0f`, this rounds a half to the nearest even number.
+  // Like `%.0f`, this rounds ties to even.
   const whole = Math.floor(tenths / 10);
   const rest = tenths % 10;
   const rounded = rest > 5 || (rest === 5 && whole % 2 === 1) ? whole + 1 : whole;
@@ -300,7 +300,8 @@ define('strTrimSuffix', two, 'string', ({ text }) =>
 );
 define('regexReplace', 'regex string string', 'string', ({ text }) =>
   text(1).replaceAll(new RegExp(text(0), 'gu'), (...match: readonly unknown[]) =>
-    // `$1` or `${1}` is a group, or empty if there is none. A longer name refers to the group with that name.
+    // `$1` or `${1}` expands to that group, or to nothing if there is no such group. A longer name refers to the group
+    // with that name.
     text(2).replaceAll(/\$(?:(\w+)|\{(\w+)\})/g, (_all, bare: string | undefined, braced: string | undefined) => {
       const group = match[Number(bare ?? braced)];
       return typeof group === 'string' ? group : '';

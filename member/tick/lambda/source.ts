@@ -1,6 +1,6 @@
 /**
- * Writes the source of generated functions. It contains only fixed words and numbers. Constants, patterns, messages and
- * kernels are passed as lists and used by index, so no text from a script ever becomes code.
+ * Emits the source for generated functions, using only fixed words and numbers. Constants, patterns, messages and
+ * kernels are passed as lists and referenced by index, so no text from a script ever becomes code.
  */
 import type { ValueType } from './column.ts';
 import type { KernelFunction, Operand } from './kernel.ts';
@@ -116,7 +116,10 @@ class Emitter {
     ];
   }
 
-  /** Returns the source of the value. Parts that may fail or must run in order become statements before it. */
+  /**
+   * Returns the source code for the value. Parts that may fail or must run in order are emitted as preceding
+   * statements.
+   */
   expression(typed: Typed): string {
     switch (typed.op) {
       case 'constant':

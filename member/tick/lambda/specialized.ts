@@ -17,7 +17,7 @@ export interface SpecializationHost {
   specialize(types: readonly ValueType[]): Specialized;
 }
 
-/** The lambda typed once for its value and once as a condition. */
+/** The lambda, typed in two ways: as a value and as a condition. */
 export interface TypedForms {
   readonly value: Typed;
   readonly predicate: Typed;
@@ -58,7 +58,7 @@ export abstract class Specialized implements CompiledLambda {
       : this.valueIncomplete(columns, row, run);
   }
 
-  /** Evaluates a row in which a reference is missing. Uses a specialization for the types that this row has. */
+  /** Evaluates a row that is missing a reference, using a specialization for that row's types. */
   testIncomplete(columns: readonly Column[], row: number, run: LambdaRun): boolean {
     return this.isClash(columns, row, run) ? false : this.forRow(columns, row).testComplete(columns, row, run);
   }
@@ -89,7 +89,10 @@ export abstract class Specialized implements CompiledLambda {
   }
 }
 
-/** Loops as generated code. Each is created when first used, and then replaces the method that created it. */
+/**
+ * Implements the loops as generated code. Each is generated on first use, and then replaces the method that generated
+ * it.
+ */
 export class GeneratedLambda extends Specialized {
   override filter: CompiledLambda['filter'] = (...args) => {
     this.filter = this.generated('filter', this.forms.predicate);
@@ -120,7 +123,7 @@ export class GeneratedLambda extends Specialized {
   }
 }
 
-/** The same loops with closures. */
+/** The same loops, implemented with closures. */
 export class ClosureLambda extends Specialized {
   private readonly valueClosure: RowClosure;
   private readonly predicateClosure: RowClosure;

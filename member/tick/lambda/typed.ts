@@ -1,5 +1,5 @@
 /**
- * A lambda for references with known types. Every operation has been selected, and type errors have become `fail` nodes
+ * A lambda whose reference types are known. Every operation has been resolved, and type errors have become `fail` nodes
  * at the point where they occur.
  */
 import type { Pattern } from '../text/pattern.ts';
@@ -15,7 +15,7 @@ export type Typed =
   | (Common & { readonly op: 'constant'; readonly value: Cell | Pattern })
   /** The reference's value in the row. */
   | (Common & { readonly op: 'column'; readonly index: number })
-  /** The whole seconds of a time. */
+  /** The whole-seconds part of a timestamp. */
   | (Common & { readonly op: 'seconds'; readonly index: number })
   /** A placeholder for a missing value, as an argument of `isPresent`. */
   | (Common & { readonly op: 'missing' })
@@ -29,9 +29,9 @@ export type Typed =
       readonly op: 'apply';
       readonly kernel: Kernel;
       readonly args: readonly Typed[];
-      /** The text that is put before the kernel's own error. */
+      /** The text prepended to the kernel's own error. */
       readonly prefix: string;
-      /** Which state a stateful kernel uses: 0 for the group's, otherwise that of a nested lambda. */
+      /** Which state a stateful kernel uses: 0 is the group's, and other slots belong to nested lambdas. */
       readonly slot: number;
     });
 

@@ -11,7 +11,7 @@ import { operationOf } from './operations.ts';
 import { apply, canAnyFail, fail } from './typed.ts';
 import type { Typed } from './typed.ts';
 
-/** `'undefined'`: nothing has this name. That is the case for every reference outside a lambda. */
+/** `'undefined'` means the name does not resolve, which is true of every reference outside a lambda. */
 export type ReferenceType = ValueType | 'undefined';
 
 /**
@@ -129,7 +129,7 @@ class Typing {
   }
 
   /**
-   * Builds the expression as a value of type `wanted`. `prefix` is the text that enclosing calls add before an error.
+   * Builds the expression as a value of type `wanted`. `prefix` is the text that enclosing calls prepend to an error.
    */
   build(expression: Expression, wanted: ValueType, prefix: string): Typed {
     switch (expression.kind) {
@@ -175,7 +175,7 @@ class Typing {
     if (!type.ok) return fail(wanted, prefix + type.error);
     if (type.value !== wanted) return unexpected(wanted, type.value, prefix);
     const inner = this.build(operand, wanted, prefix);
-    // For a bool, minus means not, as in 1.5.4.
+    // On a bool, minus acts as logical NOT, as in 1.5.4.
     return { op: wanted === 'bool' ? 'not' : 'negate', type: wanted, canFail: inner.canFail, operand: inner };
   }
 
@@ -232,7 +232,7 @@ class Typing {
       signature = definition.signatures.at(-1);
     }
     if (signature === undefined) return fail(wanted, `${callPrefix}no signature`, built);
-    // If the signature has no arguments, those in the call are ignored.
+    // If the signature takes no arguments, any that are passed are ignored.
     const typed = applySignature(signature, signature.args.length === 0 ? [] : built, callPrefix, slot);
     return typed.type === wanted ? typed : fail(wanted, prefix + guardText(typed.type, wanted), [typed]);
   }

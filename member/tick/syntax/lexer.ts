@@ -48,8 +48,8 @@ const singleTokens: Readonly<Record<string, TokenType>> = {
 };
 
 /**
- * Splits a script into tokens, one per call of `next`. `*`, `-` and `/` are operators only after a value. An error is
- * the last token. After it, and after the end, `next` returns the same token again.
+ * Splits a script into tokens, one per call to `next`. `*`, `-` and `/` are operators only after a value. An error
+ * token is always the last. After an error or the end of input, `next` keeps returning the same token.
  */
 export class Lexer {
   private readonly bytes: Uint8Array;
@@ -163,7 +163,7 @@ export class Lexer {
     const keyword = keywords.get(this.text());
     if (keyword === undefined) return this.token('identifier');
     if (keyword !== 'lambda') return this.token(keyword);
-    // Only `lambda:` with its colon is the keyword. `lambda` is an ordinary name.
+    // `lambda:` is a keyword only with its colon. A bare `lambda` is an ordinary name.
     if (this.peek() !== colon) return this.token('identifier');
     this.at += 1;
     return this.token('lambda');

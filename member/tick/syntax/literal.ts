@@ -8,7 +8,7 @@ import type { Token } from './token.ts';
 
 const int64Max = 2n ** 63n - 1n;
 
-/** Creates the node for a token that is a value. The error is the original's, without its prefix. */
+/** Creates the node for a literal token. The error matches the original's, without the prefix. */
 export function parseLiteral({ type, text, position }: Token, comment: Comment | undefined): Result<Node, string> {
   switch (type) {
     case 'number':

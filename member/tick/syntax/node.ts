@@ -89,7 +89,7 @@ export interface UnaryNode extends Common {
   readonly operand: Node;
 }
 
-/** Its position is that of the operator. */
+/** The node's position is the operator's position. */
 export interface BinaryNode extends Common {
   readonly kind: 'binary';
   readonly operator: BinaryOperator;
@@ -99,7 +99,7 @@ export interface BinaryNode extends Common {
   readonly isMultiLine: boolean;
 }
 
-/** `f(…)`, `|f(…)`, `.f(…)`, `@f(…)`. The sign belongs to the chain node around it. */
+/** `f(…)`, `|f(…)`, `.f(…)`, `@f(…)`. The operator belongs to the enclosing chain node. */
 export type CallKind = 'global' | 'chain' | 'property' | 'dynamic';
 
 export interface CallNode extends Common {
@@ -118,7 +118,7 @@ export interface LambdaNode extends Common {
 
 export type ChainOperator = '|' | '.' | '@';
 
-/** Its position is that of the operator. */
+/** The node's position is the operator's position. */
 export interface ChainNode extends Common {
   readonly kind: 'chain';
   readonly operator: ChainOperator;
@@ -174,7 +174,7 @@ export interface Program {
   readonly statements: readonly StatementNode[];
 }
 
-/** What is wrong with a script. The message is complete, and includes the position if the original's does. */
+/** An error in a script. The message is complete, and includes the position if the original's message does. */
 export interface ScriptError {
   readonly message: string;
   readonly line: number;

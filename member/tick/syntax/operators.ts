@@ -1,7 +1,7 @@
 import type { BinaryOperator } from './node.ts';
 import type { TokenType } from './token.ts';
 
-/** Operators with a higher number are applied first. Those with equal numbers are applied from left to right. */
+/** Operators with a higher number bind more tightly. Those with equal numbers are applied from left to right. */
 export const bindingPower: Readonly<Record<BinaryOperator, number>> = {
   OR: 0,
   AND: 1,

@@ -26,15 +26,15 @@ import { TokenStream } from './token-stream.ts';
 import type { Token, TokenType } from './token.ts';
 
 /**
- * How deep expressions may be nested, counting chained calls and operators. The original is limited only by its memory.
- * With this limit, all code after the parser can safely use recursion.
+ * The maximum nesting depth for expressions, counting chained calls and operators. The original is limited only by
+ * memory. This limit lets all code downstream of the parser recurse safely.
  */
 export const depthLimit = 1000;
 
 /** In characters. The largest known scripts have about ten thousand. The original has no limit. */
 const longestScript = 250_000;
 
-/** Parses a whole script. Never throws. The message is exactly the original's. */
+/** Parses a whole script. Never throws. Error messages match the original's exactly. */
 export function parseScript(script: string): Result<Program, ScriptError> {
   return attempt((parser) => parser.program(), script);
 }
@@ -44,7 +44,7 @@ export function parseLambda(expression: string): Result<LambdaNode, ScriptError>
   return attempt((parser) => parser.bareLambda(), expression);
 }
 
-/** Thrown by the parser for any error, and caught where parsing starts. */
+/** Thrown by the parser for any error, and caught at its entry point. */
 class Refusal extends Error {
   readonly scriptError: ScriptError;
 

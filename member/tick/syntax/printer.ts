@@ -1,6 +1,5 @@
 /**
- * Prints a script in the same format as the original's formatter. Comments are kept, and formatting again changes
- * nothing.
+ * Prints a script in the same format as the original's formatter. Comments are preserved, and formatting is idempotent.
  */
 import { formatFloatPlain } from '../../base/plain-float.ts';
 import { formatDuration } from '../text/duration.ts';
@@ -12,7 +11,7 @@ export function formatProgram(program: Program): string {
   return program.statements.map((statement) => `${print(statement, '', true)}\n`).join('\n');
 }
 
-/** A lambda without its keyword, as shown in variables and messages. Empty for a template's lambda without a value. */
+/** A lambda without its keyword, as shown in variables and messages. Empty for a template lambda that has no value. */
 export function formatExpression(lambda: LambdaNode): string {
   return lambda.expression === undefined ? '' : print(lambda.expression, '', true);
 }

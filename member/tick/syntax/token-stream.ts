@@ -18,7 +18,7 @@ export class TokenStream {
   private lineNumber = 1;
   private lineStart = 0;
   private scannedTo = 0;
-  /** The last token that was read. At the beginning, a start token. */
+  /** The last token that was read. Initially a start token. */
   last: Token;
 
   constructor(script: string) {

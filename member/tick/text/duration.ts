@@ -19,7 +19,7 @@ const unitNs = {
 const part = /(\d+)(ms|[uµsmhdw])/y;
 const int64Max = 2n ** 63n - 1n;
 
-/** The error message is the original's. Intermediate results wrap at 64 bits, as in the original. */
+/** The error message matches the original's. Intermediate results wrap at 64 bits, as in the original. */
 export function parseDuration(text: string): Result<bigint, string> {
   const isNegative = text.startsWith('-');
   let total = 0n;

@@ -1,13 +1,13 @@
 /**
- * Finds patterns that JavaScript's own engine matches exactly as RE2 does, and in limited time. That engine is twenty
+ * Detects patterns that JavaScript's own engine matches exactly as RE2 does, and in bounded time. That engine is twenty
  * times faster than our RE2, which is written in JavaScript. All other patterns use RE2. Supported: characters, escaped
- * punctuation, `.`, `^`, `$`, `\d`, `\w` and their opposites, ASCII classes, groups, alternatives, and at most one
- * repetition besides `?`, which must not apply to a group. Backtracking then takes at most quadratic time in the
+ * punctuation, `.`, `^`, `$`, `\d`, `\w` and their negations, ASCII classes, groups, alternation, and at most one
+ * repetition besides `?`. That repetition must not apply to a group. Backtracking is then at worst quadratic in the
  * string's length, so longer strings use RE2 too.
  */
 const longestText = 256;
 
-/** Returns a test that gives the same results as RE2. Undefined if the pattern is not supported here. */
+/** Returns a matcher that gives the same results as RE2, or undefined if the pattern is not supported here. */
 export function nativeTest(
   source: string,
   fallback: (text: string) => boolean,
@@ -19,7 +19,7 @@ export function nativeTest(
 }
 
 const punctuation = /^[!"#%&',\-./:;<=>@_`~\\^$*+?()[\]{}|]$/;
-/** Characters that must be escaped with the `u` flag. */
+/** Characters that must be escaped when the `u` flag is set. */
 const special = /^[\\^$.*+?()[\]{}|/]$/;
 const classCharacter = /^[A-Za-z0-9 _.,:;!@#%&=+*?()/<>{}|$"'`~]$/;
 
@@ -132,12 +132,12 @@ class Translation {
     return atom === undefined || quantifier === undefined ? undefined : atom + quantifier;
   }
 
-  /** Returns `''` if there is no quantifier. For a test it does not matter whether the quantifier is greedy. */
+  /** Returns `''` if there is no quantifier. Greediness is irrelevant when only testing for a match. */
   private quantifier(): string | undefined {
     const next = this.characters[this.at];
     if (next === '*' || next === '+' || next === '?') {
       this.at += 1;
-      // A `?` after a quantifier makes it lazy. RE2 has already reported any other sign as an error.
+      // A `?` after a quantifier makes it lazy. RE2 has already rejected any other quantifier in this position.
       this.take('?');
       return next;
     }

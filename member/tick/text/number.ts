@@ -1,6 +1,6 @@
 /** Formats and parses floats like Go's `strconv`. */
 
-/** `%v`: the shortest digits, with an exponent from 1e+06 on and below 1e-04. */
+/** `%v`: the shortest representation, with an exponent at 1e+06 and above or below 1e-04. */
 export function formatFloatShort(x: number): string {
   const size = Math.abs(x);
   if (size === 0 || !Number.isFinite(x) || (size >= 1e-4 && size < 1e6)) return formatFloatPlain(x);
@@ -44,7 +44,7 @@ function scaleExactly(digits: bigint, exponent: number): number {
   const rest = digits - (kept << shift);
   const half = 1n << (shift - 1n);
   const rounded = rest > half || (rest === half && (kept & 1n) === 1n) ? kept + 1n : kept;
-  // Takes two steps, because 2^exponent alone may be too small for a number.
+  // Scales in two steps, because 2^exponent alone may underflow.
   const power = exponent + lowestBit;
   return power < -1022 ? Number(rounded) * 2 ** (power + 60) * 2 ** -60 : Number(rounded) * 2 ** power;
 }

@@ -5,7 +5,7 @@ import { nativeTest } from './native-pattern.ts';
 
 export interface Pattern {
   readonly source: string;
-  /** Whether the pattern matches somewhere in the text. */
+  /** Whether the pattern matches anywhere in the text. */
   test(text: string): boolean;
   /** Like Go's `ReplaceAllString`: `$1` and `${name}` in the replacement refer to groups. */
   replaceAll(text: string, replacement: string): string;
@@ -56,13 +56,16 @@ function compile(source: string): Pattern | string {
  */
 const longestProgram = 50_000;
 /**
- * Limits for the number of steps in a match: the text's length times the pattern's. Above the first, the match is
- * timed. Above the second, it is refused.
+ * Limits on the number of steps in a match (text length times pattern length). Above the first limit, the match is
+ * timed. Above the second, it is rejected.
  */
 const measuredSteps = 100_000;
 const mostSteps = 20_000_000;
 
-/** The length of a pattern if `a{100}` counts as a hundred letters. Only an estimate for an invalid pattern. */
+/**
+ * The pattern's expanded length, where `a{100}` counts as a hundred letters. For an invalid pattern this is only an
+ * estimate.
+ */
 function sizeOf(source: string): number {
   const before: number[] = [];
   let size = 0;

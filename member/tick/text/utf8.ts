@@ -6,7 +6,7 @@ export function encodeUtf8(text: string): Uint8Array {
   return encoder.encode(text);
 }
 
-/** A character and its number of bytes. An invalid byte is U+FFFD with size 1. Size 0 means the end. */
+/** A character and its size in bytes. An invalid byte is U+FFFD with size 1. Size 0 means end of input. */
 export interface DecodedRune {
   readonly code: number;
   readonly size: number;

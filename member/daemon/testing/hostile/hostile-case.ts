@@ -24,7 +24,7 @@ export function taskOf(script: string, type: 'stream' | 'batch' = 'stream'): Hos
   return { method: 'POST', path: '/tasks', body: JSON.stringify(body) };
 }
 
-/** Few points, in few groups and with few different times, so that nodes that combine points find many matches. */
+/** A small number of points, groups and distinct timestamps, so that nodes that combine points find many matches. */
 export function pointsOf(count: number): HostileRequest {
   const lines = Array.from(
     { length: count },

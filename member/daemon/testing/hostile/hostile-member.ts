@@ -1,6 +1,6 @@
 /**
  * Sends hostile requests to a real member. Detects whether the member exits, blocks its event loop for too long, uses
- * too much memory, or stops answering.
+ * too much memory, or stops responding.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -20,7 +20,7 @@ export interface HostileOutcome {
   readonly memoryMb: number;
   /** What went wrong. Undefined if the member survived. */
   readonly finding: string | undefined;
-  /** The status and the beginning of each answer. */
+  /** The status and the beginning of each response. */
   readonly answers: readonly string[];
 }
 
@@ -88,14 +88,14 @@ export class HostileMember {
       return `${response.status} ${(await response.text()).slice(0, 4000)}`;
     } catch (error) {
       if (error instanceof Error && error.name === 'TimeoutError') return silence;
-      // A closed connection counts as an answer too. Whether the member survived is checked separately.
+      // A closed connection also counts as a response. Whether the member survived is checked separately.
       return String(error);
     }
   }
 
   /**
-   * The longest time for which the event loop was blocked, and the memory use, since the case began. The watch writes
-   * these figures at its next interval.
+   * The longest event loop stall and the memory use since the case began. The watcher writes these metrics on its next
+   * tick.
    */
   private async figures(): Promise<{ readonly turnMs: number; readonly memoryMb: number }> {
     const text = await until(

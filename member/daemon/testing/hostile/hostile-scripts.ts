@@ -1,4 +1,4 @@
-/** TICKscripts that multiply or store their data, or are hard to parse. */
+/** TICKscripts that amplify or accumulate data, or are hard to parse. */
 import type { Draw } from '../../../pipeline/testing/fuzz/draw.ts';
 import {
   growingText,
@@ -12,7 +12,7 @@ import {
 
 const quoted = (text: string): string => `'${text.replaceAll("'", "\\'")}'`;
 
-/** Nodes that read a stream and produce one. */
+/** Nodes that both consume and produce a stream. */
 function streamLink(draw: Draw): string {
   const int = (): string => hostileInt(draw);
   const duration = (): string => hostileDuration(draw);

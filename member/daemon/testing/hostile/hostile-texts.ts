@@ -27,7 +27,7 @@ export function hostileDuration(draw: Draw): string {
 }
 
 /**
- * Strings that are long or repeat a piece, or contain characters with a special meaning elsewhere. For use in single
+ * Strings that are long or repetitive, or contain characters with a special meaning elsewhere. For use in single
  * quotes.
  */
 export function hostileString(draw: Draw): string {

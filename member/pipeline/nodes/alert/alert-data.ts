@@ -44,7 +44,7 @@ export function shownFields(
   return shown;
 }
 
-/** `tags` contains all tags of the point, and `fields` is the result of `dataFields`. */
+/** `tags` contains all of the point's tags, and `fields` is the result of `dataFields`. */
 export function pointSeries(
   rows: Rows,
   row: number,

@@ -36,7 +36,7 @@ interface Occasion {
   readonly level: LevelRank;
   readonly timeNs: bigint;
   readonly fields: Readonly<Record<string, DataValue>>;
-  /** The same fields as templates see them. */
+  /** The same fields, in the form that templates see. */
   readonly shown: Readonly<Record<string, TemplateValue>>;
   readonly series: () => DataSeries;
 }
@@ -50,7 +50,7 @@ export class AlertMachine extends Machine {
   private readonly handlers: readonly HandlerSpec[];
   private readonly isStateChangesOnly: boolean;
   private readonly marks: EventMarks;
-  /** Set if a template has failed. The task ends after all earlier points have been passed on. */
+  /** Set if a template has failed. The task stops once all earlier points have been emitted. */
   private failure: string | undefined;
   private readonly counts = { triggered: 0, inhibited: 0, byLevel: [0, 0, 0, 0] };
 
@@ -298,7 +298,7 @@ export class AlertMachine extends Machine {
     return { lowest, highest, ...found };
   }
 
-  /** Renders the event and publishes it. Undefined if a template failed, which ends the task. */
+  /** Renders the event and publishes it. Undefined if a template failed, which stops the task. */
   private publish(state: AlertState, occasion: Occasion): EventMark | undefined {
     const { subject, id, timeNs: at, fields, shown } = occasion;
     const level = levelOfRank(occasion.level);
@@ -357,7 +357,7 @@ export class AlertMachine extends Machine {
     }
   }
 
-  /** Without a topic, this log line is the only sign of the event. A global deadman, for example, has no topic. */
+  /** Without a topic, this log line is the only record of the event. A global deadman, for example, has no topic. */
   private logTriggered({ id, level, message }: EventMark): void {
     this.context.environment.log({
       level: 'debug',

@@ -39,17 +39,17 @@ export class AlertState {
   isFlapping = false;
   /** Whether the last event's level differed from the previous one. */
   hasChanged = false;
-  /** Whether the interval of `stateChangesOnly` has passed since the last event that was sent. */
+  /** Whether the `stateChangesOnly` interval has elapsed since the last event was sent. */
   isExpired = false;
   private firstTriggeredNs = zeroTimeNs;
   private lastTriggeredNs = zeroTimeNs;
   readonly inhibitors: readonly Inhibitor[];
-  /** The last event's ID. Points of a group usually have the same tags. */
+  /** The last event's ID, cached because points in a group usually have the same tags. */
   named: NamedEvent | undefined;
 
   constructor(node: AlertNode, inhibitors: readonly Inhibitor[]) {
     this.node = node;
-    // Without flapping, only the last two levels are needed.
+    // Without flapping detection, only the last two levels are needed.
     const length = node.flapping === undefined ? 2 : Math.max(2, Number(node.history));
     spend(levelWork * length);
     this.history = new Array<LevelRank>(length).fill(0);
@@ -60,7 +60,7 @@ export class AlertState {
     return this.history[this.index] ?? 0;
   }
 
-  /** Time since the first event after the last OK. If that event was suppressed, the longest possible duration. */
+  /** Time since the first event after the last OK. Returns the maximum duration if that event was suppressed. */
   get durationNs(): bigint {
     const duration = this.lastTriggeredNs - this.firstTriggeredNs;
     return duration > longestNs ? longestNs : duration;
@@ -75,7 +75,7 @@ export class AlertState {
     this.isExpired = false;
   }
 
-  /** Sets `isExpired` according to the new event's time, if the node has an interval. */
+  /** Sets `isExpired` based on the new event's timestamp, if the node has an interval. */
   expire(timeNs: bigint): void {
     const { stateChangesIntervalNs } = this.node;
     this.isExpired =
@@ -98,7 +98,7 @@ export class AlertState {
     else if (!this.isFlapping && change > high) this.isFlapping = true;
   }
 
-  /** The share of level changes in the history. Newer changes have more weight. */
+  /** The proportion of history entries that are level changes. Newer changes carry more weight. */
   private changeRate(): number {
     const length = this.history.length;
     spend(levelWork * length);

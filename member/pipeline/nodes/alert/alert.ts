@@ -154,7 +154,7 @@ export class AlertNodeData implements ScriptObject {
   }
 }
 
-/** Maximum number of levels in the history. Each group stores that many, and each point checks all of them. */
+/** Maximum number of levels in the history. Each group stores that many, and all of them are scanned for each point. */
 const longestHistory = 1_000_000n;
 
 export class AlertNode extends PipelineNode {

@@ -35,7 +35,7 @@ export function delegated<Self extends ScriptObject>(
       return definition.help ?? {};
     },
     embeds: (definition.embeds ?? []).map((embedded) => delegated(embedded, target, after)),
-    // Node files add to these tables when they are loaded. So the tables must not be read before a script is evaluated.
+    // Node files add to these tables as they load, so the tables must not be read until a script is evaluated.
     get properties() {
       return mapped(definition.properties, property);
     },

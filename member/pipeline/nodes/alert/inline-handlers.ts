@@ -18,7 +18,7 @@ import { boolValue, durationValue, intValue, nilValue, stringValue } from '../..
 import type { GlobalHandler } from '../../environment.ts';
 import type { AlertNode } from './alert.ts';
 
-/** A handler while a script is defining it. */
+/** A handler that a script is still defining. */
 export class InlineHandler implements ScriptObject {
   readonly definition: ObjectDefinition;
   readonly alert: AlertNode;
@@ -79,7 +79,7 @@ function scriptValue(type: ScriptField['type'], value: JsonValue | undefined): S
   return type === 'bool' ? boolValue(value === true) : stringValue(typeof value === 'string' ? value : '');
 }
 
-/** The node's own handlers, and the global handlers of all other kinds. */
+/** The node's own handlers, plus the global handlers for any kind it doesn't already have. */
 export function inlineSpecs(
   own: readonly Pick<InlineHandler, 'kind' | 'options'>[],
   globals: readonly GlobalHandler[],
@@ -132,7 +132,7 @@ export const handlerHelp: HelpTable = Object.fromEntries(
   }),
 );
 
-/** Arguments of type `any` are script values, all others are plain values. */
+/** Arguments of type `any` are script values. All others are plain values. */
 function jsonOf(value: unknown): JsonValue {
   if (typeof value === 'string' || typeof value === 'boolean') return value;
   return typeof value === 'bigint' ? Number(value) : scriptJson(value as ScriptValue);

@@ -12,7 +12,7 @@ export const critical: LevelRank = 3;
 
 type OnLevelError = (level: LevelRank, message: string, isReset: boolean) => void;
 
-/** Uses the node's expressions to find the level of a row. */
+/** Uses the node's expressions to determine a row's level. */
 export class Levels {
   private readonly levels: readonly (Condition | undefined)[];
   private readonly resets: readonly (Condition | undefined)[];
@@ -45,7 +45,7 @@ export class Levels {
     return ok(new Levels(levels, resets));
   }
 
-  /** Must be called before the levels of a block's rows are requested. */
+  /** Must be called before requesting the level of any row in the block. */
   begin(rows: Rows, selected: Int32Array, count: number): void {
     for (const condition of this.levels) condition?.begin(rows, selected, count);
     for (const condition of this.resets) condition?.begin(rows, selected, count);
@@ -83,8 +83,8 @@ const isTrue = 1;
 const isError = 2;
 
 /**
- * One expression, applied to a block. An expression without state is evaluated for all rows when first needed. One with
- * state is evaluated separately for each requested row. All groups share this state, as in 1.5.4.
+ * One expression, applied to a block. A stateless expression is evaluated for all rows when first needed. A stateful
+ * one is evaluated separately for each requested row. All groups share its state, as in 1.5.4.
  */
 class Condition {
   private readonly predicate: Predicate;

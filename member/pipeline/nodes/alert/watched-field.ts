@@ -1,6 +1,6 @@
 /**
- * The field that an alert node checks, and the constants with which its conditions compare the field. A chart needs
- * both. Conditions that combine several fields or contain calculations have a field but no limits.
+ * The field that an alert node checks, and the constants that its conditions compare it against. A chart needs both.
+ * Conditions that combine several fields or contain calculations have a field but no limits.
  */
 import type { Level } from '../../../alerts/publication.ts';
 import type { Node } from '../../../tick/syntax/node.ts';
@@ -28,7 +28,7 @@ const conditions = [
   ['info', 'INFO'],
 ] as const;
 
-/** Undefined if the alert node's conditions name no field. */
+/** Undefined if the alert node's conditions don't reference a field. */
 export function watchedField(node: AlertNode): WatchedField | undefined {
   const found = conditions.flatMap(([key, level]) =>
     comparisonsIn(node[key]?.expression).map((comparison) => ({ level, ...comparison })),

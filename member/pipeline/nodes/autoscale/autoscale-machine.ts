@@ -1,7 +1,7 @@
 /**
- * Processes points one after the other, because each may change the number of replicas for the next one. While a
- * request to the cluster is running, further points wait. The number of replicas is requested once for each resource
- * and then remembered. Changes made by others are not noticed, as in 1.5.4.
+ * Processes points sequentially, because each may change the replica count for the next. Further points wait while a
+ * request to the cluster is in flight. The replica count is fetched once per resource and then cached. External changes
+ * go undetected, as in 1.5.4.
  */
 import { goQuote } from '../../../base/go-quote.ts';
 import { timeNs } from '../../../influx/block.ts';
@@ -109,7 +109,7 @@ export class AutoscaleMachine extends Machine {
     };
   }
 
-  /** Waiting points are dropped, because a task that has ended must not scale anything. */
+  /** Pending points are dropped, because a stopped task must not scale anything. */
   override close(): void {
     this.isClosed = true;
     this.waiting.clear();
@@ -134,7 +134,7 @@ export class AutoscaleMachine extends Machine {
     }
   }
 
-  /** Processes a response, then the points that waited for it. */
+  /** Processes a response, then the points that were waiting for it. */
   private readonly answered = (work: () => void): void => {
     this.isAsking = false;
     if (this.isClosed) return;
@@ -207,7 +207,7 @@ export class AutoscaleMachine extends Machine {
     return Math.max(bounded, Number(this.node.min));
   }
 
-  /** A change is remembered only if the cluster has accepted it. */
+  /** A change is recorded only if the cluster has accepted it. */
   private apply(point: Point, { resource, from, state }: Change): void {
     const { current } = state;
     this.context.environment.log({
@@ -237,7 +237,7 @@ export class AutoscaleMachine extends Machine {
     );
   }
 
-  /** Passes on a point that reports the change. It has the group's tags, and tags that name the scaled resource. */
+  /** Emits a point that reports the change. It has the group's tags, plus tags that identify the scaled resource. */
   private tell({ rows, row, origin }: Point, { resource, from, state }: Change): void {
     const { groups } = this.context;
     const { dimensions } = origin.group ?? groups.at(rows.groups[row] ?? 0);

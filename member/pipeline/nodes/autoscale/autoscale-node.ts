@@ -10,12 +10,15 @@ import type { ScaledResource, ScalingSystem } from '../../node-ports.ts';
 import { AutoscaleMachine } from './autoscale-machine.ts';
 import { ReplicasExpression } from './replicas-expression.ts';
 
-/** The name of the resource is either fixed, or read from a tag of each point. */
+/** The resource name is either fixed or read from a tag on each point. */
 export abstract class AutoscaleNode extends PipelineNode {
   cluster = '';
   resourceName = '';
   resourceNameTag = '';
-  /** The tag that gets the name when the resource changes. If empty, the tag from which the name was read is used. */
+  /**
+   * The tag that the resource name is written to when the resource changes. If empty, defaults to the tag the name was
+   * read from.
+   */
   outputNameTag = '';
   currentField = '';
   /** 0 means no limit. */
@@ -32,7 +35,7 @@ export abstract class AutoscaleNode extends PipelineNode {
   abstract readonly system: ScalingSystem;
   /** Used in the error for a task that can't start. */
   protected abstract readonly purpose: string;
-  /** The script's name for `resourceName`, as the original's errors write it. */
+  /** The script's name for `resourceName`, as it appears in the original's errors. */
   protected abstract readonly nameProperty: string;
 
   resource(name: string): ScaledResource {
@@ -50,7 +53,7 @@ export abstract class AutoscaleNode extends PipelineNode {
     if (tag !== '') tags[tag] = name;
   }
 
-  /** What is wrong with the kind of the resource. Only Kubernetes has kinds. */
+  /** Returns an error if the resource kind is invalid. Only Kubernetes has kinds. */
   protected kindProblem(): string | undefined {
     return undefined;
   }

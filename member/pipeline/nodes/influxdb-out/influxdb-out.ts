@@ -117,7 +117,7 @@ class InfluxdbOutMachine extends Machine {
     const { creates, database, retentionPolicy } = this.node;
     if (!creates) return ok(undefined);
     const policy = retentionPolicy === '' ? '' : ` WITH NAME ${quotedName(retentionPolicy)}`;
-    // Must be sent before any points, which would otherwise be refused.
+    // Must be sent before any points, which would otherwise be rejected.
     const statement = `CREATE DATABASE ${quotedName(database)}${policy}`;
     this.outbox.add({ kind: 'statement', statement, points: 0 });
     return ok(undefined);

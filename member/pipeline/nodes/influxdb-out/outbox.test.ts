@@ -7,7 +7,7 @@ import type { Parcel } from './outbox.ts';
 const away: InfluxFailure = { message: 'connection refused', isTransient: true };
 const refused: InfluxFailure = { message: 'database not found', isTransient: false };
 
-/** An InfluxDB that responds only when the test tells it to, with a clock that only the test moves. */
+/** A fake InfluxDB that responds only when the test tells it to, with a manually advanced clock. */
 class World {
   now = 0;
   readonly sent: string[] = [];
@@ -44,7 +44,7 @@ class World {
     answer?.(failure);
   }
 
-  /** Lets time pass, and wakes the outbox when it is due. */
+  /** Advances the clock, and wakes the outbox when it is due. */
   pass(ms: number): void {
     const end = this.now + ms;
     for (let due = this.outbox.nextDeadline(); due <= end; due = this.outbox.nextDeadline()) {

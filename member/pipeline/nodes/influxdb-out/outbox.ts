@@ -1,10 +1,10 @@
 /**
- * The requests of an `influxDBOut` node: first the statement that creates the database, then the writes, one after the
- * other as in 1.5.4. If InfluxDB is down or overloaded, a request is retried later. 1.5.4 does not retry and loses such
- * points. Requests that InfluxDB refuses are not retried.
+ * Sends an `influxDBOut` node's requests: first the statement that creates the database, then the writes, one at a time
+ * as in 1.5.4. If InfluxDB is down or overloaded, a request is retried later. 1.5.4 does not retry and loses such
+ * points. Requests that InfluxDB rejects are not retried.
  *
- * Guarantees: while InfluxDB is down, at most `maxHeldPoints` wait, and the oldest are dropped first. A request is
- * abandoned `giveUpMs` after its first failure. Each loss is reported once, with the number of points.
+ * Guarantees: while InfluxDB is down, at most `maxHeldPoints` points are queued, and the oldest are dropped first. A
+ * request is abandoned `giveUpMs` after its first failure. Each loss is reported once, with the number of points.
  */
 import { never } from '../../../base/deadline.ts';
 import type { Millis } from '../../../base/deadline.ts';
@@ -15,8 +15,8 @@ export const longestRetryMs = 30_000;
 export const giveUpMs = 600_000;
 export const maxHeldPoints = 100_000;
 /**
- * If a request gets no response for this long, writers are no longer slowed down. An InfluxDB that hangs must not block
- * other tasks.
+ * If a request gets no response for this long, writers are no longer throttled. A hung InfluxDB must not block other
+ * tasks.
  */
 export const patienceMs = 5_000;
 
@@ -58,7 +58,7 @@ export class Outbox {
     return this.waiting.length === 0;
   }
 
-  /** The number of waiting points that should slow writers down. 0 while InfluxDB is down. */
+  /** The number of queued points that count towards backpressure on writers. 0 while InfluxDB is down. */
   backlog(): number {
     return this.isAway() ? 0 : this.points;
   }

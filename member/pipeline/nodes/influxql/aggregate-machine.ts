@@ -18,7 +18,7 @@ import type { InfluxqlNode } from './influxql.ts';
 import { epochPoint, noPoint, ownTime, Reduced } from './reduced.ts';
 import { reportLeftOut } from './value-errors.ts';
 
-/** The points in a stream's group that share the same time. Complete when a point with a different time arrives. */
+/** The points in a stream's group that share a timestamp. Complete when a point with a different timestamp arrives. */
 interface Collecting {
   seconds: number;
   nanos: number;
@@ -29,14 +29,12 @@ interface Collecting {
 /** Maximum number of result rows that are held back to form a block. */
 const blockLimit = 4096;
 
-/**
- * Creates one result (or a batch of results) from each batch, or from the points in a stream that have the same time.
- */
+/** Creates one result (or a batch of results) from each batch, or from stream points that share a timestamp. */
 export class AggregateMachine extends GroupMachine {
   private readonly node: InfluxqlNode;
   private readonly aggregate: Aggregate;
   private readonly collecting = new GroupStates<Collecting>();
-  /** The name of each group's first batch. All results of the group get this name. */
+  /** The name of each group's first batch. All of the group's results use this name. */
   private readonly names: (string | undefined)[] = [];
   private readonly values: FieldValues;
   private readonly reduced = new Reduced();
@@ -107,7 +105,7 @@ export class AggregateMachine extends GroupMachine {
   }
 
   /**
-   * The group's points that have the same time as the row. If earlier points are still waiting, they are aggregated
+   * The group's points with the same timestamp as the row. If earlier points are still pending, they are aggregated
    * first.
    */
   private collectingAt(rows: Rows, row: number): Collecting {
@@ -236,7 +234,7 @@ export class AggregateMachine extends GroupMachine {
     return { seconds: values.secondsOf(point), nanos: values.nanosOf(point) };
   }
 
-  /** The result has the time of its newest point, if that is later than the batch's time. */
+  /** The result takes its newest point's timestamp, if that is later than the batch's. */
   private resultBatch(values: FieldValues, type: ValueType, header: BatchHeader): Batch {
     const { groups } = this.context;
     const group = groups.ofBatch(header.name, header.group.tags, header.group.dimensions.byName);

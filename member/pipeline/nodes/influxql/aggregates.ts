@@ -1,6 +1,6 @@
 /**
- * The InfluxQL functions that aggregate all points of a batch. They give the same results as InfluxDB 1.1, which 1.5.4
- * uses, even if several values are equal.
+ * The InfluxQL functions that aggregate all points in a batch. They give the same results as InfluxDB 1.1, which 1.5.4
+ * uses, even when values are tied.
  */
 import { byteOrder } from '../../../base/byte-order.ts';
 import type { Cell, Int, ValueType } from '../../../tick/lambda/column.ts';
@@ -16,7 +16,7 @@ export interface Aggregate {
   readonly isSelector: boolean;
   /** Whether the function has a result for an empty batch. */
   readonly isEmptyOk: boolean;
-  /** Whether results keep the tags of their points, rather than only those of the group. */
+  /** Whether results keep their points' tags, rather than just the group's. */
   readonly keepsPointTags: boolean;
   reduce(values: FieldValues, into: Reduced): void;
 }

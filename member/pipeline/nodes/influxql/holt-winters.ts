@@ -11,7 +11,7 @@ export interface HoltWintersOptions {
   /** Points per season. Values below 2 mean no seasons. */
   readonly season: number;
   readonly intervalNs: bigint;
-  /** Whether the result includes the fitted values for the past. */
+  /** Whether the result includes the fitted values for the historical data. */
   readonly includesFit: boolean;
 }
 
@@ -22,10 +22,7 @@ export interface HoltWintersOptions {
 const valueLimit = 2_000;
 const weight = 0.5;
 const tolerance = 1e-4;
-/**
- * Where the search for each smoothing parameter starts. The values are those of 1.5.4, so that the search finds the
- * same result.
- */
+/** Initial guesses for each smoothing parameter. They match 1.5.4's, so that the search finds the same result. */
 const guesses: readonly number[] = [0.3, 0.3 + 0.4];
 
 /** Damped Holt-Winters with multiplicative seasons, fitted by least squares, as in InfluxDB 1.1. */
@@ -66,7 +63,7 @@ function reduce(values: FieldValues, into: Reduced, options: HoltWintersOptions)
   });
 }
 
-/** The number of the interval that is nearest to a time. */
+/** The index of the interval nearest to a timestamp. */
 function slotOf(time: bigint, intervalNs: bigint): bigint {
   const whole = time / intervalNs;
   return time % intervalNs > intervalNs / 2n ? whole + 1n : whole;
@@ -84,7 +81,7 @@ function regular(values: FieldValues, slots: readonly bigint[]): number[] {
   return series;
 }
 
-/** The parameters are alpha, beta, gamma, phi, the first level, the first trend, and then the seasons. */
+/** The parameters are alpha, beta, gamma, phi, the initial level, the initial trend, and then the seasons. */
 const firstSeason = 6;
 
 class Model {
@@ -123,8 +120,8 @@ class Model {
   }
 
   /**
-   * Modifies the parameters, as in 1.5.4: it limits them to their valid range, and updates the seasons. The result is
-   * valid until the next call.
+   * Mutates the parameters, as in 1.5.4: clamps them to their valid range and updates the seasons. The result is valid
+   * until the next call.
    */
   forecast(count: number, parameters: number[]): Float64Array {
     for (let i = 0; i < 4; i++) parameters[i] = Math.min(1, Math.max(0, parameters[i] ?? 0));
@@ -188,10 +185,9 @@ class Model {
 
 /**
  * Powers of one base. The exponents must be requested in order: 1, 2, 3 and so on. Factors are multiplied in the same
- * order as in Go, because the result of JavaScript's `**` may differ in the last bit. The search for the best
- * parameters could turn that into a difference of several percent. Go squares the base repeatedly, and multiplies the
- * squares that belong to the exponent's bits, starting with the lowest bit. So each power is an earlier power times one
- * square.
+ * order as in Go, because the result of JavaScript's `**` may differ in the last bit. The parameter search could
+ * amplify that into a difference of several percent. Go squares the base repeatedly and multiplies the squares that
+ * correspond to the exponent's set bits, lowest bit first. So each power is an earlier power times one square.
  */
 class Powers {
   private base = 0;

@@ -1,4 +1,4 @@
-/** Compares every InfluxQL function with the simplest way to calculate it, for random batches and streams. */
+/** Compares every InfluxQL function with a naive implementation, using random batches and streams. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { lineOf, postedRows, randomSeries } from '../../testing/random-series.ts';
@@ -12,7 +12,7 @@ interface Row {
 
 /** The points of a batch. `v` is always a multiple of a quarter, or an integer. */
 type Batch = readonly SeriesPoint[];
-/** The expected result for a batch. An undefined time means the batch's time. */
+/** The expected result for a batch. If `time` is undefined, the batch's timestamp applies. */
 type Way = (batch: Batch) => readonly { readonly time?: number; readonly value: number }[];
 
 const values = (batch: Batch): number[] => batch.map(({ v }) => v);
@@ -55,7 +55,7 @@ function extremes(limit: number, sign: 1 | -1, tag: 'core' | undefined): Way {
   };
 }
 
-/** Nodes that create rows from a batch. A result's `time` applies only if the script requests the times of points. */
+/** Nodes that create rows from a batch. A result's `time` applies only if the script requests point timestamps. */
 const aggregates: Readonly<Record<string, Way>> = {
   "count('v')": single((batch) => batch.length),
   "sum('v')": single((batch) => total(values(batch))),
@@ -88,7 +88,7 @@ const transformations: Readonly<Record<string, (points: Batch) => readonly Row[]
   "elapsed('v', 1u)": (points) =>
     points.slice(1).map(({ time }, index) => ({ time, value: (time - (points[index]?.time ?? 0)) * 1000 })),
   "difference('v')": (points) => {
-    // If several points have the same time, only the first counts.
+    // If several points have the same timestamp, only the first counts.
     const firsts = points.filter(({ time }, index) => index === 0 || time !== points[index - 1]?.time);
     return firsts.slice(1).map(({ time, v }, index) => ({ time, value: v - (firsts[index]?.v ?? 0) }));
   },
@@ -99,7 +99,7 @@ const transformations: Readonly<Record<string, (points: Batch) => readonly Row[]
     points.slice(3).map(({ time }, index) => ({ time, value: total(values(points.slice(index, index + 4))) / 4 })),
 };
 
-/** Splits the points of each host into batches of this size. */
+/** Splits each host's points into batches of this size. */
 function batchesOf(points: Batch, size: number): (readonly [host: string, batch: Batch])[] {
   const open = new Map<string, SeriesPoint[]>();
   return points.flatMap((point) => {
@@ -138,11 +138,11 @@ describe('for batches', () => {
           isInt,
         );
         const wanted = batchesOf(points, count).map(([, batch]) => {
-          // As in Kapacitor 1.5.4, the time of a sum is 0 if the script asks for the times of the points.
+          // As in Kapacitor 1.5.4, a sum's timestamp is 0 if the script requests point timestamps.
           const end = isPointTimes && call.startsWith('sum(') ? 0 : batch.at(-1)?.time;
           return way(batch).map(({ time, value }) => [isPointTimes && time !== undefined ? time : end, rounded(value)]);
         });
-        // Rows with equal times may come in any order.
+        // Rows with equal timestamps may come in any order.
         const rows = got.map((posted) => inOrder(posted.map((row) => [row.time, rounded(row.values['value'])])));
         expect(rows).toEqual(wanted.map(inOrder));
       }),
@@ -159,7 +159,7 @@ describe('for batches', () => {
           false,
         );
         const wanted = batchesOf(points, count).flatMap(([, batch]) => {
-          // The nearest rank. A rank halfway between two is rounded up. There is no result for rank 0.
+          // The nearest rank, with halves rounded up. There is no result for rank 0.
           const rank = Math.floor((batch.length * percent) / 100 + 0.5);
           const value = ascending(batch)[rank - 1];
           return value === undefined ? [] : [[[batch.at(-1)?.time, value]]];
@@ -222,7 +222,7 @@ describe('for streams', () => {
           const got = played(points, `|${call}`, false).flat();
           for (const host of ['a', 'b', '']) {
             const own = points.filter((point) => point.host === host);
-            // The points with the latest time are held back until a point with a different time arrives.
+            // The points with the latest timestamp are held back until a point with a different timestamp arrives.
             const times = [...new Set(own.map(({ time }) => time))].slice(0, -1);
             const wanted = times.flatMap((at) =>
               (aggregates[call]?.(own.filter(({ time }) => time === at)) ?? []).map(({ value }) => [

@@ -1,13 +1,13 @@
 import type { Cell } from '../../../tick/lambda/column.ts';
 
-/** For results that do not belong to a point. They get the batch's time. */
+/** For results that aren't tied to a point. They get the batch's timestamp. */
 export const noPoint = -1;
-/** For results that get the time 1970 with `usePointTimes`, as in 1.5.4. An example is `sum`. */
+/** For results such as `sum` that get the 1970 epoch as their timestamp with `usePointTimes`, as in 1.5.4. */
 export const epochPoint = -2;
-/** For results that have their own time, in `timesNs`. */
+/** For results that have their own timestamp, in `timesNs`. */
 export const ownTime = -3;
 
-/** The results of an aggregate function for a batch. Each has a value and the point to which it belongs. */
+/** The results of an aggregate function for a batch. Each has a value and an associated point. */
 export class Reduced {
   count = 0;
   readonly values: Cell[] = [];
@@ -16,11 +16,11 @@ export class Reduced {
   /** Nanoseconds since 1970, for `ownTime`. */
   readonly timesNs: bigint[] = [];
 
-  /** Why the values have no result. Undefined if they have one. */
+  /** Why no result could be calculated. Undefined on success. */
   failure: string | undefined;
 
   /**
-   * Whether a result that is one of the points gets that point's time. False for percentiles of integers, as in 1.5.4.
+   * Whether a result that selects a point takes that point's timestamp. False for percentiles of integers, as in 1.5.4.
    */
   hasPointTime = true;
 

@@ -82,7 +82,9 @@ class Difference implements Transformer {
     this.current = { value, seconds, nanos };
   }
 
-  /** Returns each result only once. A point with the same time as the previous one is ignored, so it has no result. */
+  /**
+   * Returns each result only once. A point with the same timestamp as the previous one is ignored, so it has no result.
+   */
   result(): TransformedPoint | undefined {
     const { current, previous } = this;
     if (current === undefined || previous === undefined) return undefined;

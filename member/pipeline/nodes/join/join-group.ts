@@ -7,27 +7,27 @@ export interface Time {
   readonly nanos: number;
 }
 
-/** A point or batch that is waiting to be joined. Its time is rounded to a multiple of the tolerance. */
+/** A point or batch that is waiting to be joined. Its timestamp is rounded to a multiple of the tolerance. */
 export type Joinable = { readonly time: Time } & (
   ({ readonly kind: 'point' } & KeptPoint) | { readonly kind: 'batch'; readonly batch: Batch }
 );
 
-/** The data of all parents for one time, at most one item from each. */
+/** The data from all parents for one timestamp, with at most one item per parent. */
 export interface JoinSet {
   readonly time: Time;
   readonly values: (Joinable | undefined)[];
   size: number;
 }
 
-/** The sets of one group, sorted by time. Sets with equal times are in the order in which they were created. */
+/** One group's sets, sorted by timestamp. Sets with equal timestamps stay in creation order. */
 export class JoinGroup {
   private readonly parents: number;
   /** The initial content of a set. */
   private readonly noValues: readonly undefined[];
   private readonly sets: JoinSet[] = [];
-  /** The time of each parent's latest value. */
+  /** The timestamp of each parent's latest value. */
   private readonly heads: (Time | undefined)[];
-  /** The time of the oldest waiting set. Undefined if nothing is waiting. */
+  /** The timestamp of the oldest pending set. Undefined if nothing is pending. */
   private oldest: Time | undefined;
 
   constructor(parents: number) {
@@ -65,20 +65,21 @@ export class JoinGroup {
     if (this.oldest === undefined || isEarlier(time, this.oldest)) this.oldest = time;
   }
 
-  /** Returns the first set with that time to which the parent has not contributed, or creates one. */
+  /** Returns the first set with this timestamp that has no value from the parent yet, or creates one. */
   private setFor(source: number, time: Time): JoinSet {
     const { sets } = this;
     const end = this.placeBehind(time);
     const free = sets[this.placeFree(source, time, end)];
     if (free !== undefined && areEqual(free.time, time)) return free;
     const made: JoinSet = { time, values: this.noValues.slice(), size: 0 };
-    // The new set usually belongs at the end. There, `push` avoids the list of removed items that `splice` creates.
+    // The new set usually belongs at the end. In that case, use `push`, because `splice` allocates an array of removed
+    // items.
     if (end === sets.length) sets.push(made);
     else sets.splice(end, 0, made);
     return made;
   }
 
-  /** The index at which sets with later times begin. */
+  /** The index where sets with later timestamps begin. */
   private placeBehind(time: Time): number {
     const { sets } = this;
     let low = 0;
@@ -94,9 +95,9 @@ export class JoinGroup {
   }
 
   /**
-   * The first index before `end` whose set is not earlier than `time` and lacks the parent's value. Among sets with the
-   * same time, those that have the value come first. Uses a binary search, because with a large tolerance thousands of
-   * sets can have the same time.
+   * The first index before `end` whose set is at or after `time` and has no value from the parent. Among sets with the
+   * same timestamp, those that have the value come first. Uses a binary search, because with a large tolerance
+   * thousands of sets can share a timestamp.
    */
   private placeFree(source: number, time: Time, end: number): number {
     const { sets } = this;
@@ -112,8 +113,8 @@ export class JoinGroup {
   }
 
   /**
-   * Once every parent has sent data later than the oldest time, passes on all sets with that time, even incomplete
-   * ones. Until then, passes on only complete sets, in order.
+   * Once every parent has sent data newer than the oldest timestamp, emits all sets with that timestamp, even
+   * incomplete ones. Until then, emits only complete sets, in order.
    */
   private emitDue(emit: (set: JoinSet) => void): void {
     let isPast = true;

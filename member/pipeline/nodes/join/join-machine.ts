@@ -20,7 +20,7 @@ export class JoinMachine extends Machine {
   private readonly fill: Fill;
   private readonly groups = new GroupStates<JoinGroup>();
   private readonly on: JoinOn | undefined;
-  /** The dimensions in `on()`, once for parents grouped by measurement and once for the others. */
+  /** The dimensions in `on()`, in two variants: one for parents grouped by measurement and one for the rest. */
   private readonly common: Readonly<Record<'plain' | 'byName', Dimensions>>;
   /** For each group not grouped by measurement: the group that uses only the common dimensions. */
   private readonly commonGroups = new GroupStates<Group>();
@@ -29,7 +29,7 @@ export class JoinMachine extends Machine {
   /** The fields of the point that is being joined. */
   private readonly fields: PrefixedFields;
   private readonly grid: TimeGrid;
-  /** The last rounded time. It is reused, because consecutive points usually have the same time. */
+  /** The last rounded timestamp. It is reused, because consecutive points usually have the same timestamp. */
   private lastTime: Time = { seconds: 0, nanos: 0 };
   /** The group whose sets are being passed on. */
   private emitting: Group;
@@ -80,7 +80,7 @@ export class JoinMachine extends Machine {
     this.emitBarrier(barrier);
   }
 
-  /** 1.5.4 does not pass on deleted groups here either. */
+  /** 1.5.4 does not forward group deletions here either. */
   override onDeleteGroup(): void {}
 
   override flush(): void {
@@ -172,8 +172,8 @@ export class JoinMachine extends Machine {
   }
 
   /**
-   * Joins the batches' points by time. Each step takes the earliest remaining time, and at most one point with that
-   * time from each batch.
+   * Joins the batches' points by timestamp. Each step takes the earliest remaining timestamp, and at most one matching
+   * point from each batch.
    */
   private joinedBatch(set: JoinSet, name: string, first: Batch): Batch {
     const { groups } = this.context;
@@ -193,7 +193,7 @@ export class JoinMachine extends Machine {
     return new PartBatch({ name, group, tags: group.tags, seconds, nanos }, output.take());
   }
 
-  /** Selects the points with this time for joining. Returns how many there are. */
+  /** Selects the points with this timestamp for joining. Returns how many there are. */
   private takePoints(cursors: readonly BatchCursor[], time: Time): number {
     const { fields } = this;
     let taken = 0;
@@ -222,7 +222,7 @@ function firstOf({ values }: JoinSet): Joinable | undefined {
 
 /** Steps through the points of a batch. */
 class BatchCursor {
-  /** The current point's rounded time. */
+  /** The current point's rounded timestamp. */
   time: Time | undefined;
   private readonly points: readonly KeptPoint[];
   private next = 0;

@@ -6,18 +6,19 @@ import type { Joinable, Time } from './join-group.ts';
 export interface Arrival {
   readonly source: number;
   readonly value: Joinable;
-  /** The number of the group in which the value arrived. */
+  /** The number of the group that the value arrived in. */
   readonly group: number;
 }
 
-/** Adds a value to the sets of a group. */
+/** Adds a value to a group's sets. */
 export type Deliver = (group: number, source: number, value: Joinable) => void;
 
 interface Waiting {
   /** Values grouped by more than the common dimensions. */
   specific: Arrival[];
   /**
-   * Values grouped only by the common dimensions. Each is joined with every value in `specific` that has the same time.
+   * Values grouped only by the common dimensions. Each is joined with every value in `specific` that has the same
+   * timestamp.
    */
   general: Arrival[];
   readonly marks: Map<number, Time>;
@@ -63,8 +64,8 @@ export class JoinOn {
     let low: Time | undefined;
     for (let source = 0; source < this.parents; source++) {
       const mark = waiting.marks.get(source);
-      // Calculated as in 1.5.4: if a parent has no time yet, the result becomes undefined, but the next parent's time
-      // replaces it.
+      // Calculated as in 1.5.4: a parent with no timestamp yet resets the result to undefined, but the next parent's
+      // timestamp then overwrites it.
       if (low === undefined || mark === undefined || isEarlier(mark, low)) low = mark;
     }
     return low;

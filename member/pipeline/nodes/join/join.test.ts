@@ -1,6 +1,6 @@
 /**
- * Compares joins of random series with the simplest implementation: for each time, it joins the nth points of all
- * sides.
+ * Compares joins of random series with a naive implementation, which joins the nth point from each side for each
+ * timestamp.
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -14,7 +14,7 @@ interface Sent extends SeriesPoint {
 
 type Fill = 'none' | 'null' | number;
 
-/** A joined row: host, time and the value of each side. */
+/** A joined row: host, timestamp and the value from each side. */
 type Joined = readonly [host: string, time: number, values: readonly unknown[]];
 
 const hosts = ['a', 'b', ''];
@@ -49,7 +49,7 @@ function wantedRows(sent: readonly Sent[], sides: number, tolerance: number, fil
   });
 }
 
-/** The rows in the posted bodies, one group after the other, each in order of arrival. */
+/** The rows in the posted bodies, group by group, in arrival order within each group. */
 function gotRows(script: RunningScript, sides: number): Joined[] {
   const rows = postedRows(script.posted('o')).flat();
   return hosts.flatMap((host) =>

@@ -33,11 +33,12 @@ const joinDefinition: ObjectDefinition<JoinNode> = nodeDefinition({
 });
 
 /**
- * What replaces the fields of a parent that has no point: null or a number. With `none`, no joined point is created.
+ * The fill value for the fields of a parent that has no point: null or a number. With `none`, no joined point is
+ * created.
  */
 export type Fill = Filler | 'none';
 
-/** `join`: combines points with the same time and group from several nodes. */
+/** `join`: combines points from several nodes that have the same timestamp and group. */
 export class JoinNode extends PipelineNode {
   readonly definition = joinDefinition;
   readonly kind = 'join';

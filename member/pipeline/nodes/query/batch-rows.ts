@@ -35,7 +35,7 @@ function partsOf(batch: QueriedBatch, tagTable: TagTable, tags: TagSet, group: n
   return output.take();
 }
 
-/** Returns false if a field's type differs from that in earlier rows. */
+/** Returns false if a field has a different type than in earlier rows. */
 function putFields(builder: RowsBuilder, batch: QueriedBatch, index: number): boolean {
   for (const { name, values } of batch.fields) {
     const value = values[index] ?? null;

@@ -6,7 +6,7 @@ export interface CronField {
   readonly values: ReadonlySet<number>;
   /** Entries with a special meaning, in lower case: `l`, `15w`, `fri#2`. */
   readonly special: readonly string[];
-  /** Whether the field contains an entry `*` or `?`. */
+  /** Whether the field contains a `*` or `?` entry. */
   readonly isOpen: boolean;
 }
 
@@ -16,7 +16,7 @@ export interface FieldKind {
   readonly max: number;
   /** The accepted strings for values, in lower case. None has leading zeros. */
   readonly words: ReadonlyMap<string, number>;
-  /** The form of the special entries. Its capture group must match one of `words`. */
+  /** The pattern for special entries. Its capture group must match one of `words`. */
   readonly special: RegExp | undefined;
 }
 
@@ -62,7 +62,7 @@ export function readField(text: string, of: FieldKind): Result<CronField, string
     else return err(`syntax error in ${of.name} field: '${entry}'`);
     isOpen ||= word === '*' || word === '?';
   }
-  // If no value is selected, the original crashes on the first run, or sends queries without pause after it.
+  // If no value is selected, the original either crashes on the first run or sends queries in a tight loop afterwards.
   if (values.size === 0 && special.length === 0) return err(`${of.name} field: nothing lies in '${text}'`);
   return ok({ values, special, isOpen });
 }

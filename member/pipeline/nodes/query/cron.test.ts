@@ -22,7 +22,7 @@ function runs(text: string, from: string, count: number, zone = utc): readonly s
   return found;
 }
 
-/** The days of one month that match an expression's three fields for days. */
+/** The days in one month that match an expression's three date fields. */
 function daysOf(days: string, month: string): string {
   const before = new Date(Date.parse(`${month}-01T00:00:00Z`) - 1).toISOString();
   const found = runs(`0 0 ${days}`, before, 40).filter((text) => text.startsWith(month));
@@ -103,7 +103,7 @@ describe('when the clocks change', () => {
     // If the clocks skip a time, the run is an hour later or, west of Greenwich, an hour earlier.
     ['30 2 * * *', '2024-03-30T12:00:00Z', berlin, ['2024-03-31T01:30', '2024-04-01T00:30']],
     ['30 2 * * *', '2024-03-09T12:00:00Z', newYork, ['2024-03-10T06:30', '2024-03-11T06:30']],
-    // A time in the past is skipped. The original sends queries without pause for an hour.
+    // A time in the past is skipped. The original sends queries in a tight loop for an hour.
     ['*/30 * * * *', '2024-03-10T06:10:00Z', newYork, ['2024-03-10T06:30', '2024-03-10T07:00', '2024-03-10T07:30']],
   ])('%s after %s', (text, from, zone, expected) => {
     expect(runs(text, from, expected.length, zone)).toEqual(expected);

@@ -1,10 +1,10 @@
-/** Cron expressions as 1.5.4 reads them. Times are in the given time zone, or by default in the member's. */
+/** Cron expressions as 1.5.4 parses them. Times are in the given time zone, which defaults to the member's. */
 import { err, ok } from '../../../base/result.ts';
 import type { Result } from '../../../base/result.ts';
 import { fieldKinds, readField } from './cron-fields.ts';
 import type { CronField, FieldKind } from './cron-fields.ts';
 
-/** How many milliseconds the clocks are ahead of UTC at an instant. */
+/** The UTC offset at a given instant, in milliseconds (positive if ahead of UTC). */
 export type TimeZone = (utcMs: number) => number;
 
 const localZone: TimeZone = (utcMs) => -new Date(utcMs).getTimezoneOffset() * 60_000;
@@ -75,7 +75,7 @@ export class CronExpression {
       const found = this.nextClock(clock + 1000);
       if (found === undefined) return undefined;
       const instant = this.instantOf(found);
-      // When the clocks go forward, this may be in the past. The original then sends queries without pause.
+      // When the clocks go forward, the instant may be in the past. The original then sends queries in a tight loop.
       if (instant > afterMs) return instant;
       clock = found;
     }
@@ -118,7 +118,7 @@ export class CronExpression {
     return undefined;
   }
 
-  /** If both fields for days are restricted, a day needs to match only one of them, as in cron. */
+  /** If both day fields are restricted, a day only needs to match one of them, as in cron. */
   private days(year: number, month: number): readonly number[] {
     const { daysOfMonth, daysOfWeek } = this.fields;
     const last = new Date(Date.UTC(year, month, 0)).getUTCDate();
@@ -152,7 +152,7 @@ function addDaysOfMonth(
   }
 }
 
-/** The nearest day from Monday to Friday in the same month. */
+/** The nearest weekday (Monday to Friday) in the same month. */
 function workday(day: number, last: number, weekday: (day: number) => number): number {
   if (weekday(day) === 6) return day > 1 ? day - 1 : day + 2;
   if (weekday(day) === 0) return day < last ? day + 1 : day - 2;

@@ -31,7 +31,7 @@ export function planQueries(nodes: readonly QueryNode[], options: PlanOptions): 
   return ok(plans);
 }
 
-/** Why a query is refused: it reads data that the task has no access to. Undefined if it is allowed. */
+/** Returns an error if the query reads data that the task has no access to. Undefined if the query is allowed. */
 export function refusedSource(query: RangeQuery, dbrps: readonly Dbrp[]): string | undefined {
   for (const { database, retentionPolicy } of query.sources) {
     if (dbrps.some(({ db, rp }) => db === database && rp === retentionPolicy)) continue;
@@ -46,8 +46,7 @@ function* ranges(node: QueryNode, { query, schedule }: QuerySettings, options: P
   while (current !== undefined && current <= options.stopNs) {
     const stopNs = current - node.offsetNs;
     if (stopNs > options.nowNs) return;
-    // Follows 1.5.4, even where it is odd: `alignGroup` shifts the intervals of a live task, but not those of a
-    // recording.
+    // Reproduces a 1.5.4 quirk: `alignGroup` shifts the intervals for a live task, but not for a recording.
     yield { stopNs, statement: query.text(stopNs - node.periodNs, stopNs, false) };
     current = schedule.next(current);
   }

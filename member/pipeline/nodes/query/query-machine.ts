@@ -1,7 +1,7 @@
 /**
- * Runs a query at regular times and passes on the results in batches. Only one query runs at a time. In the meantime,
- * one more run can wait (two with an aligned `every`), and any others are skipped, as in 1.5.4. In a replay no queries
- * run, because the batches come from outside.
+ * Runs a query on a schedule and emits the results as batches. Only one query runs at a time. Meanwhile, one more run
+ * can be queued (two with an aligned `every`), and any others are skipped, as in 1.5.4. No queries run during a replay,
+ * because the batches are supplied externally.
  */
 import { never } from '../../../base/deadline.ts';
 import type { Millis } from '../../../base/deadline.ts';
@@ -34,7 +34,7 @@ export class QueryMachine extends Machine {
   private readonly settings: QuerySettings;
   private readonly isLive: boolean;
   private deadline: Millis = never;
-  /** When the next run is due, by the wall clock. Undefined if runs only keep a constant interval. */
+  /** When the next run is due, in wall-clock time. Undefined if runs simply repeat at a fixed interval. */
   private dueNs: bigint | undefined;
   private open: OpenQuery | undefined;
   private readonly waitingTicksNs: bigint[] = [];
@@ -96,7 +96,7 @@ export class QueryMachine extends Machine {
     return this.isLive ? { batches_queried: this.batchesQueried, points_queried: this.pointsQueried } : {};
   }
 
-  /** Runs no more queries. The nodes after this one have finished and accept no more results. */
+  /** Stops running queries. Downstream nodes have finished and accept no more results. */
   override finish(): void {
     this.open?.cancel();
     this.open = undefined;

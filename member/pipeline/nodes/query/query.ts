@@ -39,7 +39,7 @@ const queryDefinition: ObjectDefinition<QueryNode> = nodeDefinition({
   },
 });
 
-/** `query`: queries an InfluxDB server at regular times. */
+/** `query`: queries an InfluxDB server on a schedule. */
 export class QueryNode extends PipelineNode {
   readonly definition = queryDefinition;
   readonly kind = 'query';

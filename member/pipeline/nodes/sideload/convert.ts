@@ -50,7 +50,7 @@ function fromText(text: string, type: ValueType): Result<Cell, string> {
   return err(`cannot convert value of type string to type ${goTypeOfCell(type)}`);
 }
 
-/** All numbers in files are floats, because JSON has no others. */
+/** All numbers in files are floats, because JSON has no other number type. */
 export function goTypeOfLoaded(value: Exclude<SideloadValue, null>): string {
   if (typeof value === 'string') return 'string';
   if (typeof value === 'number') return 'float64';

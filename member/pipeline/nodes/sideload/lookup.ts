@@ -1,6 +1,6 @@
 import type { SideloadFiles, SideloadValue } from '../../node-ports.ts';
 
-/** Takes the value from the first file in the given order that has the key, even if the value is null. */
+/** Searches the files in the given order and returns the first value found for the key, even if it is null. */
 export function lookUp(files: SideloadFiles, order: readonly string[], key: string): SideloadValue {
   const name = cleanPath(key);
   for (const path of order) {

@@ -132,7 +132,7 @@ class SideloadMachine extends Machine {
       this.emitRows(part.rows, part.selected, part.count);
   }
 
-  /** The tags of the batch itself stay unchanged. Only those of its points change. */
+  /** Only the points' tags change, not the batch's own tags. */
   override onBatch(batch: Batch): void {
     const parts = batch.parts().flatMap((part) => this.sideloaded(part, false));
     this.emitBatch(new PartBatch(batch.header, parts));

@@ -1,9 +1,9 @@
 /**
  * The protocol between a member and one user-defined function: what is requested, which responses are allowed, and how
- * long the function may be silent. It is a state machine. Its inputs are received bytes and the current time. Its
- * outputs are the bytes to write and the received data. Twice per timeout, it sends the function a keepalive request.
- * If no message of any kind arrives for a full timeout, the function is considered dead. After the first failure,
- * nothing more is written or processed.
+ * long the function may stay silent. This state machine takes received bytes and the current time, and outputs the
+ * bytes to write and the received data. It sends a keepalive request twice per timeout period. If no message of any
+ * kind arrives for a full period, the function is considered dead. After the first failure, nothing more is written or
+ * processed.
  */
 import { BinaryWriter } from '@bufbuild/protobuf/wire';
 import { earliest, never } from '../../../base/deadline.ts';
@@ -48,8 +48,8 @@ const goTypes: Readonly<Record<Expected, string>> = {
 };
 
 /**
- * After its input has ended, the function may be silent for this many timeouts, because it may still have a lot to
- * calculate.
+ * After its input has ended, the function may stay silent for this many timeout periods, because it may still have a
+ * lot of work to do.
  */
 const endingFactor = 10;
 const shortestEndingMs: Millis = 60_000;
@@ -81,7 +81,7 @@ export class UdfConversation {
 
   // ---- messages to the function ----
 
-  /** Requests only the function's description of itself. */
+  /** Only asks the function to describe itself. */
   askInfo(at: UdfInstant): void {
     this.begin(at);
     this.phase = 'asked';
@@ -100,7 +100,8 @@ export class UdfConversation {
   }
 
   /**
-   * Returns false if the function can't be asked now, because it is not ready or has not responded to the last request.
+   * Returns false if the request can't be sent because the function is not ready or has not responded to the previous
+   * one.
    */
   askSnapshot(): boolean {
     if (this.phase !== 'ready' || this.expected.has('snapshot')) return false;
@@ -109,7 +110,7 @@ export class UdfConversation {
     return true;
   }
 
-  /** Sends nothing more, but still processes the function's messages. */
+  /** Stops sending, but still processes the function's messages. */
   end({ nowMs }: UdfInstant): void {
     if (this.phase === 'over') return;
     this.phase = 'ending';
@@ -117,7 +118,7 @@ export class UdfConversation {
     this.silenceAt = nowMs + this.endingMs;
   }
 
-  /** Sends and processes nothing more. */
+  /** Stops both sending and processing. */
   stop(): void {
     this.phase = 'over';
     this.keepaliveAt = never;
@@ -154,8 +155,7 @@ export class UdfConversation {
   wake({ nowMs, wallNs }: UdfInstant): void {
     const halfMs = this.timeoutMs / 2;
     if (nowMs >= this.silenceAt) {
-      // If the member itself was suspended, it sent no keepalive request, so the function is not to blame for the
-      // silence.
+      // If the member itself was suspended, it sent no keepalive request, so the silence is not the function's fault.
       const hasAsked = nowMs < this.keepaliveAt + halfMs;
       if (this.phase === 'ending') this.fail('UDF did not end after its input had');
       else if (hasAsked) this.fail(`keepalive timedout, last keepalive received was: ${goTime(this.lastHeardNs)}`);

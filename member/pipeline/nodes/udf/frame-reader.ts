@@ -1,10 +1,7 @@
 import { err, ok } from '../../../base/result.ts';
 import type { Result } from '../../../base/result.ts';
 
-/**
- * A longer message is treated as invalid data. If a function prints ordinary text, its first bytes also look like a
- * length.
- */
+/** Longer messages are treated as invalid. If a function prints plain text, its first bytes get misread as a length. */
 export const longestFrameBytes = 256 * 1024 * 1024;
 const longestVarint = 10;
 
@@ -20,8 +17,8 @@ export class FrameReader {
   private filled = 0;
 
   /**
-   * Calls `take` for each complete message. The bytes are valid until `take` returns. Its result says whether to stop
-   * reading.
+   * Calls `take` for each complete message. The bytes are valid until `take` returns. Its return value determines
+   * whether reading stops.
    */
   feed(chunk: Uint8Array<ArrayBuffer>, take: (frame: Uint8Array<ArrayBuffer>) => boolean): Result<void, string> {
     let at = 0;
@@ -57,7 +54,7 @@ export class FrameReader {
     return ok(undefined);
   }
 
-  /** Returns an error if the bytes end in the middle of a message. */
+  /** Returns an error if the stream ends in the middle of a message. */
   end(): Result<void, string> {
     if (this.frame !== undefined) return err(`unexpected EOF, expected ${this.size} more bytes`);
     return this.sizeBytes > 0 ? err('unexpected EOF') : ok(undefined);

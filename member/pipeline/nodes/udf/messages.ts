@@ -1,6 +1,6 @@
-/** What a member and a user-defined function tell each other about options and edges. */
+/** The information about options and edges that a member exchanges with a user-defined function. */
 
-/** The names used in error messages, in the order of their numbers in the protocol. */
+/** The names used in error messages, ordered by their numeric value in the protocol. */
 export const optionTypes = ['BOOL', 'INT', 'DOUBLE', 'STRING', 'DURATION'] as const;
 
 export type UdfOptionType = (typeof optionTypes)[number];

@@ -1,6 +1,6 @@
 /**
- * Writes the messages for a user-defined function. Field numbers are those of the documented protocol. The group and tags
- * of points are encoded once and copied, because they repeat.
+ * Writes the messages for a user-defined function. Field numbers follow the documented protocol. Groups and tags repeat
+ * across points, so they are encoded once and copied.
  */
 import { BinaryWriter } from '@bufbuild/protobuf/wire';
 import { timeNs } from '../../../influx/block.ts';
@@ -14,7 +14,7 @@ import { messageField, optionTypes } from './messages.ts';
 import type { InitRequest } from './messages.ts';
 import { sized, varint, writeField } from './wire.ts';
 
-/** Writes a message, preceded by its length. */
+/** Writes a length-prefixed message. */
 export function writeRequest(writer: BinaryWriter, kind: keyof typeof messageField, writeBody: () => void): void {
   writer.fork().uint32(sized(messageField[kind])).fork();
   writeBody();
@@ -76,7 +76,7 @@ function writeEntry(writer: BinaryWriter, field: number, key: string, value: big
   writer.join();
 }
 
-/** The field of a point that has the values of each type. The protocol supports no other types. */
+/** Maps each value type to its field number in a point message. The protocol supports no other types. */
 const valueFields: Readonly<Partial<Record<ValueType, number>>> = { float: 8, int: 9, string: 10, bool: 12 };
 
 /** A null that a join created in place of a value has the type `missing`. It is left out. */
@@ -88,7 +88,7 @@ export class PointWriter {
   private readonly writer: BinaryWriter;
   private readonly groups: GroupTable;
   private readonly scratch = new BinaryWriter();
-  /** By group number: `inStream` has the group with its dimensions, `inBatch` only the group's text. */
+  /** Indexed by group number. `inStream` holds the group and its dimensions; `inBatch` holds only the group's text. */
   private readonly inStream: (Uint8Array | undefined)[] = [];
   private readonly inBatch: (Uint8Array | undefined)[] = [];
   private tagTable: TagTable | undefined;
@@ -100,7 +100,7 @@ export class PointWriter {
   }
 
   /**
-   * Writes a point of a stream or, with `batchGroup`, of a batch. Points of batches contain less information, as in
+   * Writes a stream point, or a batch point if `batchGroup` is given. Batch points contain less information, as in
    * 1.5.4. If the point has a value that the protocol does not support, writes nothing and returns false.
    */
   write(rows: Rows, row: number, batchGroup?: Group): boolean {

@@ -1,4 +1,4 @@
-/** Reads the messages of a user-defined function. Field numbers are those of the documented protocol. */
+/** Reads messages from a user-defined function. Field numbers follow the documented protocol. */
 import { setOwn } from '../../../base/own-members.ts';
 import { err, ok } from '../../../base/result.ts';
 import type { Result } from '../../../base/result.ts';
@@ -20,7 +20,7 @@ export interface UdfPoint {
   readonly fields: Map<string, { readonly type: ValueType; readonly value: Cell }>;
 }
 
-/** The message that begins or ends a batch. Only the end has a time. */
+/** The message that begins or ends a batch. Only the end message has a timestamp. */
 export interface UdfMark {
   name: string;
   byName: boolean;
@@ -35,7 +35,7 @@ export type UdfResponse =
   | UdfData
   | { readonly kind: 'keepalive' }
   | { readonly kind: 'info'; readonly info: Result<UdfInfo, string> }
-  /** `error` is null if the function has succeeded. */
+  /** `error` is null if the function succeeded. */
   | { readonly kind: 'init' | 'restore'; readonly error: string | null }
   | { readonly kind: 'snapshot'; readonly snapshot: Uint8Array }
   | { readonly kind: 'error'; readonly error: string };
@@ -97,7 +97,7 @@ function readOutcome(reader: FieldReader): string | null {
   return isSuccess ? null : error;
 }
 
-/** The numbers of edge types, and of the types of each option's values. */
+/** The edge types and each option's value types, as numeric codes. */
 interface InfoMessage {
   wants: number;
   provides: number;
@@ -120,7 +120,7 @@ const optionFields: Fields<OptionMessage> = {
   [sized(2)]: (into, reader) => reader.nested(into.types, typesFields),
 };
 
-/** The protocol allows both one number per field and several numbers in one field. */
+/** The protocol allows either one number per field or several packed into one field. */
 const typesFields: Fields<number[]> = {
   [varint(1)]: (into, reader) => into.push(reader.uint32()),
   [sized(1)]: (into, reader) => {
@@ -186,7 +186,7 @@ const pointFields: Fields<UdfPoint> = {
   [sized(12)]: (point, reader) => putField(point, 'bool', reader.nested({ key: '', value: false }, boolEntry)),
 };
 
-/** An entry of a map. A key or value that equals its type's default may be missing. */
+/** A map entry. A key or value may be omitted if it equals its type's default. */
 interface Entry {
   key: string;
   value: Cell;

@@ -28,7 +28,7 @@ export class UdfInput {
   waiting = 0;
   private readonly writer = new BinaryWriter();
   private readonly points: PointWriter;
-  /** One iterator for each block of rows or batch. Each call of `next` writes one message. */
+  /** One iterator per block of rows or batch. Each call to `next` writes one message. */
   private readonly queue = new Queue<Iterator<void>>();
   /** Called for a point with a value that the protocol does not support. The point is skipped. */
   private readonly refuse: () => void;
@@ -77,7 +77,7 @@ export class UdfInput {
   private *rowMessages(waiting: WaitingRows): Generator<void> {
     while (waiting.next < waiting.count) {
       this.writePoint(waiting.rows, waiting.selected[waiting.next++] ?? 0);
-      // No `yield` after the last point, so that the same call of `next` also reports the end.
+      // No `yield` after the last point, so that the same call to `next` also reports completion.
       if (waiting.next < waiting.count) yield;
     }
   }

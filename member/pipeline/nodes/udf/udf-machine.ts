@@ -1,7 +1,6 @@
 /**
- * A running UDF node. Points wait until the function is initialized, and later whenever the function accepts no more
- * data. The backlog slows writers down. If the function falls too far behind, the task fails. A failure ends only this
- * task.
+ * A running UDF node. Points are queued until the function is initialized, and again whenever it stops accepting data.
+ * The backlog throttles writers. If the function falls too far behind, the task fails. A failure stops only this task.
  */
 import { decodeBase64, encodeBase64 } from '../../../base/base64.ts';
 import type { Millis } from '../../../base/deadline.ts';
@@ -22,8 +21,8 @@ import { UdfOutput } from './udf-output.ts';
 import type { UdfConnection, UdfReceiver } from './udf-port.ts';
 
 /**
- * The task fails if more points than this are waiting. Writers that use HTTP are slowed down much earlier, but other
- * sources can't be slowed down.
+ * The task fails if more than this many points are queued. HTTP writers are throttled much earlier, but other sources
+ * can't be.
  */
 const waitingLimit = 500_000;
 
@@ -41,7 +40,7 @@ export class UdfMachine extends Machine {
   private conversation: UdfConversation | undefined;
   private isFinished = false;
   private restored: Uint8Array | undefined;
-  /** The last state that the function reported, or the saved state with which it started. */
+  /** The last state that the function reported, or the saved state it started with. */
   private state: JsonValue | null = null;
   private readonly snapshotWaiters: (() => void)[] = [];
 
@@ -135,7 +134,7 @@ export class UdfMachine extends Machine {
     return { nowMs: clock.monotonicMs(), wallNs: clock.wallNs() };
   }
 
-  /** False if the task has ended or is ending. New data is then dropped. */
+  /** False if the task has stopped or is stopping. New data is then dropped. */
   private takes(): boolean {
     if (this.connection === undefined || this.isFinished) return false;
     if (this.input.waiting <= waitingLimit) return true;

@@ -32,7 +32,7 @@ export class UdfOutput {
     this.rows = new RowOutput(groups.tags);
   }
 
-  /** Returns an error text if the message is not allowed now. */
+  /** Returns an error if the message is not allowed in the current state. */
   take(data: UdfData): string | undefined {
     if (data.kind === 'point') return this.takePoint(data.point);
     if (this.provides === 'stream') return 'a batch of a function that provides a stream';
@@ -61,7 +61,7 @@ export class UdfOutput {
         return true;
       },
     };
-    // In a batch, the messages for points contain no name.
+    // Within a batch, point messages carry no name.
     const block =
       begin === undefined
         ? this.rows.rowWith(point.name, fields, point.database, point.retentionPolicy)
@@ -78,8 +78,8 @@ export class UdfOutput {
   }
 
   /**
-   * As in 1.5.4, name, tags and time come from the end message, but the begin message says whether the batch is grouped
-   * by name.
+   * As in 1.5.4, the name, tags and timestamp come from the end message, but the begin message says whether the batch
+   * is grouped by name.
    */
   private endBatch({ byName }: UdfMark, { name, tags: record, timeNs }: UdfMark): void {
     this.begin = undefined;

@@ -4,8 +4,8 @@ import type { Result } from '../../../base/result.ts';
 
 export interface UdfPort {
   /**
-   * Connects to a function. Write nothing before `opened` is called. Callbacks come later, never during `open`. The
-   * error means that there is no such function. If the function can't be reached, `ended` reports that.
+   * Connects to a function. Don't write until `opened` is called. Callbacks always run later, never during `open`.
+   * Returns an error if there is no such function. An unreachable function is reported through `ended`.
    */
   open(name: string, receiver: UdfReceiver): Result<UdfConnection, string>;
 }
@@ -17,7 +17,7 @@ export interface UdfReceiver {
   received(bytes: Uint8Array<ArrayBuffer>): void;
   /** There is room again after `hasRoom` returned false. */
   drained(): void;
-  /** No more data will arrive. Null means that the function ended normally or closed its side. */
+  /** No more data will arrive. Null means that the function exited normally or closed its end of the connection. */
   ended(error: string | null): void;
   /** A log line from the function. */
   logged(text: string): void;
@@ -26,14 +26,14 @@ export interface UdfReceiver {
 export interface UdfConnection {
   /** How long the function may be silent before it is considered dead. */
   readonly timeoutMs: Millis;
-  /** Returns false if much of the written data is still waiting. Continue when `drained` is called. */
+  /** Returns false if too much written data is still buffered. Resume writing when `drained` is called. */
   hasRoom(): boolean;
-  /** The connection takes over the array, which must not be changed afterwards. */
+  /** The connection takes ownership of the array, which must not be modified afterwards. */
   write(bytes: Uint8Array): void;
   /** Nothing more will be written. Earlier data is still delivered. */
   end(): void;
   /**
-   * Closes the connection. There are no more callbacks. The function's input ends, and the function is killed if it
+   * Closes the connection, with no further callbacks. The function's input is closed, and the function is killed if it
    * does not exit.
    */
   close(): void;

@@ -60,8 +60,8 @@ function definitionOf(info: UdfInfo): ObjectDefinition<UdfNode> {
   const set = variadicMethod([], 'any', (node: UdfNode, _args, values, call) => {
     const { name } = call;
     const types = info.options.get(name);
-    // Scripts may write an option's first letter in upper or lower case. The function always gets the name as it has
-    // declared it.
+    // Scripts may write an option's first letter in upper or lower case. The function always receives the name as
+    // declared.
     if (types === undefined) return call.fail(`no method or property "${name}" on *pipeline.UDFNode`);
     return setOption(node, { name, types, values, call });
   });
@@ -103,7 +103,7 @@ const optionTypeOf: Readonly<Partial<Record<ScriptValue['type'], UdfOptionType>>
   duration: 'DURATION',
 };
 
-/** Undefined if options can't have such a value. */
+/** Undefined if the value can't be used as an option. */
 function optionValue(given: ScriptValue): UdfOptionValue | undefined {
   const type = optionTypeOf[given.type];
   if (type === undefined || !('value' in given) || typeof given.value === 'object') return undefined;

@@ -60,7 +60,7 @@ const point: fc.Arbitrary<AgentPoint> = fc.record({
   ),
 });
 
-/** A tag name that can't be set by a normal assignment, and a text with a byte order mark. */
+/** A tag name that can't be set by a normal assignment, and a string with a byte order mark. */
 const oddTexts: AgentPoint = { ...emptyPoint(), name: '\ufeffm', tags: { ['__proto__']: 'a' } };
 
 /** The point as rows in a separate block. */

@@ -1,4 +1,4 @@
-/** Additions to the protobuf library: messages are read with a table of their fields. */
+/** Extends the protobuf library to read messages using a table of their fields. */
 import { BinaryReader, WireType, type BinaryWriter } from '@bufbuild/protobuf/wire';
 
 /** What to do with each field of a message. The keys come from `varint`, `fixed64` and `sized`. */
@@ -45,8 +45,8 @@ export class FieldReader extends BinaryReader {
 }
 
 /**
- * Writes a field. A bigint is an integer, and a number is a float. A time may need more than 64 bits, such as the time of
- * an empty batch. It then wraps, as in Go.
+ * Writes a field. A bigint is written as an integer, and a number as a float. Some timestamps, such as an empty
+ * batch's, need more than 64 bits. They wrap around, as in Go.
  */
 export function writeField(writer: BinaryWriter, field: number, value: bigint | number | string | boolean): void {
   if (typeof value === 'bigint') writer.uint32(varint(field)).int64(BigInt.asIntN(64, value));

@@ -14,7 +14,7 @@ export class Draw {
     return randomBelow(this.random, limit);
   }
 
-  /** Includes both limits. */
+  /** Both bounds are inclusive. */
   between(low: number, high: number): number {
     return low + this.below(high - low + 1);
   }

@@ -1,6 +1,6 @@
 /**
- * A fake user-defined function in memory, connected to one node. It behaves as its fuzzing case says, and throws if the
- * member sends something invalid.
+ * A fake in-memory user-defined function, connected to one node. It behaves as its fuzzing case specifies, and throws
+ * if the member sends something invalid.
  */
 import { assert } from '../../../base/assert.ts';
 import type { Millis } from '../../../base/deadline.ts';
@@ -21,8 +21,8 @@ const usualTimeoutMs: Millis = 10_000;
 const usualRoomBytes = 65_536;
 const usualGathering = 5;
 /**
- * Once it has created this many points, it returns only one for each point it receives. Otherwise several functions in
- * a row would multiply the points without limit.
+ * Once the function has created this many points, it returns only one per point received. Otherwise a chain of
+ * functions would multiply the points without limit.
  */
 const mostMade = 2000;
 const optionTypes = ['BOOL', 'INT', 'DOUBLE', 'STRING', 'DURATION'];
@@ -44,13 +44,13 @@ export class FakeFunction implements UdfConnection {
   nodeId = '';
   /** The received points, or whole batches, as text. */
   readonly heard: string[] = [];
-  /** The points or batches that the function has created and that have arrived at the member. */
+  /** The points or batches created by the function that have reached the member. */
   readonly told: string[] = [];
   isClosed = false;
   isReady = false;
-  /** The state with which the function started. */
+  /** The state that the function started with. */
   restored: Uint8Array | undefined;
-  /** The state that the function has sent for the next run, if it has arrived completely. */
+  /** The state that the function sent for the next run, if it was received in full. */
   kept: Uint8Array | undefined;
   nextTakeMs: Millis = never;
   private readonly own: FuzzFunction;
@@ -106,7 +106,7 @@ export class FakeFunction implements UdfConnection {
     return this.own.wants;
   }
 
-  /** The function has read all input, and all its output has arrived. */
+  /** True once the function has read all its input and all its output has been delivered. */
   get isAtRest(): boolean {
     return this.waitingBytes === 0 && !this.isToTake && this.undelivered === 0;
   }

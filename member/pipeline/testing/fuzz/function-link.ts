@@ -7,7 +7,7 @@ import type { FunctionOption, FuzzFunction } from './fuzz-function.ts';
 import type { EdgeKind, Link } from './fuzz-nodes.ts';
 import * as value from './fuzz-values.ts';
 
-/** The share of nodes that are functions, if any function fits. */
+/** The proportion of nodes that are functions, provided a suitable function exists. */
 const share = 0.35;
 
 /** Undefined if another node should be used here. */

@@ -18,7 +18,7 @@ export interface FunctionPoint {
   fields: (readonly [key: string, value: FunctionValue])[];
 }
 
-/** The beginning or end of a batch. Only the beginning has the size, and only the end has the time. */
+/** A batch's begin or end message. Only the begin message has the size, and only the end message has the timestamp. */
 export interface FunctionMark {
   name: string;
   group: string;
@@ -224,7 +224,7 @@ export function emptyPoint(): FunctionPoint {
 
 // ---- responses ----
 
-/** Writes messages, each preceded by its length. */
+/** Writes length-prefixed messages. */
 export class ResponseWriter {
   private readonly writer = new BinaryWriter();
 

@@ -8,9 +8,9 @@ export type Change =
   | { readonly kind: 'tag'; readonly key: string; readonly value: string | null }
   | { readonly kind: 'dimensions'; readonly names: readonly string[] }
   | { readonly kind: 'byName'; readonly isSo: boolean }
-  /** Nanoseconds as decimal text. `time` sets the time, and `move` adds to it. */
+  /** Nanoseconds as a decimal string. `time` sets the timestamp, and `move` adds to it. */
   | { readonly kind: 'time' | 'move'; readonly ns: string }
-  /** The value is text, because JSON does not support 64-bit integers and some floats. */
+  /** The value is a string, because JSON can't represent 64-bit integers or certain floats. */
   | { readonly kind: 'float' | 'int' | 'string'; readonly key: string; readonly value: string }
   | { readonly kind: 'bool'; readonly key: string; readonly value: boolean }
   /** Sets a string of this length. */
@@ -63,7 +63,7 @@ export function changedPoint(point: FunctionPoint, changes: readonly Change[]): 
   return made;
 }
 
-/** Applies the changes that are possible for a batch, which has fewer properties than a point. */
+/** Applies only the changes that make sense for a batch, which has fewer properties than a point. */
 export function changedMark(mark: FunctionMark, changes: readonly Change[]): FunctionMark {
   const made = { ...mark, tags: new Map(mark.tags) };
   for (const change of changes) {

@@ -1,4 +1,4 @@
-/** The events during a script's run: points, responses from InfluxDB, and passing time. Plain JSON. */
+/** The events during a script's run: points, responses from InfluxDB, and clock advances. Plain JSON. */
 import type { Draw } from './draw.ts';
 
 export type Step =
@@ -20,14 +20,14 @@ export type Step =
   | { readonly kind: 'save' }
   /** No more data arrives. The nodes get some time to finish processing. */
   | { readonly kind: 'finish' }
-  /** The task ends and continues from its snapshot. */
+  /** The task stops and resumes from its snapshot. */
   | { readonly kind: 'restart' };
 
 export interface BatchData {
   readonly name: string;
   readonly tags: Readonly<Record<string, string>>;
   readonly byName: boolean;
-  /** Nanoseconds as decimal text. */
+  /** Nanoseconds as a decimal string. */
   readonly time: string | null;
   readonly times: readonly string[];
   readonly fields: readonly { readonly name: string; readonly values: readonly (number | string | boolean | null)[] }[];

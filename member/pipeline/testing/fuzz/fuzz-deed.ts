@@ -1,6 +1,6 @@
 /**
- * Something that a fake function does at the wrong moment. The protocol never allows it, even if the message is
- * correctly formatted. Plain JSON.
+ * Something that a fake function does at the wrong moment. It always violates the protocol, even if the message is
+ * well-formed. Plain JSON.
  */
 import { messageField } from '../../nodes/udf/messages.ts';
 import type { Draw } from './draw.ts';
@@ -15,13 +15,13 @@ export type Deed =
   | { readonly kind: 'error'; readonly text: string }
   /** Corrupts the next bytes that the function writes: at each position, flips the bits in the mask. */
   | { readonly kind: 'spoils'; readonly places: readonly (readonly [place: number, mask: number])[] }
-  /** Cuts off the end of the next bytes that the function writes. */
+  /** Truncates the function's next write. */
   | { readonly kind: 'cuts'; readonly bytes: number }
   /** Closes the function's side of the connection. */
   | { readonly kind: 'closes'; readonly error: string | null }
-  /** Writes nothing more. */
+  /** Stops writing. */
   | { readonly kind: 'falls silent' }
-  /** Reads nothing more. */
+  /** Stops reading. */
   | { readonly kind: 'stops reading' }
   | { readonly kind: 'logs'; readonly text: string };
 
@@ -48,7 +48,7 @@ function randomByte(draw: Draw): number {
   return draw.pick([0, 1, 2, 8, 10, 16, 18, 26, 34, 58, 66, 127, 128, 130, 138, 146, 255, draw.below(256)]);
 }
 
-/** Mostly known fields, with right and wrong wire types, but also unusual field numbers and lengths. */
+/** Mostly known fields, with valid and invalid wire types, but also unusual field numbers and lengths. */
 function randomMessage(draw: Draw): readonly number[] {
   const field = draw.mostly(Object.values(messageField), [0, 7, 15, 19, 3000]);
   const body = draw.list(0, 6, () => randomField(draw, 2)).flat();

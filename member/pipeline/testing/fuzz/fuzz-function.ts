@@ -8,7 +8,7 @@ import { randomDeed } from './fuzz-deed.ts';
 import type { Deed } from './fuzz-deed.ts';
 import type { EdgeKind } from './fuzz-nodes.ts';
 
-/** By default a function returns all points, responds to every request immediately, and ends when its input ends. */
+/** By default a function returns all points, responds to every request immediately, and exits when its input ends. */
 export interface FuzzFunction {
   readonly name: string;
   readonly wants: EdgeKind;
@@ -29,11 +29,11 @@ export type Quirk =
   | { readonly kind: 'repeats'; readonly times: number }
   /** Number of points per batch, for a function that creates batches from a stream. */
   | { readonly kind: 'gathers'; readonly points: number }
-  /** The function's bytes arrive in chunks of these sizes, which are used in turn. */
+  /** The function's output arrives in chunks, cycling through these sizes. */
   | { readonly kind: 'pieces'; readonly sizes: readonly number[] }
   /** At each interval, reads only this many bytes. */
   | { readonly kind: 'slow'; readonly bytes: number; readonly everyMs: Millis }
-  /** Accepts no more data while this many bytes have not been read. */
+  /** Stops accepting data while this many bytes remain unread. */
   | { readonly kind: 'narrow'; readonly bytes: number }
   | { readonly kind: 'timeout'; readonly ms: Millis }
   /** The connection never opens. */
@@ -42,9 +42,9 @@ export type Quirk =
   | { readonly kind: 'ignores'; readonly request: 'init' | 'restore' | 'snapshot' | 'keepalive' }
   /** The function's response to a request for a snapshot. */
   | { readonly kind: 'keeps'; readonly snapshot: readonly number[] }
-  /** How the function ends after its input has ended. Null means that it does not end. */
+  /** How the function exits after its input has ended. Null means that it never exits. */
   | { readonly kind: 'ends'; readonly error: string | null }
-  /** Does something at the nth event of a kind, counted from 1. */
+  /** Performs an action on the nth event of a given kind, counting from 1. */
   | { readonly kind: 'does'; readonly at: Moment; readonly nth: number; readonly deed: Deed };
 
 export const moments = ['init', 'restore', 'snapshot', 'keepalive', 'point', 'begin', 'end', 'finish'] as const;

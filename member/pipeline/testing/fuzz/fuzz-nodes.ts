@@ -18,7 +18,7 @@ export interface Place {
   readonly edge: EdgeKind;
   /** Variables that hold nodes with the same edge type. */
   readonly others: readonly string[];
-  /** A number that no other node in the script has. */
+  /** A number unique to this node within the script. */
   readonly serial: number;
   /** Number of arguments, for nodes that need the same number of names in a property. */
   readonly arity: number;

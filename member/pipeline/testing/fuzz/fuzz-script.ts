@@ -1,4 +1,4 @@
-/** Scripts as data, so that a failing one can be reduced part by part. */
+/** Represents scripts as data, so that a failing script can be shrunk piece by piece. */
 import type { Draw } from './draw.ts';
 import { functionLink } from './function-link.ts';
 import type { FuzzFunction } from './fuzz-function.ts';

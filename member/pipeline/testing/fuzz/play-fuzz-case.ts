@@ -29,11 +29,11 @@ export interface FuzzResult {
 
 const dbrps = [{ db: 'db', rp: 'rp' }];
 /**
- * Maximum number of wake-ups each time the clock moves. After that, the clock jumps to the end, because scripts may use
- * intervals of a microsecond.
+ * Maximum number of wake-ups each time the clock advances. After that, the clock jumps to the end, because scripts may
+ * use microsecond intervals.
  */
 const wakesPerPass = 300;
-/** How long processing may take after the last data. */
+/** How long processing may continue after the last input. */
 const endingMs: Millis = 600_000;
 
 export function playFuzzCase({ script, functions, steps }: FuzzCase): FuzzResult {
@@ -195,7 +195,7 @@ class Player {
       const receiver = selects[this.answered++]?.receiver;
       for (const line of lines) receiver?.line(line);
       receiver?.done(error);
-      // When a query ends, one that was waiting starts immediately and needs a response too.
+      // When a query finishes, a queued one starts immediately and needs a response too.
       if (this.answered > 20) break;
     }
   }

@@ -35,7 +35,7 @@ function innerText({ timeNs: time, tags, fields }: FunctionPoint): string {
   ]);
 }
 
-/** A point's group is determined by its dimensions, whatever its group field says. */
+/** A point's group is determined by its dimensions, regardless of its group field. */
 export function groupOf({ name, dimensions, byName, tags }: FunctionPoint): string {
   const pairs = dimensions.map((tag) => `${tag}=${tags.get(tag) ?? ''}`).join(',');
   if (!byName) return pairs;
@@ -75,7 +75,7 @@ function text(of: unknown): string {
 
 // ---- on edges ----
 
-/** The time as a 64-bit number, which can't represent every time and wraps around. */
+/** The timestamp as a 64-bit number. Out-of-range values wrap around. */
 function timeText(seconds: number, nanos: number): string {
   return String(BigInt.asIntN(64, timeNs(seconds, nanos)));
 }

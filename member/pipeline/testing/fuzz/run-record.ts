@@ -1,4 +1,4 @@
-/** Records everything that the nodes of a run pass on, as text. */
+/** Records everything that a run's nodes emit, as text. */
 import type { Batch } from '../../engine/batch.ts';
 import type { MachineContext } from '../../engine/machine.ts';
 import type { Rows } from '../../engine/rows.ts';
@@ -14,7 +14,7 @@ export class RunRecord implements RunWatch {
     this.environment = environment;
   }
 
-  /** The points or batches that the node has passed on. Points that functions do not support are left out. */
+  /** The points or batches that the node has emitted. Points that functions do not support are omitted. */
   of(node: string): readonly string[] {
     return this.texts.get(node) ?? [];
   }

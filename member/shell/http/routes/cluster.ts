@@ -40,7 +40,9 @@ export interface ClusterApi {
   };
 }
 
-/** Maximum amount of data to keep for a slow reader. Above this the stream ends. The reader can continue with `after`. */
+/**
+ * Maximum amount of data to buffer for a slow reader before the stream is closed. The reader can resume with `after`.
+ */
 const backlogLimitBytes = 8 * 1024 * 1024;
 
 export function clusterRoutes(api: ClusterApi): readonly Route[] {

@@ -1,4 +1,4 @@
-/** What the routes of tasks, templates, recordings and replays have in common (http-api.md#lists). */
+/** Code shared by the task, template, recording and replay routes (http-api.md#lists). */
 import type { Result } from '../../../base/result.ts';
 import type { WireValue } from '../../../base/wire-value.ts';
 import type { ApiError } from '../../../tasks/api-error.ts';
@@ -54,8 +54,8 @@ export function replyOf<T>(result: Result<T, ApiError>, show: (value: T) => Plai
 }
 
 /**
- * One page of a list, with the usual fields unless the request names others. The properties of each object are in byte
- * order. An unknown field causes an error only if the list has at least one object.
+ * One page of a list, with the default fields unless the request specifies others. Each object's properties are in byte
+ * order. An unknown field causes an error only if the list is not empty.
  */
 export function listPage<T extends { readonly id: string }>(
   exchange: Exchange,

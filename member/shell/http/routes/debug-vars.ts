@@ -1,4 +1,4 @@
-/** `GET /debug/vars`: who this member is, what it runs, and the statistics of its tasks and topics. */
+/** `GET /debug/vars`: this member's identity, what it runs, and statistics for its tasks and topics. */
 import { formatGoDuration } from '../../../base/duration.ts';
 import { basePath } from '../api-server.ts';
 import { compactJson, type GoJson } from '../go-json.ts';
@@ -11,7 +11,7 @@ export interface Statistic {
   readonly values: Readonly<Record<string, number | bigint | string | boolean>>;
 }
 
-/** The member's current figures. */
+/** The member's current metrics. */
 export interface MemberFigures {
   readonly enabledTasks: number;
   readonly tasks: number;

@@ -4,7 +4,7 @@ import type { Route } from '../router.ts';
 import type { Statistic } from './debug-vars.ts';
 
 export interface HealthApi {
-  /** The reasons why this member should not receive requests at the moment. */
+  /** Reasons why this member should not currently receive requests. */
   problems(): readonly string[];
   statistics(): readonly Statistic[];
 }
@@ -13,11 +13,11 @@ interface Metric {
   readonly name: string;
   readonly type: 'counter' | 'gauge';
   readonly help: string;
-  /** Where to find the figure in the statistics, and what to divide it by. */
+  /** Where to find the value in the statistics, and what to divide it by. */
   readonly from: readonly [statistic: string, value: string, divisor?: number];
 }
 
-/** The figures are defined by the statistics. This table maps them to their names in Prometheus. */
+/** The values come from the statistics. This table maps them to their Prometheus names. */
 const metrics: readonly Metric[] = [
   gauge('members', ['members', 'members'], 'Members of the cluster by status, as this member sees them.'),
   gauge('warnings', ['health', 'warnings'], 'Warnings of this member; GET /kapacitor/v1/cluster lists them.'),

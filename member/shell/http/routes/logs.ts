@@ -11,7 +11,7 @@ export interface LogsApi {
   newId(): string;
 }
 
-/** Maximum amount of data to keep for a slow reader. Above this the session ends. */
+/** Maximum amount of data to buffer for a slow reader before the session is closed. */
 const backlogLimitBytes = 8 * 1024 * 1024;
 
 export function logRoutes(api: LogsApi): readonly Route[] {

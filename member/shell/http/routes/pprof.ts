@@ -1,4 +1,4 @@
-/** `/debug/pprof`: profiles with the same names as in 1.5.4, filled with the data that Node offers. */
+/** `/debug/pprof`: profiles with the same names as in 1.5.4, populated with the data that Node provides. */
 import { gzipSync } from 'node:zlib';
 import { encodePprof, type Profile } from '../../profiling/pprof.ts';
 import { cpuProfile, momentProfiles, recordCpu } from '../../profiling/runtime-profiles.ts';

@@ -21,7 +21,7 @@ export interface RecordingApi {
   recordBatch(body: WireValue): Promise<Result<Recording, ApiError>>;
   recordQuery(body: WireValue): Promise<Result<Recording, ApiError>>;
   recordPoints(body: WireValue): Promise<Result<Recording, ApiError>>;
-  /** Ends a stream recording early. */
+  /** Stops a stream recording early. */
   stop(id: string): Result<void, ApiError>;
   /** Returns at most `limit` points. For a stream that is still being recorded, returns only the counts. */
   data(id: string, limit: number): Promise<Result<RecordedData, ApiError>>;

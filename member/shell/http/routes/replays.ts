@@ -1,6 +1,6 @@
 /**
- * `/replays` (http-api.md#replays). The outputs of a running replay are below its own path, separate from those of the
- * live task.
+ * `/replays` (http-api.md#replays). A running replay's outputs are served under its own path, separate from the live
+ * task's.
  */
 import { formatRfc3339 } from '../../../base/rfc3339.ts';
 import type { Result } from '../../../base/result.ts';

@@ -1,4 +1,4 @@
-/** Routes about the server itself: ping, the list of routes, log level, profiles (http-api.md#server). */
+/** Routes for the server itself: ping, the list of routes, log level, profiles (http-api.md#server). */
 import { parseLogLevel, type LogLevel } from '../../log/log-event.ts';
 import { isWireObject } from '../../../base/wire-value.ts';
 import { basePath, previewPath } from '../api-server.ts';
@@ -9,7 +9,7 @@ import { pprofRoutes } from './pprof.ts';
 
 export interface ServerApi {
   setLogLevel(level: LogLevel): void;
-  /** Every route of the member, including those of running outputs. */
+  /** All of the member's routes, including those for running outputs. */
   routes(): ReadonlyMap<string, readonly string[]>;
   readonly commandLine: readonly string[];
 }

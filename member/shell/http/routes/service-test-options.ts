@@ -1,5 +1,5 @@
 /**
- * The options of the service tests with their defaults, in the order in which the API prints them
+ * The service tests' options and their defaults, in the order the API prints them
  * (http-api.md#storage-and-service-tests).
  */
 import type { MemberConfig } from '../../../config/config.ts';

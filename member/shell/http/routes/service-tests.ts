@@ -13,7 +13,7 @@ import { selfLink } from './task-view.ts';
 
 export interface ServiceTestApi {
   config(): MemberConfig;
-  /** Runs the test of a known service. Every option has a value of the right type. */
+  /** Runs the test for a known service. Every option has a value of the correct type. */
   run(service: string, options: TestDefaults): Promise<{ readonly success: boolean; readonly message: string }>;
 }
 

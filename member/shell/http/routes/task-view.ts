@@ -40,7 +40,7 @@ export function selfLink(href: string): GoJson {
   return { rel: 'self', href };
 }
 
-/** The fields of a task or a template, in the order in which the API prints them. */
+/** The fields of a task or template, in the order the API prints them. */
 type Values<Item, Definition> = Readonly<
   Record<string, (item: Item, shown: ViewContext & ViewOptions & { readonly define: () => Definition }) => GoJson>
 >;
@@ -89,7 +89,7 @@ const templateValues: Values<Template, ReturnType<typeof defineTemplate>> = {
 
 export const taskFields: readonly string[] = Object.keys(taskValues);
 export const templateFields: readonly string[] = Object.keys(templateValues);
-/** Lists contain the variables of templates only on request, as in 1.5.4. */
+/** Lists include template variables only on request, as in 1.5.4. */
 export const usualTemplateFields: readonly string[] = templateFields.filter((field) => field !== 'vars');
 
 export function taskField(task: Task, field: string, options: ViewOptions, context: ViewContext): GoJson {
@@ -153,7 +153,10 @@ function shownScript(
   return formatted.ok ? formatted.value : script;
 }
 
-/** The variables that a script declares. Required ones have the value null, and lambdas and patterns are text. */
+/**
+ * The variables that a script declares. Required variables have a null value, and lambdas and patterns are shown as
+ * strings.
+ */
 function declaredVars(vars: ReadonlyMap<string, Var>, printer: ScriptPrinter): GoJson {
   const view: Record<string, GoJson> = {};
   for (const name of [...vars.keys()].sort(byteOrder)) {

@@ -88,7 +88,7 @@ function scriptRoutes(
   ];
 }
 
-/** The routes of all running outputs, such as `/tasks/ID/NAME`. The list of routes includes them. */
+/** The routes for all active outputs, such as `/tasks/ID/NAME`. These appear in the route listing. */
 export function outputRoutes(api: TaskApi): readonly string[] {
   const { runner } = api.view;
   return runner

@@ -208,7 +208,7 @@ function answer(result: Result<HandlerSpec, OperationError>): PlainReply {
   return result.ok ? json(handlerJson(result.value)) : failure(result.error.status, result.error.message);
 }
 
-/** Reads a definition from a request's body. The handler itself checks its kind and options later. */
+/** Parses a definition from the request body. The handler validates its own kind and options later. */
 function readSpec(topic: string, body: WireValue): Result<HandlerSpec, string> {
   if (!isWireObject(body)) return err('invalid handler json: expected an object');
   const id = body['id'] ?? '';

@@ -14,8 +14,8 @@ import type { LaneOutcome } from '../write-lane.ts';
 
 export interface WriteApi {
   /**
-   * Undefined if every task has already processed the body. Otherwise a promise that resolves when the writer may get
-   * its response. This delay slows the writer down.
+   * Returns undefined if every task has already processed the body. Otherwise returns a promise that resolves when the
+   * response can be sent. The delay applies backpressure to the writer.
    */
   accept(body: WriteBody, database: string, retentionPolicy: string): Promise<void> | undefined;
   readonly parser: LineProtocolParser;

@@ -196,7 +196,7 @@ export function infoResponse({ wants, provides, options }: AgentInfo): Uint8Arra
   });
 }
 
-/** The answer to init (2) and restore (5). */
+/** The response to init (2) and restore (5). */
 export function outcomeResponse(field: 2 | 5, error: string): Uint8Array {
   return framed(field, (writer) =>
     writer

@@ -90,7 +90,7 @@ export class FunctionRun {
     this.run.write(parsed.value);
   }
 
-  /** Does what the daemon would do: answers requests, and wakes the run when it is due. */
+  /** Does what the daemon would do: responds to requests and wakes the run when it is due. */
   step(): void {
     this.world.answerAll();
     if (this.run.nextDeadline() <= this.nowMs()) this.run.wake(this.nowMs());
@@ -105,7 +105,7 @@ export class FunctionRun {
     }
   }
 
-  /** Call this after the last data. Resolves when everything has been processed. */
+  /** Call this after all data has been fed in. Resolves when everything has been processed. */
   async drain(): Promise<void> {
     this.run.finish();
     await this.until(() => this.run.backlog() === 0 || this.run.error() !== null, 'the run to drain');

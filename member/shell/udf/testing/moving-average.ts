@@ -3,12 +3,12 @@
  *
  *     moving-average [--wants stream|batch] [--provides stream|batch] [--socket PATH] [--fault KIND]
  *
- * For a stream, it returns a point for each point, or, if it provides batches, a batch for each `size`
- * points in a group. For a batch, it returns the points or the last average. The faults begin with a point whose field
- * is 666: `hang` reads and writes nothing more, `die` exits with 3, `leave` exits with 0, `garbage` writes text,
- * `empty` sends an empty message, `orphan` sends the end of a batch that has not begun,
- * `error` reports an error, `slow` stops reading but stays alive, `quit` closes its side. `deaf` does not even answer
- * the first request for its description.
+ * For a stream, it returns one point per input point or, if it provides batches, one batch for every `size` points in a
+ * group. For a batch, it returns the points or the last average. Faults are triggered by a point whose field is 666:
+ * `hang` stops reading and writing, `die` exits with code 3, `leave` exits with code 0, `garbage` writes text, `empty`
+ * sends an empty message, `orphan` ends a batch that never began, `error` reports an error, `slow` stops reading but
+ * stays alive, `quit` closes its end of the connection. `deaf` does not even respond to the initial request for its
+ * description.
  */
 import { createServer } from 'node:net';
 import type { Readable, Writable } from 'node:stream';
@@ -129,7 +129,7 @@ class MovingAverage {
     else this.collect(made);
   }
 
-  /** Returns a batch for each `size` points in a group. */
+  /** Emits one batch for every `size` points in a group. */
   private collect(point: AgentPoint): void {
     const points = this.collected.get(point.group) ?? [];
     this.collected.set(point.group, points);

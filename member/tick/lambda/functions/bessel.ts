@@ -4,7 +4,7 @@
  */
 
 const eulerGamma = 0.5772156649015329;
-/** From this value of x on, the asymptotic series are fully accurate for orders 0 and 1. */
+/** For x at or above this value, the asymptotic series are fully accurate for orders 0 and 1. */
 const farFrom = 25;
 /** Above this order the results are 0 or the leading term, so a loop over the orders is not worthwhile. */
 const orderLimit = 1_000_000;
@@ -77,7 +77,7 @@ function downwards(x: number, n: number): Float64Array {
   return values.map((value) => value / norm);
 }
 
-/** The forward recurrence from orders 0 and 1. Stable if the values do not fall as the order grows. */
+/** The forward recurrence from orders 0 and 1. Stable as long as the values do not decrease as the order grows. */
 function upwards(n: number, x: number, order0: number, order1: number): number {
   if (n === 0) return order0;
   let before = order0;
@@ -86,7 +86,7 @@ function upwards(n: number, x: number, order0: number, order1: number): number {
   return current;
 }
 
-/** Hankel's asymptotic sums P and Q. They end where the terms begin to grow. */
+/** Hankel's asymptotic sums P and Q, truncated where the terms begin to grow. */
 function hankel(n: number, x: number): readonly [number, number] {
   const m = 4 * n * n;
   let p = 1;
@@ -116,7 +116,7 @@ function farY(n: number, x: number): number {
   return Math.sqrt(2 / (Math.PI * x)) * (p * sine + q * cosine);
 }
 
-/** Sine and cosine of x - (n/2 + ¼)π, without a subtraction from a large x. */
+/** Sine and cosine of x - (n/2 + ¼)π, computed without subtracting from a large x. */
 function shifted(n: number, x: number): readonly [number, number] {
   const sine = (Math.sin(x) - Math.cos(x)) * Math.SQRT1_2;
   const cosine = (Math.sin(x) + Math.cos(x)) * Math.SQRT1_2;
@@ -148,7 +148,7 @@ function nearY1(x: number): number {
   return (2 / Math.PI) * ((Math.log(x / 2) + eulerGamma - 1) * besselJ(1, x) + sum - besselJ(0, x) / x);
 }
 
-/** All orders that matter. For a tiny x, orders from 2 on are negligible. */
+/** All significant orders. For tiny x, orders 2 and above are negligible. */
 function ordersFor(x: number): Float64Array {
   return x < 1e-8 ? new Float64Array(0) : downwards(x, 2);
 }

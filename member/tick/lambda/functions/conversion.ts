@@ -75,7 +75,7 @@ export function humanBytesOfFloat(value: number): string {
   return humanBytes(value >= 2 ** 63 && value < 2 ** 64 ? BigInt(value) : intFromFloat(value));
 }
 
-/** Rounds to a whole number like `%.0f`. A half is rounded to the nearest even number. */
+/** Rounds to a whole number like `%.0f`. Ties round to even. */
 function roundHalfEven(value: number): string {
   const floor = Math.floor(value);
   const rest = value - floor;

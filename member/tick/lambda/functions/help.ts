@@ -1,4 +1,4 @@
-/** For editors: what each function of lambda expressions does. */
+/** Editor help for each function available in lambda expressions. */
 import type { HelpTable } from '../../../base/help.ts';
 
 const maths: HelpTable = {

@@ -1,4 +1,4 @@
-/** The function library of 1.5.4: names, signatures, calculations, and errors for invalid arguments. */
+/** 1.5.4's function library: names, signatures, implementations, and errors for invalid arguments. */
 import { formatFloatPlain } from '../../../base/plain-float.ts';
 import type { Pattern } from '../../text/pattern.ts';
 import { utf8Length } from '../../../base/utf8.ts';
@@ -24,8 +24,8 @@ export interface Signature {
 export interface FunctionDefinition {
   readonly signatures: readonly Signature[];
   /**
-   * Returns the error for arguments that no signature accepts. Most such calls are refused earlier, with a different
-   * message, when types are checked. Undefined means that the call still works, and uses the last signature.
+   * Returns the error for arguments that match no signature. Type checking rejects most such calls earlier, with a
+   * different message. Undefined means that the call still works and uses the last signature.
    */
   refuse(types: readonly ValueType[]): string | undefined;
 }
@@ -196,12 +196,12 @@ defineText('regexReplace', ['regex', 'string', 'string'], 'string', (pattern: Pa
   pattern.replaceAll(source, by),
 );
 
-/** The time whose parts are read. All calls share this object, because creating one for each point would be slow. */
+/** A scratch date for reading time components. All calls share it, because creating one per point would be slow. */
 const local = new Date(0);
 
 function defineTime(name: string, part: () => number): void {
   const ofSeconds = (seconds: number, context: KernelContext): number => {
-    // With the zone's offset added, the parts in UTC are those of the local time.
+    // Once the zone offset is added, the UTC components give the local time.
     local.setTime((seconds + context.zone(seconds)) * 1000);
     return part();
   };

@@ -20,8 +20,8 @@ const ordinals = ['first', 'second', 'third', 'fourth'];
 const numbers = ['zero', 'one', 'two', 'three', 'four'];
 
 /**
- * For functions whose arguments each accept only one type. `style` says where the message contains the function's name
- * and the argument's position.
+ * For functions whose arguments each accept only one type. `style` determines where the function name and argument
+ * position appear in the message.
  */
 export function refusePositions(
   name: string,
@@ -30,7 +30,7 @@ export function refusePositions(
 ): (types: readonly ValueType[]) => string {
   const isText = style.startsWith('as');
   return (types) => {
-    // pow10 says that it needs two arguments although it takes one.
+    // pow10's error message says it needs two arguments, although it takes one.
     const wanted = args.length === 1 && args[0] === 'int' ? 2 : args.length;
     if (types.length !== args.length)
       return `${name} expects exactly ${numbers[wanted]} argument${wanted === 1 ? '' : 's'}`;

@@ -1,7 +1,7 @@
-/** The functions that remember earlier values. */
+/** The stateful functions, which remember earlier values. */
 import type { KernelContext } from '../kernel.ts';
 
-/** How often the function has been called, including this call. */
+/** How many times the function has been called, including this call. */
 export function count({ state }: KernelContext): number {
   state.count += 1;
   return state.count;

@@ -3,7 +3,7 @@
  */
 
 const sqrtPi = Math.sqrt(Math.PI);
-/** Above this value the continued fraction of erfc converges quickly. Below it, the series of erf does. */
+/** Above this value the continued fraction for erfc converges quickly. Below it, the series for erf does. */
 const erfBoundary = 2;
 
 export function erf(x: number): number {
@@ -51,7 +51,7 @@ export function gamma(x: number): number {
   let sum = lanczos[0] ?? 0;
   for (let i = 1; i < lanczos.length; i++) sum += (lanczos[i] ?? 0) / (x - 1 + i);
   const base = x + 6.5;
-  // Multiplies twice by the power with half the exponent. The full power could overflow even if the product does not.
+  // Applies the power in two halves, because the full power could overflow even if the product does not.
   const half = base ** ((x - 0.5) / 2);
   return Math.sqrt(2 * Math.PI) * half * Math.exp(-base) * half * sum;
 }
@@ -76,7 +76,7 @@ export function frexp(x: number): readonly [number, number] {
   const scaled = isTiny ? x * 2 ** 52 : x;
   let exponent = Math.max(-1023, Math.floor(Math.log2(Math.abs(scaled))) + 1);
   let fraction = scaled * 2 ** -exponent;
-  // log2 may be wrong by one near a power of two.
+  // log2 may be off by one near a power of two.
   while (Math.abs(fraction) < 0.5) {
     fraction *= 2;
     exponent--;
@@ -130,7 +130,9 @@ export function min(x: number, y: number): number {
   return x === -Infinity || y === -Infinity ? -Infinity : Math.min(x, y);
 }
 
-/** For the whole part of y, repeatedly squares the fraction of x, as Go does, so that the last digits are the same. */
+/**
+ * Handles the integer part of y by repeatedly squaring the mantissa of x, as Go does, so that the last digits match.
+ */
 export function pow(x: number, y: number): number {
   if (y === 0 || x === 1) return 1;
   if (x === -1 && Math.abs(y) === Infinity) return 1;

@@ -6,7 +6,7 @@ import { decodeUtf8, encodeUtf8, isAscii } from '../../text/utf8.ts';
 /** Work units charged for each character that is processed separately, and for each replacement (see `spend`). */
 const characterWork = 50;
 
-/** The number of non-overlapping matches. For an empty part, it is one more than the number of characters. */
+/** The number of non-overlapping matches. If `part` is empty, returns the number of characters plus one. */
 export function count(text: string, part: string): number {
   if (part === '') return Array.from(text).length + 1;
   let found = 0;
@@ -115,7 +115,7 @@ export function trimSuffix(text: string, suffix: string): string {
   return suffix !== '' && text.endsWith(suffix) ? text.slice(0, -suffix.length) : text;
 }
 
-/** Converts each character separately, so that no character becomes two. */
+/** Converts each character separately, so that none expands to two characters. */
 export function toUpper(text: string): string {
   return isAscii(text) ? text.toUpperCase() : Array.from(text, upperOf).join('');
 }
@@ -128,7 +128,7 @@ function upperOf(character: string): string {
   const upper = character.toUpperCase();
   if (upper.length <= character.length || Array.from(upper).length === 1) return upper;
   const code = character.codePointAt(0) ?? 0;
-  // Greek letters with an iota below have their own capital, which JavaScript writes as two letters.
+  // Greek letters with an iota subscript have their own capital form, but JavaScript expands them to two letters.
   if (code === 0x1fb3 || code === 0x1fc3 || code === 0x1ff3) return String.fromCodePoint(code + 9);
   if (code >= 0x1f80 && code <= 0x1faf && code % 16 < 8) return String.fromCodePoint(code + 8);
   return character;
