@@ -18,6 +18,8 @@ export const channelOptions: ChannelOptions = {
   'grpc.initial_reconnect_backoff_ms': 100,
   'grpc.min_reconnect_backoff_ms': 100,
   'grpc.max_reconnect_backoff_ms': 500,
+  // A replaced machine may have a new IP address. By default, gRPC keeps trying the old one for 30 s.
+  'grpc.dns_min_time_between_resolutions_ms': 2_000,
   // gRPC must not retry calls, because the member itself decides which ones to retry.
   'grpc.enable_retries': 0,
   'grpc.enable_http_proxy': 0,

@@ -1,5 +1,6 @@
 import { generateKeyPairSync } from 'node:crypto';
-import { expect, test } from 'vitest';
+import dns from 'node:dns';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { seededRandom } from '../../base/random.ts';
 import { rpcPortContract, type RpcPair } from '../../daemon/compose/rpc-port.contract.ts';
 import { until } from '../testing/until.ts';
@@ -61,4 +62,22 @@ test("members with the user's certificates refuse members without them or with c
       expect(end).toMatchObject({ ok: false });
     }
   await Promise.all(services.map(close));
+});
+
+test('reaches a member soon after its name gets a new address', { timeout: 30_000 }, async () => {
+  const [caller, callee] = [await open(), await open()];
+  // gRPC asks for a list of addresses, but the spy has the type of the overload that returns one.
+  const lookup = vi.spyOn(dns.promises, 'lookup').mockResolvedValue([{ address: '::1', family: 6 }] as never);
+  onTestFinished(async () => {
+    lookup.mockRestore();
+    await Promise.all([close(caller), close(callee)]);
+  });
+  let hasArrived = false;
+  callee.calls.serve(() => void (hasArrived = true), { keys: () => [], joinSecret: '' });
+  const request = { service: 'cluster', message: { kind: 'probe' } } as const;
+  const probe = { address: `moved.test:${callee.port}`, request, credentials: null, timeoutMs: 2_000 };
+  const call = () => new Promise((resolve) => caller.calls.call(probe, resolve));
+  expect(await call()).toMatchObject({ ok: false });
+  lookup.mockResolvedValue([{ address: '127.0.0.1', family: 4 }] as never);
+  await until(call, () => hasArrived, 15_000);
 });
