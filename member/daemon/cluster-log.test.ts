@@ -1,7 +1,7 @@
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
-import type { Observation } from '../base/observation.ts';
+import type { MemberStatus, Observation } from '../base/observation.ts';
 import { memberId } from '../base/ids.ts';
 import type { LogEvent } from '../shell/log/log-event.ts';
 import { createLog } from '../shell/log/log.ts';
@@ -17,7 +17,10 @@ const event = { topic: 'cpu', event: 'host=a', level: 'CRITICAL', eventTime: '20
 const takeover: Observation = { kind: 'owner-took-over', ...event, rank: 1, waitedMs: 10_000, silent: ['b'] };
 
 /** The log lines for member a's observations, without timestamps. */
-function told(): { readonly tell: (observation: Observation) => void; readonly lines: string[] } {
+function told(other: { status: MemberStatus } = { status: 'dead' }): {
+  readonly tell: (observation: Observation) => void;
+  readonly lines: string[];
+} {
   const lines: string[] = [];
   const log = createLog({
     sink: { write: () => undefined, close: () => Promise.resolve() },
@@ -33,7 +36,7 @@ function told(): { readonly tell: (observation: Observation) => void; readonly l
       ),
   );
   let tell: (observation: Observation) => void = () => undefined;
-  const member = (id: string, status: 'alive' | 'dead') => ({
+  const member = (id: string, status: MemberStatus) => ({
     id,
     gossip: `${id}:9090`,
     rpc: `${id}:9091`,
@@ -56,7 +59,7 @@ function told(): { readonly tell: (observation: Observation) => void; readonly l
     state: 'initialized' as const,
     'cluster-id': 'c',
     'member-id': 'a',
-    members: [member('a', 'alive'), member('b', 'dead')],
+    members: [member('a', 'alive'), member('b', other.status)],
   });
   const clusterLog = new ClusterLog({ memberId: memberId('a'), clusterView, observations }, log);
   onTestFinished(() => clusterLog.dispose());
@@ -77,6 +80,15 @@ test('a burst of takeovers gives one line at once, then one per minute with a co
     'lvl=info msg="again: took over an alert" reason="b:9091 is dead" count=499',
     'lvl=info msg="again: took over an alert" reason="b:9091 is dead" count=1',
   ]);
+});
+
+test('gives the new reason when a member dies soon after a restart', () => {
+  const other: { status: MemberStatus } = { status: 'left' };
+  const { tell, lines } = told(other);
+  tell(takeover);
+  other.status = 'dead';
+  tell(takeover);
+  expect(lines).toEqual([expect.stringContaining('b:9091 has stopped'), expect.stringContaining('b:9091 is dead')]);
 });
 
 test('logs a second delivery with its cause, and a lost alert as an error', () => {

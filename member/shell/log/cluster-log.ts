@@ -74,7 +74,7 @@ export class ClusterLog {
       case 'member-removed':
         return this.#memberChanged(observation, 'was removed from the cluster');
       case 'owner-took-over':
-        return this.#burst(`took over ${observation.silent.join()}`, () => this.#tookOver(observation));
+        return this.#tookOver(observation);
       case 'delivered-twice':
         return this.#burst(`twice ${observation.cause}`, () => this.#twice(observation));
       case 'publications-dropped': {
@@ -135,17 +135,21 @@ export class ClusterLog {
     );
   }
 
-  #tookOver({ silent, waitedMs, topic, event }: Of<'owner-took-over'>): Line {
-    const reasons = silent.map((id) => {
-      const status = this.#statusOf(id);
-      return `${this.#name(id)} ${status === 'left' ? 'has stopped' : `is ${status}`}`;
-    });
-    return info(
-      'took over an alert',
-      ['reason', reasons.join(', ')],
-      ['topic', topic],
-      ['event', event],
-      ['waited', duration(waitedMs)],
+  #tookOver({ silent, waitedMs, topic, event }: Of<'owner-took-over'>): void {
+    const reason = silent
+      .map((id) => {
+        const status = this.#statusOf(id);
+        return `${this.#name(id)} ${status === 'left' ? 'has stopped' : `is ${status}`}`;
+      })
+      .join(', ');
+    this.#burst(`took over ${reason}`, () =>
+      info(
+        'took over an alert',
+        ['reason', reason],
+        ['topic', topic],
+        ['event', event],
+        ['waited', duration(waitedMs)],
+      ),
     );
   }
 
