@@ -26,7 +26,7 @@ export function handleStreamOutcome(state: GossipState, outcome: StreamOutcome |
     const { stream, from, reading } = outcome;
     const refusal = reading.kind === 'message' ? handleRequest(state, stream, from, reading.message) : reading.reason;
     if (reading.kind === 'rejected' && reading.isAnswered) {
-      answerStream(state, stream, writeStreamMessage({ kind: 'error', text: errorText(reading.reason) }));
+      answerStream(state, stream, writeStreamMessage({ kind: 'error', text: rejectionText(reading.reason) }));
     }
     if (refusal !== null) observeRejection(state, from, refusal);
     closeStream(state, stream);
@@ -96,7 +96,7 @@ function concludeRequest(state: GossipState, to: Endpoint, purpose: StreamPurpos
 }
 
 /** Uses the library's error text where there is one, because operators search for it. */
-function errorText(reason: RejectReason): string {
+function rejectionText(reason: RejectReason): string {
   switch (reason) {
     case 'no-key':
       return 'remote state is encrypted and encryption is not configured';
