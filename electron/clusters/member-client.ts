@@ -99,14 +99,22 @@ export class MemberClient {
     return this.call(`/tasks/${id}`, { method: 'DELETE' });
   }
 
-  /** Creates the handler, or updates the options of the existing one. */
-  async setHandler(topic: string, handler: HandlerDefinition): Promise<Result<unknown, string>> {
+  /** Creates the handler. If it exists already, only its URL is changed, to the one that `newUrl` returns. */
+  async defineMissingHandler(
+    topic: string,
+    handler: HandlerDefinition,
+    newUrl: (url: string) => string,
+  ): Promise<Result<unknown, string>> {
     const path = `/alerts/topics/${encodeURIComponent(topic)}/handlers`;
     const known = await this.call(`${path}/${handler.id}`, {});
-    if (known.ok && JSON.stringify(optionsOf(known.value)) === JSON.stringify(handler.options)) return known;
-    const made = await (known.ok
-      ? this.call(`${path}/${handler.id}`, { method: 'PUT', json: handler })
-      : this.call(path, { method: 'POST', json: handler }));
+    const old = known.ok ? handlerWithUrl.safeParse(known.value).data : undefined;
+    if (known.ok && (old === undefined || newUrl(old.options.url) === old.options.url)) return known;
+    const made = await (old === undefined
+      ? this.call(path, { method: 'POST', json: handler })
+      : this.call(`${path}/${handler.id}`, {
+          method: 'PUT',
+          json: { ...old, options: { ...old.options, url: newUrl(old.options.url) } },
+        }));
     return made.ok ? made : err(`handler ${handler.id} of ${topic}: ${made.error}`);
   }
 
@@ -150,6 +158,9 @@ export class MemberClient {
   }
 }
 
-function optionsOf(handler: unknown): unknown {
-  return typeof handler === 'object' && handler !== null && 'options' in handler ? handler.options : null;
-}
+const handlerWithUrl = z.object({
+  id: z.string(),
+  kind: z.string(),
+  match: z.string().default(''),
+  options: z.looseObject({ url: z.string() }),
+});

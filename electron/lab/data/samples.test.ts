@@ -1,0 +1,33 @@
+import { fileURLToPath } from 'node:url';
+import { expect, test, vi } from 'vitest';
+import { ok } from '../../../member/base/result.ts';
+import { jsonCall } from '../../clusters/http-call.ts';
+import { MemberClient } from '../../clusters/member-client.ts';
+import { defineHandlers, readSamples } from './samples.ts';
+
+vi.mock('../../clusters/http-call.ts');
+
+/** What a starting lab sends to a member that already has this version of the sample handler. */
+async function changesTo(handler: object): Promise<unknown[]> {
+  const client = new MemberClient('http://127.0.0.1:9');
+  const request = vi.mocked(jsonCall).mockReset().mockResolvedValue(ok(handler));
+  const samples = await readSamples(
+    fileURLToPath(new URL('../../../resources', import.meta.url)),
+    'http://127.0.0.1:2',
+  );
+  expect(await defineHandlers(samples, client)).toEqual(ok(undefined));
+  return request.mock.calls.flatMap(([, call]) => call?.json ?? []);
+}
+
+const edited = (url: string) => ({ id: 'inbox', kind: 'post', match: 'changed()', options: { url, timeout: 5 } });
+
+test("keeps the user's changes to the sample handler", async () => {
+  expect(await changesTo(edited('http://127.0.0.1:8080/mine'))).toEqual([]);
+  expect(await changesTo({ id: 'inbox', kind: 'slack', options: null })).toEqual([]);
+});
+
+test('changes only the port when the inbox has moved', async () => {
+  expect(await changesTo(edited('http://127.0.0.1:1/t/cpu-alerts'))).toEqual([
+    edited('http://127.0.0.1:2/t/cpu-alerts'),
+  ]);
+});
