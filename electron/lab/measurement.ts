@@ -54,30 +54,36 @@ export async function measure(running: RunningLab, order: MeasureOrder): Promise
       'a lab with one member cannot be measured, because no other member would notice the crash',
     );
   const old = new Map<string, string>();
-  const restore = async (): Promise<Result<void, LabError>> => {
-    for (const [name, text] of old) {
-      const applied = await applyConfig(running, name, text);
-      if (!applied.ok) return applied;
-    }
-    return ok(undefined);
-  };
+  const applied = await applySettings(running, order.settings, old);
+  const measured = applied.ok ? await measureNow(running) : applied;
+  if (measured.ok) await keep(plan, measured.value);
+  if (order.keep && measured.ok) return measured;
+  const stuck: string[] = [];
+  for (const [name, text] of old) {
+    const restored = await applyConfig(running, name, text);
+    if (!restored.ok) stuck.push(`${name} still has the new settings: ${restored.error.message}`);
+  }
+  if (stuck.length === 0) return measured;
+  return failure('member-failed', [...(measured.ok ? [] : [measured.error.message]), ...stuck].join('; '));
+}
+
+/** Stops at the first member that fails. Adds the previous file of each changed member to `old`. */
+async function applySettings(
+  running: RunningLab,
+  settings: readonly TomlChange[],
+  old: Map<string, string>,
+): Promise<Result<void, LabError>> {
+  const { plan } = running.context;
   for (const { name } of plan.members) {
     const config = await readConfig(plan, running, name);
     if (!config.ok) return config;
-    const text = order.settings.reduce(withTomlChange, config.value.file);
+    const text = settings.reduce(withTomlChange, config.value.file);
     if (text === config.value.file) continue;
     const applied = await applyConfig(running, name, text);
-    if (!applied.ok) {
-      await restore();
-      return applied;
-    }
+    if (!applied.ok) return applied;
     old.set(name, config.value.file);
   }
-  const measured = await measureNow(running);
-  if (measured.ok) await keep(plan, measured.value);
-  if (order.keep && measured.ok) return measured;
-  const restored = await restore();
-  return restored.ok ? measured : restored;
+  return ok(undefined);
 }
 
 async function measureNow(running: RunningLab): Promise<Result<Measurement, LabError>> {

@@ -1,6 +1,6 @@
 import { act, cleanup, renderHook } from '@testing-library/react';
 import { afterEach, expect, test } from 'vitest';
-import { draftSaved, useDraft } from './drafts.ts';
+import { changeDraft, draftSaved, useDraft } from './drafts.ts';
 
 afterEach(cleanup);
 
@@ -37,4 +37,11 @@ test('a draft ends once it has been accepted, and survives a file that is taken 
   rerender({ saved: 'two' });
   rerender({ saved: 'three' });
   expect(result.current).toMatchObject({ text: 'three', isOutdated: false });
+});
+
+test('a change from another screen keeps what the user has typed', () => {
+  const { result } = renderHook(() => useDraft('mem', 'one'));
+  act(() => result.current.edit('one two'));
+  act(() => changeDraft('mem', 'one', (text) => `${text} three`));
+  expect(result.current.text).toBe('one two three');
 });

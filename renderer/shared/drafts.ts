@@ -44,9 +44,10 @@ export function useDraft(name: string, saved: string): DraftState {
   };
 }
 
-/** Saves a draft for a screen that is not currently shown. */
-export function keepDraft(name: string, text: string, saved: string): void {
-  keep(keyOf(session.getState().cluster, name), text, saved);
+/** Edits the draft on a screen that is not currently shown. Starts from `saved` if there is no draft yet. */
+export function changeDraft(name: string, saved: string, change: (text: string) => string): void {
+  const key = keyOf(session.getState().cluster, name);
+  keep(key, change(drafts.getState()[key]?.text ?? saved), saved);
 }
 
 /**

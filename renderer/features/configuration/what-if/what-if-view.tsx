@@ -6,7 +6,7 @@ import { measureCommand } from '../../../../electron/contract/config-command.ts'
 import { withTomlChange, type TomlChange } from '../../../../member/base/toml-text.ts';
 import { readAgain } from '../../../shared/api/read-again.ts';
 import { configFile, useConfigs } from '../../../shared/api/use-configs.ts';
-import { keepDraft } from '../../../shared/drafts.ts';
+import { changeDraft } from '../../../shared/drafts.ts';
 import { useFrame } from '../../../shared/frame-context.tsx';
 import { useCanChange, useHost, useLab } from '../../../shared/lab-context.tsx';
 import { LoadingColumns } from '../../../shared/loading-columns.tsx';
@@ -52,7 +52,7 @@ export default function WhatIfView(): ReactElement {
     );
   const putIntoFiles = (changes: readonly TomlChange[]): void => {
     for (const [name, { value }] of configs)
-      if (value !== null) keepDraft(configFile(name), changes.reduce(withTomlChange, value.file), value.file);
+      if (value !== null) changeDraft(configFile(name), value.file, (text) => changes.reduce(withTomlChange, text));
     goTo('configuration', 'file');
   };
   return <WhatIf running={running} members={members.length} onPut={putIntoFiles} />;
@@ -176,7 +176,6 @@ function useMeasurements(): {
       showNote({
         title,
         original: answer.error.message,
-        text: 'The members are using their old settings again.',
         tone: 'bad',
       });
     },
