@@ -1,5 +1,5 @@
-import { screen, within } from '@testing-library/react';
-import { expect, test } from 'vitest';
+import { fireEvent, screen, within } from '@testing-library/react';
+import { expect, test, vi } from 'vitest';
 // The window loads this view only when it is first opened. Importing it here makes it open at once.
 import './differences-view.tsx';
 import { present } from '../../../member/base/assert.ts';
@@ -41,6 +41,7 @@ test('one click brings the member in line, with the restart last, and without th
     'kapacitor-lab align kapacitor-3 --like kapacitor-1 --only template/host_threshold',
     'kapacitor-lab align kapacitor-3 --like kapacitor-1 --only option/logging.level --only option/smtp.password',
   ]);
+  expect(screen.getByText('Applied 3 of 4 changes to kapacitor-3.')).toBeTruthy();
   await lab.user.click(screen.getByRole('checkbox', { name: 'Define deadman_hosts' }));
   await lab.user.click(screen.getByRole('button', { name: 'Bring kapacitor-3 in line' }));
   await lab.pass(200);
@@ -58,4 +59,13 @@ test('a secret that differs is shown only on request', async () => {
   const [first] = within(difference).getAllByRole('button', { name: 'Show the secret' });
   await lab.user.click(present(first, 'there are no dots'));
   expect(difference.textContent).toContain('swordfish');
+});
+
+test('does not call all members equal if one could not be read', async () => {
+  const lab = await differences();
+  const value = { items: [], equalOptions: 9, unread: [{ member: 'kapacitor-3', reason: 'it is down' }] };
+  vi.spyOn(lab.host.bridge, 'request').mockResolvedValueOnce({ ok: true, value });
+  fireEvent.click(screen.getByRole('button', { name: 'Compare again' }));
+  await lab.pass(200);
+  expect(screen.getByText('Some members could not be compared')).toBeTruthy();
 });

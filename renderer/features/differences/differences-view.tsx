@@ -6,6 +6,7 @@ import { useFrame } from '../../shared/frame-context.tsx';
 import { useCanChange, useHost, useIsLab } from '../../shared/lab-context.tsx';
 import { LoadingColumns } from '../../shared/loading-columns.tsx';
 import { Fact, ScreenHeader } from '../../shared/screen-header.tsx';
+import { counted } from '../../state/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { ButtonMenu } from '../../ui/menu.tsx';
 import { classes } from '../../ui/class-names.ts';
@@ -64,7 +65,9 @@ function Body({
   const readable = members.filter((member) => comparison.unread.every((unread) => unread.member !== member));
   const [chosen, setChosen] = useState<Choice | null>(null);
   const choice = choiceFor(rows, readable);
-  const target = choice === null ? null : (chosen ?? choice);
+  // Once the chosen member is in line, the next one that differs is offered.
+  const isChosenOpen = chosen !== null && stepsFor(rows, chosen, isLab).length > 0;
+  const target = choice !== null && isChosenOpen ? chosen : choice;
   const steps = useMemo(() => (target === null ? [] : stepsFor(rows, target, isLab)), [rows, target, isLab]);
   const align = useAlign(compared.again);
   const different = rows.filter(({ isDifferent }) => isDifferent);
@@ -90,7 +93,7 @@ function Body({
         title="Tasks"
         counts={{ differences: different.length }}
         facts={
-          target !== null && (
+          different.length > 0 && (
             <Fact>{`${different.length} ${different.length === 1 ? 'item differs' : 'items differ'}`}</Fact>
           )
         }
@@ -125,12 +128,14 @@ function Body({
               onSpread={(like) => void align.spread(row, readable, like)}
             />
           )}
-          {target === null ? (
-            <EmptyPanel icon={Equal} title="All members are equal">
-              {`${rows.length + comparison.equalOptions} items compared.`}
+          {target !== null && <StepList choice={target} steps={steps} align={align} />}
+          {different.length === 0 && (
+            <EmptyPanel
+              icon={Equal}
+              title={comparison.unread.length === 0 ? 'All members are equal' : 'Some members could not be compared'}
+            >
+              {`No differences in ${rows.length + comparison.equalOptions} items on ${counted(readable.length, 'member')}.`}
             </EmptyPanel>
-          ) : (
-            <StepList choice={target} steps={steps} align={align} />
           )}
         </div>
       </div>

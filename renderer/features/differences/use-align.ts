@@ -83,7 +83,11 @@ export function useAlign(compareAgain: () => Promise<void>): Align {
         failed = error;
         if (failed !== null) break;
       }
-      if (failed === null) showNote({ title: `${member} is in line with ${like}.`, icon: Equal, durationMs: 4_000 });
+      const title =
+        wanted.length === steps.length
+          ? `${member} is in line with ${like}.`
+          : `Applied ${wanted.length} of ${steps.length} changes to ${member}.`;
+      if (failed === null) showNote({ title, icon: Equal, durationMs: 4_000 });
       readAgain();
       await compareAgain();
       setRunning(false);
