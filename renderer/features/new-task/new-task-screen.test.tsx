@@ -2,7 +2,8 @@ import { act, fireEvent, screen } from '@testing-library/react';
 import { beforeEach, expect, test } from 'vitest';
 // The window loads this screen only when it is first opened. Importing it here makes it open at once.
 import './new-task-screen.tsx';
-import { changeNewTask, discardNewTask, openNewTask } from '../../shared/rules/new-task.ts';
+import type { ListedTask } from '../../shared/api/tasks.ts';
+import { changeNewTask, discardNewTask, openNewTask, openVariables } from '../../shared/rules/new-task.ts';
 import { renderLab, type RenderedLab } from '../../testing/render-lab.tsx';
 
 // Discards the draft of the previous test.
@@ -130,4 +131,31 @@ test('a task can begin with an empty script', async () => {
   fireEvent.click(define);
   await lab.pass(500);
   expect(lab.host.cluster.state.commands.at(-1)?.line).toContain('define mine -tick mine.tick -dbrp telegraf.autogen');
+});
+
+// The form reads no other parts of a task.
+const fromTemplate = {
+  id: 'idle',
+  vars: {},
+  dbrps: [
+    { db: 'a', rp: 'x' },
+    { db: 'b', rp: 'y' },
+  ],
+} as ListedTask;
+
+test("keeps all of a task's databases when its variables are changed", async () => {
+  const lab = await renderLab('topology');
+  act(() => openVariables(fromTemplate, 'host_threshold'));
+  await lab.pass(500);
+  expect(document.body.textContent).toContain('-dbrp a.x -dbrp b.y');
+});
+
+test('restores an unfinished task that an existing one has replaced', async () => {
+  const lab = await newTask();
+  type('spinbutton', 'warning threshold', '33');
+  act(() => openVariables(fromTemplate, 'host_threshold'));
+  await lab.pass(100);
+  fireEvent.click(screen.getByText('Undo'));
+  await lab.pass(100);
+  expect(script()).toContain('var warn = 33.0');
 });

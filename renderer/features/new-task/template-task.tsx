@@ -19,7 +19,7 @@ import { SelectField, TextField } from '../../ui/fields.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { EmptyPanel, ErrorPanel, LoadingPanel } from '../../ui/panels.tsx';
 import { TaskHead, useNameProblem } from './task-head.tsx';
-import { exampleOf, templateRows, type TemplateRow } from '../../shared/rules/template-vars.ts';
+import { exampleOf, templateRows, varsToSend, type TemplateRow } from '../../shared/rules/template-vars.ts';
 
 const nothing: TaskContent = { id: '', script: '', templateId: '', dbrps: [], vars: {} };
 
@@ -65,8 +65,8 @@ function TemplateBody({ task, template, templates }: TemplateBodyProps): ReactEl
     id: task.name,
     script: '',
     templateId: template.id,
-    dbrps: hasOwnDbrps(template.script) ? [] : [{ db: task.rule.db, rp: task.rule.rp }],
-    vars: Object.fromEntries(rows.flatMap(({ name, value }) => (value === null ? [] : [[name, value]]))),
+    dbrps: hasOwnDbrps(template.script) ? [] : (task.dbrps ?? [{ db: task.rule.db, rp: task.rule.rp }]),
+    vars: varsToSend(rows, task.changes !== null),
   };
   const isOff = problem !== null || rows.some((row) => row.isMissing || row.error !== null);
   return (

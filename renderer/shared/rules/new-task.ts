@@ -4,6 +4,7 @@
  */
 import { createStore } from 'zustand/vanilla';
 import { useStore } from 'zustand';
+import { showNote } from '../../ui/toasts.tsx';
 import type { ListedTask } from '../api/tasks.ts';
 import { goTo, session, useSession } from '../session.ts';
 import { freshRule, type Rule } from './rule.ts';
@@ -28,6 +29,8 @@ export interface NewTask {
   readonly template: string;
   /** What the user has typed for the template's variables. All others have their defaults. */
   readonly values: Readonly<Record<string, string>>;
+  /** The databases of an existing task that uses a template. Null for a new task. */
+  readonly dbrps: ListedTask['dbrps'] | null;
 }
 
 const drafts = createStore<Readonly<Record<string, NewTask>>>(() => ({}));
@@ -43,6 +46,7 @@ const freshTask: NewTask = {
   own: '',
   template: '',
   values: {},
+  dbrps: null,
 };
 
 /** Null if the user is not creating a task. */
@@ -66,23 +70,23 @@ export function isRule(script: string): boolean {
 export function openAsForm({ id, script }: { readonly id: string; readonly script: string }): void {
   const rule = ruleOf(script, freshRule);
   if (rule === null) return;
-  discardNewTask();
-  openNewTask({ name: id, changes: id, rule, script });
+  replaceDraft({ name: id, changes: id, rule, script });
 }
 
 /** Opens the variables of a task that was created from a template. */
 export function openVariables({ id, vars, dbrps }: ListedTask, template: string): void {
-  const [{ db, rp } = freshRule] = dbrps;
   const values = Object.entries(vars ?? {}).map(([name, variable]) => [name, textOf(variable)] as const);
-  discardNewTask();
-  openNewTask({
-    from: 'template',
-    name: id,
-    changes: id,
-    template,
-    values: Object.fromEntries(values),
-    rule: { ...freshRule, db, rp },
-  });
+  replaceDraft({ from: 'template', name: id, changes: id, template, values: Object.fromEntries(values), dbrps });
+}
+
+/** A cluster has only one draft, so the user can get the previous one back. */
+function replaceDraft(part: Partial<NewTask>): void {
+  const { cluster } = session.getState();
+  const before = drafts.getState()[cluster];
+  openNewTask({ ...freshTask, ...part });
+  if (before === undefined) return;
+  const undo = (): void => drafts.setState({ [cluster]: { ...before, isShown: true } });
+  showNote({ title: 'This task has replaced your unfinished one.', actions: [{ label: 'Undo', run: undo }] });
 }
 
 export function changeNewTask(part: Partial<NewTask>): void {

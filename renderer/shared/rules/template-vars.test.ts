@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { templateRows } from './template-vars.ts';
+import { templateRows, varsToSend } from './template-vars.ts';
 
 const template = {
   script: `// Measurement to watch
@@ -68,4 +68,10 @@ test('says what is wrong with a value', () => {
     'Enter a number, such as 10.0.',
     expect.stringMatching(/^parser: /),
   ]);
+});
+
+test('sends a default when all variables of an existing task are reset', () => {
+  const vars = { crit: { type: 'float', value: 10, description: '' } };
+  const rows = templateRows({ script: 'var crit = 10.0', vars }, {});
+  expect([varsToSend(rows, false), varsToSend(rows, true)]).toEqual([{}, vars]);
 });

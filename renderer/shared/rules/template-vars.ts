@@ -37,6 +37,18 @@ export function templateRows(
     .toSorted((a, b) => a.line - b.line);
 }
 
+/**
+ * The variables that differ from their defaults. The API ignores an empty list, so an existing task would keep its old
+ * values. In that case, one default is sent to replace them.
+ */
+export function varsToSend(rows: readonly TemplateRow[], isExisting: boolean): Record<string, ScriptVar> {
+  const changed = rows.flatMap(({ name, value }) => (value === null ? [] : [[name, value] as const]));
+  const [first] = rows;
+  if (changed.length > 0 || !isExisting || first === undefined) return Object.fromEntries(changed);
+  const read = readText(first.type, first.text);
+  return read.ok ? { [first.name]: { type: first.type, value: read.value, description: '' } } : {};
+}
+
 function rowOf(name: string, variable: ScriptVar, typed: string | undefined, line: number): TemplateRow {
   const { type, description } = variable;
   const preset = variable.value === null && type !== 'star' ? null : textOf(variable);
@@ -139,5 +151,5 @@ export function exampleOf(type: string): string {
     regex: 'a pattern, such as ^web-',
     list: 'names, such as host, region',
   };
-  return examples[type] ?? 'a text';
+  return examples[type] ?? 'a string';
 }
