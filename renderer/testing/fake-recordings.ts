@@ -26,7 +26,7 @@ const kept: Readonly<
   Record<string, readonly [member: string, type: 'stream' | 'batch', points: number, lengthMs: number]>
 > = {
   'web-03_runs_hot': ['kapacitor-1', 'stream', 3 * seconds, (seconds - 1) * 1_000],
-  Failover_for_the_talk: ['kapacitor-2', 'stream', 9_000, 300_000],
+  Failover_for_the_talk: ['kapacitor-2', 'stream', 180_000, 300_000],
   'Disk_of_db-01': ['kapacitor-3', 'batch', 10_080, 7 * 86_400_000],
 };
 

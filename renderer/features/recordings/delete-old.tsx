@@ -43,18 +43,18 @@ export function DeleteOld({ recordings }: { readonly recordings: readonly Record
       >
         Delete older than a week
       </Button>
-      {shown !== null && <DeleteDialog recordings={shown} now={now} onClose={() => setShown(null)} />}
+      {shown !== null && <DeleteDialog recordings={shown} onClose={() => setShown(null)} />}
     </div>
   );
 }
 
 interface DeleteDialogProps {
   readonly recordings: readonly Recorded[];
-  readonly now: number;
   readonly onClose: () => void;
 }
 
-function DeleteDialog({ recordings, now, onClose }: DeleteDialogProps): ReactElement {
+export function DeleteDialog({ recordings, onClose }: DeleteDialogProps): ReactElement {
+  const now = useNow(1000);
   const remove = useRemoveAll();
   const what = counted(recordings.length, 'recording');
   return (
@@ -81,9 +81,7 @@ function DeleteDialog({ recordings, now, onClose }: DeleteDialogProps): ReactEle
       }
     >
       <div className="min-h-0 overflow-y-auto px-[22px] pb-4">
-        <p className="mb-3 text-ink-2">
-          This frees {bytes(sizeOf(recordings))}. The recordings can&apos;t be restored.
-        </p>
+        <p className="mb-3 text-ink-2">This frees {bytes(sizeOf(recordings))} and can&apos;t be undone.</p>
         <ul className="grid gap-1.5 rounded-sm bg-sunken p-3 text-xs shadow-line">
           {recordings.map((one) => (
             <li key={`${one.member} ${one.id}`} className="flex gap-3">

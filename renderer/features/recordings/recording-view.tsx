@@ -1,4 +1,4 @@
-import { ChevronDown, FileCode2, Play, Send, Trash2 } from 'lucide-react';
+import { ChevronDown, FileCode2, Play, Send } from 'lucide-react';
 import { useMemo, useState, type KeyboardEvent, type ReactElement } from 'react';
 import { taskList, tasksPath, type ListedTask } from '../../shared/api/tasks.ts';
 import { useMemberApi } from '../../shared/api/member-api.ts';
@@ -9,6 +9,7 @@ import { Sentence } from '../../shared/sentence.tsx';
 import { useSession } from '../../shared/session.ts';
 import { useDraft } from '../../shared/drafts.ts';
 import { OutcomeLine } from '../../shared/try/outcome-line.tsx';
+import { cutNotice, mostPoints } from '../../shared/try/try-data.ts';
 import { trySentence, type TrySentence } from '../../shared/try/try-words.ts';
 import { kapacitorCommand } from '../../state/commands.ts';
 import { clock } from '../../state/words.ts';
@@ -19,10 +20,10 @@ import { EmptyPanel, ErrorPanel, LoadingPanel } from '../../ui/panels.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
 import { showNote } from '../../ui/toasts.tsx';
 import { AlertTable } from './alert-table.tsx';
+import { DeleteRecording } from './delete-recording.tsx';
 import { titleOf, useRecordedFacts, type Recorded } from './recorded.ts';
 import { ReplayChart } from './replay-chart.tsx';
 import { outcomeSentence, singleSentence, type Compared } from './replay-words.ts';
-import { useRemoveRecording } from './use-remove-recording.ts';
 import { usePlayhead, useReplay, type Playhead, type Replayed, type Run, type Speed } from './use-replay.ts';
 import { VersionsPane } from './versions-pane.tsx';
 
@@ -42,7 +43,6 @@ export function RecordingView({ recorded }: { readonly recorded: Recorded }): Re
   const [chosen, setChosen] = useState<Compared | null>(null);
   const shown = { replayed, playedMs: playhead.playedMs, chosen, onChoose: setChosen };
   const canChange = useCanChange();
-  const remove = useRemoveRecording(recorded);
   const onKeyDown = (event: KeyboardEvent): void => {
     const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
     const differences = replayed.rows.filter(({ change }) => change !== 'same');
@@ -81,16 +81,7 @@ export function RecordingView({ recorded }: { readonly recorded: Recorded }): Re
               recorded on {member} at {clock(recorded.at).slice(0, 5)}; a replay sends nothing
             </span>
           )}
-          {canChange && (
-            <Button
-              look="ghost"
-              bare
-              icon={Trash2}
-              className="ml-auto"
-              aria-label={`Delete ${titleOf(id)}`}
-              onClick={remove}
-            />
-          )}
+          {canChange && <DeleteRecording recorded={recorded} />}
         </div>
         {status === 'failed' ? (
           <ErrorPanel
@@ -125,6 +116,7 @@ export function RecordingView({ recorded }: { readonly recorded: Recorded }): Re
             <Outcome replayed={replayed} task={task?.id ?? ''} />
             {facts !== null && (
               <>
+                {facts.points > mostPoints && <p className="px-5 text-xs text-suspect">{cutNotice}</p>}
                 <ReplayChart {...shown} range={facts} />
                 <AlertTable {...shown} from={facts.from} />
               </>

@@ -106,3 +106,14 @@ test('says that nobody is notified if a script fires without a topic or handler'
   );
   discard();
 });
+
+test('says that only a part of a long recording is replayed, and asks before deleting it', async () => {
+  const lab = await recordings();
+  await lab.user.click(screen.getByRole('option', { name: /^Failover for the talk/ }));
+  await lab.pass(600);
+  expect(screen.getByText(/^Only the first 100.000 points/)).toBeTruthy();
+  await lab.user.click(screen.getByRole('button', { name: 'Delete Failover for the talk' }));
+  await lab.pass(100);
+  expect(screen.getByRole('dialog', { name: 'Delete 1 recording?' })).toBeTruthy();
+  expect(lab.host.cluster.state.commands.map(({ line }) => line).join()).not.toContain('delete recordings');
+});

@@ -11,6 +11,7 @@ import { useDraft } from '../../shared/drafts.ts';
 import { hasOwnDbrps } from '../../shared/tasks/task-changes.ts';
 import { useDefine } from '../../shared/tasks/use-define.tsx';
 import { saveTest } from '../../shared/try/save-test.ts';
+import { cutNotice, mostPoints } from '../../shared/try/try-data.ts';
 import { setInspector, useInspectorOpen } from '../../shared/use-inspector.ts';
 import { counted } from '../../state/words.ts';
 import { Button } from '../../ui/button.tsx';
@@ -157,7 +158,7 @@ function useSaveTest({ member, id }: Recorded, task: ListedTask, script: string)
   const api = useMemberApi();
   return async () => {
     const refuse = (original: string): void => showNote({ title: 'No test was saved.', original, tone: 'bad' });
-    const data = await api.read(member, `/recordings/${encodeURIComponent(id)}/data`, recordedData);
+    const data = await api.read(member, `/recordings/${encodeURIComponent(id)}/data?limit=${mostPoints}`, recordedData);
     if (!data.ok) return refuse(data.error.message);
     const { id: name, dbrps, vars } = task;
     const own = hasOwnDbrps(script) ? [] : dbrps;
@@ -166,7 +167,7 @@ function useSaveTest({ member, id }: Recorded, task: ListedTask, script: string)
     if (!saved.ok) return refuse(saved.error);
     showNote({
       title: `Saved as a test that expects ${counted(saved.value.alerts, 'alert')}.`,
-      text: `Run it with kapacitor-lab test ${saved.value.folder}`,
+      text: `${data.value.points > mostPoints ? `${cutNotice} ` : ''}Run it with kapacitor-lab test ${saved.value.folder}`,
       icon: FlaskConical,
     });
   };

@@ -5,6 +5,7 @@ import type { LabBridge } from '../../../electron/contract/bridge.ts';
 import type { HostError } from '../../../electron/contract/requests.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { PreviewWrite } from '../../../member/pipeline/preview/input.ts';
+import { figure } from '../../state/words.ts';
 import type { Dbrp } from '../api/tasks.ts';
 import { memberApi } from '../api/member-api.ts';
 import { useLab } from '../lab-context.tsx';
@@ -19,13 +20,19 @@ export interface TryData {
   readonly writes: readonly PreviewWrite[];
   /** For a batch script: what its queries found, one text for each query. */
   readonly recorded?: readonly string[];
+  /** True if this is only the beginning of a longer recording. */
+  readonly isCut?: boolean;
 }
+
+/** The window runs scripts on at most this many points from a recording. */
+export const mostPoints = 100_000;
+export const cutNotice = `Only the first ${figure(mostPoints)} points of this recording are used.`;
 
 /** How often the data from the last few minutes is read again. */
 const refreshMs = 10_000;
 
 const placedWrites = z.array(z.object({ db: z.string(), rp: z.string(), lines: z.string() }));
-const recordedData = z.object({ writes: placedWrites, queries: z.array(z.string()) });
+const recordedData = z.object({ points: z.number(), writes: placedWrites, queries: z.array(z.string()) });
 
 export async function readTryData(
   bridge: Pick<LabBridge, 'request'>,
@@ -36,11 +43,15 @@ export async function readTryData(
     const answer = await bridge.request('data.recent', { seconds: source.seconds });
     return answer.ok ? ok({ writes: placed(answer.value.writes) }) : err(answer.error);
   }
-  const path = `/recordings/${encodeURIComponent(source.id)}/data`;
+  const path = `/recordings/${encodeURIComponent(source.id)}/data?limit=${mostPoints}`;
   const answer = await memberApi(bridge).read(source.member, path, recordedData);
   if (!answer.ok) return answer;
-  const { writes, queries } = answer.value;
-  return ok({ writes: placed(writes), ...(queries.length === 0 ? {} : { recorded: queries }) });
+  const { points, writes, queries } = answer.value;
+  return ok({
+    writes: placed(writes),
+    isCut: points > mostPoints,
+    ...(queries.length === 0 ? {} : { recorded: queries }),
+  });
 }
 
 /** Joins writes to the same database and retention policy. A few long texts are read faster than many short ones. */

@@ -18,7 +18,7 @@ import { whySilent } from '../tickscript/why-silent.ts';
 import { OutcomeLine } from './outcome-line.tsx';
 import type { Tried } from './run-try.ts';
 import { tryChart } from './try-chart.ts';
-import { useTryData, type TryData, type TryDataState, type TrySource } from './try-data.ts';
+import { cutNotice, useTryData, type TryData, type TryDataState, type TrySource } from './try-data.ts';
 import { TryEvents } from './try-events.tsx';
 import { TryPoints } from './try-points.tsx';
 import { PastedLines, RecordingChoice } from './try-sources.tsx';
@@ -193,6 +193,7 @@ function Remark({
   }, [script, vars, dbrps, outcome, data]);
   return (
     <span className={classes('min-w-0 flex-1', silence?.isFine === false && 'text-suspect')}>
+      {data?.isCut === true && <b className="font-semibold text-suspect">{cutNotice} </b>}
       {silence === null
         ? 'Nothing is sent. The task on the members stays as it is.'
         : `${silence.title} ${silence.text}`}

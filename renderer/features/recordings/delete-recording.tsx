@@ -1,0 +1,49 @@
+import { Trash2 } from 'lucide-react';
+import { useState, type ReactElement } from 'react';
+import { useMemberApi } from '../../shared/api/member-api.ts';
+import { useHost } from '../../shared/lab-context.tsx';
+import { kapacitorCommand } from '../../state/commands.ts';
+import { Button } from '../../ui/button.tsx';
+import { showNote } from '../../ui/toasts.tsx';
+import { DeleteDialog } from './delete-old.tsx';
+import { recordedData, titleOf, type Recorded } from './recorded.ts';
+
+/** A deleted stream recording can be restored for ten seconds, if it has at most this many points. */
+const restorable = 50_000;
+
+/** Deletes a recording and offers Undo. If the recording could not be restored, it asks first. */
+export function DeleteRecording({ recorded }: { readonly recorded: Recorded }): ReactElement {
+  const { member, id, type, status } = recorded;
+  const api = useMemberApi();
+  const target = useHost((host) => host.members.find(({ name }) => name === member));
+  const [isAsking, setAsking] = useState(false);
+  const title = titleOf(id);
+  const restore = async (writes: unknown): Promise<void> => {
+    const command = `curl --data-binary @${id}.json ${target?.api ?? ''}/kapacitor/v1/recordings/points`;
+    const restored = await api.change(member, {
+      method: 'POST',
+      path: '/recordings/points',
+      json: { id, writes },
+      command,
+    });
+    if (!restored.ok) showNote({ title: `${title} was not restored.`, original: restored.error.message, tone: 'bad' });
+  };
+  const remove = async (): Promise<void> => {
+    if (type !== 'stream' || status !== 'finished') return setAsking(true);
+    const path = `/recordings/${encodeURIComponent(id)}`;
+    const data = await api.read(member, `${path}/data?limit=${restorable}`, recordedData);
+    if (!data.ok || data.value.points === 0 || data.value.points > restorable) return setAsking(true);
+    const command = kapacitorCommand(target, 'delete', 'recordings', id);
+    const removed = await api.change(member, { method: 'DELETE', path, command });
+    if (!removed.ok)
+      return showNote({ title: `${title} was not deleted.`, original: removed.error.message, tone: 'bad' });
+    const undo = { label: 'Undo', run: () => void restore(data.value.writes) };
+    showNote({ title: `${title} was deleted.`, icon: Trash2, actions: [undo] });
+  };
+  return (
+    <>
+      <Button look="ghost" bare icon={Trash2} className="ml-auto" aria-label={`Delete ${title}`} onClick={remove} />
+      {isAsking && <DeleteDialog recordings={[recorded]} onClose={() => setAsking(false)} />}
+    </>
+  );
+}
