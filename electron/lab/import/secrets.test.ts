@@ -16,6 +16,9 @@ test.each([
     `.post('http://h/x').header('Authorization', 'Bearer abc')`,
     `.post('http://h/x').header('Authorization', 'removed')`,
   ],
+  [`var password = '''a'b'''`, `var password = '''removed'''`],
+  [`var broker = 'tcp://joe:abc@h:1883'`, `var broker = 'tcp://h:1883'`],
+  [`.exec('curl', '-H', 'Authorization: Bearer abc')`, `.exec('curl', '-H', 'Authorization: Bearer removed')`],
   [`var slack_token = 'xoxb-1'`, `var slack_token = 'removed'`],
   [`.exec('/bin/notify', '--api-key=abc', '-v')`, `.exec('/bin/notify', '--api-key=removed', '-v')`],
   [`.post('https://joe:secret@h/x?token=abc&a=1')`, `.post('https://h/x?token=removed&a=1')`],
@@ -29,6 +32,7 @@ test.each([
 
 test.each([
   `var groupKey = 'host'`,
+  `.token('').channel('#ops')`,
   `|from().where(lambda: "token" == 'abc' AND "key" != 'x')`,
   `.details('see https://grafana.example.com/d/Qw3rtYuIo/linux-server-metrics-v2?var-host={{ index .Tags "host" }}')`,
 ])('leaves a script without secrets unchanged: %s', (script) => {
@@ -41,13 +45,13 @@ test('removes secrets from handler options and task variables, and names what it
       'routing-key': 'k',
       channel: '#ops',
       headers: { 'X-Api-Key': 'k', Accept: 'x' },
-      args: ['--password=x'],
+      args: ['--password=x', '--token', 'x', '-v'],
     }),
   ).toEqual({
     'routing-key': 'removed',
     channel: '#ops',
     headers: { 'X-Api-Key': 'removed', Accept: 'x' },
-    args: ['--password=removed'],
+    args: ['--password=removed', '--token', 'removed', '-v'],
   });
   const vars = { slack_token: { type: 'string', value: 'xoxb' }, field: { type: 'string', value: 'usage' } };
   const task: TaskDefinition = {

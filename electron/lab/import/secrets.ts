@@ -16,15 +16,15 @@ export interface CleanDefinitions {
 
 const placeholder = 'removed';
 const tellingName = new RegExp(`(?:${secretNames})$`, 'i');
-/** `name=value` in a URL, a program argument or a header. */
-const assignment = new RegExp(String.raw`((?:${secretNames})=)([^\s'"&\\]+)`, 'gi');
+/** `name=value` in a URL or a program argument, or a header such as `Authorization: Bearer value`. */
+const assignment = new RegExp(String.raw`((?:${secretNames})=|authorization: *\w+ +)([^\s'"&\\]+)`, 'gi');
 /** In a script: `.token('…')`, `.header('Authorization', '…')`, `var token = '…'`. */
 const scriptValue = new RegExp(
-  String.raw`((?:\b[\w-]*(?:${secretNames})(?:'\s*,|\()\s*|\bvar\s+\w*(?:${secretNames})\s*=\s*)')((?:\\'|[^'])+)(?=')`,
+  String.raw`((?:\b[\w-]*(?:${secretNames})(?:'\s*,|\()\s*|\bvar\s+\w*(?:${secretNames})\s*=\s*)'(?:'')?)((?<=''')[^]*?(?=''')|(?:\\'|[^'])+(?='))`,
   'gi',
 );
 /** URLs, which may contain credentials or secret paths. */
-const url = /https?:\/\/[^\s'"\\]+/gi;
+const url = /\b(?:https?|wss?|tcp|ssl|mqtts?):\/\/[^\s'"\\]+/gi;
 
 export function withoutSecrets(definitions: Definitions): CleanDefinitions {
   const removed: string[] = [];
@@ -84,7 +84,8 @@ class Cleaner {
   }
 
   value(name: string, value: unknown): unknown {
-    if (Array.isArray(value)) return value.map((one) => this.value(name, one));
+    // In a program's arguments, a flag such as `--password` names the value after it.
+    if (Array.isArray(value)) return value.map((one, index) => this.value(secretFlag(value[index - 1]) ?? name, one));
     if (typeof value === 'object' && value !== null) return this.object(value);
     if (typeof value !== 'string' || value === '') return value;
     if (!tellingName.test(name)) return this.text(name, value);
@@ -103,6 +104,10 @@ class Cleaner {
   }
 }
 
+function secretFlag(word: unknown): string | null {
+  return typeof word === 'string' && /^-[\w-]+$/.test(word) && tellingName.test(word) ? word : null;
+}
+
 /** Removes what looks like a secret from any text, such as a log line. */
 export function cleanText(text: string): string {
   return text
@@ -114,7 +119,7 @@ export function cleanText(text: string): string {
 const bearer = /\b((?:bearer|basic|token)\s+)[\w+/=.~-]{8,}/gi;
 
 function withoutSecretParts(text: string): string {
-  const [, scheme = '', authority = '', path = ''] = /^(https?:\/\/)([^/]*)(.*)$/is.exec(text) ?? [];
+  const [, scheme = '', authority = '', path = ''] = /^(\w+:\/\/)([^/]*)(.*)$/is.exec(text) ?? [];
   const cleanPath = path.replace(/[\w-]{16,}/g, (part) => (isKey(part) ? placeholder : part));
   return `${scheme}${authority.replace(/^.*@/, '')}${cleanPath}`;
 }
