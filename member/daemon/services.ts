@@ -70,7 +70,7 @@ import {
   mqttProblem,
   type InfluxClusters,
 } from '../shell/outgoing/outgoing-ports.ts';
-import { keptInflux, keptScaling } from '../shell/outgoing/kept-ports.ts';
+import { keptInflux, keptScaling, keptSideload } from '../shell/outgoing/kept-ports.ts';
 import { openAdmission, type Admitting } from '../shell/users/open-admission.ts';
 import { createEnvironments } from '../shell/tasks/environments.ts';
 import { startRecordings, type Recordings } from './recordings.ts';
@@ -283,7 +283,7 @@ function startTasks(base: Base): Running {
     http: httpPortOf(base),
     influx: keptInflux(base.clusters.port, keeping),
     loopback: { write: (body) => intake.loopBack(body) },
-    sideload: sideloads,
+    sideload: keptSideload(sideloads, keeping),
     autoscale: keptScaling(base.scaling.port, keeping),
     udf: base.udfs,
     server: serverInfo(base),

@@ -45,6 +45,7 @@ test.each([
   ['update the app', aProfile({ profile: 2 })],
   ['engine', aProfile({ engine: '/bin/sh' })],
   ['must be a name such as kapacitor-1', aProfile({ members: [{ name: '../elsewhere' }] })],
+  ['need sample data', aProfile({ data: { source: 'none', paused: true } })],
   ['listed twice', aProfile({ members: [{ name: 'kapacitor-1' }, { name: 'kapacitor-1' }] })],
   ['kapacitor-9 is not one of', aProfile({ templates: [{ id: 't', type: '', script: '', members: ['kapacitor-9'] }] })],
   ['may not set udf.functions', withOption('udf.functions', { run: { prog: '/bin/sh' } })],

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { err, ok } from '../../base/result.ts';
 import type { InfluxPort, InfluxWrite } from '../../pipeline/environment.ts';
 import { createLog } from '../log/log.ts';
-import { keptInflux, keptScaling } from './kept-ports.ts';
+import { keptInflux, keptScaling, keptSideload } from './kept-ports.ts';
 
 const write: InfluxWrite = {
   cluster: 'prod',
@@ -66,4 +66,11 @@ test('a copied task scales nothing, and sees the numbers that it has set', async
   const web = { namespace: 'shop', kind: 'deployments', name: 'web' };
   await new Promise((resolve) => found.value.setReplicas(web, 7, resolve));
   expect(await new Promise((resolve) => found.value.replicas(web, resolve))).toEqual(ok(7));
+});
+
+test('a copied task reads local folders, but no network shares', () => {
+  const port = keptSideload({ open: () => err('opened') }, setting(true).keeping);
+  expect(port.open('file:///etc/kapacitor')).toEqual(err('opened'));
+  for (const url of ['file:////host/share', 'file:///%5Chost/share'])
+    expect(port.open(url)).toEqual(err(expect.stringContaining('network share')));
 });

@@ -2,10 +2,11 @@
  * Used in a lab that runs copies of real tasks. The copies must not affect the systems that the real tasks control. So
  * writes to InfluxDB and changes to the number of replicas are only logged.
  */
-import { ok } from '../../base/result.ts';
+import { err, ok } from '../../base/result.ts';
 import type { InfluxPort } from '../../pipeline/environment.ts';
-import type { AutoscalePort, ScalingCluster } from '../../pipeline/node-ports.ts';
+import type { AutoscalePort, ScalingCluster, SideloadPort } from '../../pipeline/node-ports.ts';
 import type { Logger } from '../log/log.ts';
+import { sourceFolder } from '../sideload/source-folder.ts';
 
 interface Keeping {
   /** Called for each request, because the result may change while tasks run. */
@@ -43,6 +44,19 @@ export function keptScaling(port: AutoscalePort, { isKept, logger }: Keeping): A
       const real = isKept() ? null : port.cluster(system, id);
       if (real !== null) return real;
       return ok(recordingCluster(logger, system));
+    },
+  };
+}
+
+/** On Windows, reading a path such as `//host/share` would log in to that host with the user's credentials. */
+export function keptSideload(port: SideloadPort, { isKept }: Keeping): SideloadPort {
+  return {
+    open(url) {
+      const folder = sourceFolder(url);
+      const isRefused = isKept() && folder.ok && /^\/[/\\?]/.test(folder.value);
+      return isRefused
+        ? err(`imported tasks may not read the network share ${url}; use a local folder`)
+        : port.open(url);
     },
   };
 }
