@@ -9,6 +9,7 @@ import { httpCall } from '../clusters/http-call.ts';
 import { memberState } from '../clusters/member-state.ts';
 import { hasInfluxd, startInfluxd } from '../../member/daemon/testing/influxd-process.ts';
 import { dropSubscriptions, readSubscriptions } from './data/influx-subscriptions.ts';
+import { savePlan } from './folder/lab-files.ts';
 import { apiOf } from './lab-context.ts';
 import { Lab } from './lab.ts';
 import type { PlanOptions } from './plan/plan.ts';
@@ -438,4 +439,12 @@ describe('a lab with fake members', () => {
     expect(await lab.start()).toEqual({ ok: true, value: undefined });
     expect(lab.plan.members).toEqual(ports);
   }, 40_000);
+});
+
+test('choosing other ports keeps the names and settings of a saved lab', async () => {
+  const members = [{ name: 'kapacitor-4', gossip: 1, rpc: 2, api: 3 }];
+  await savePlan({ ...lab.plan, members, redundancy: 5, data: { kind: 'none' } });
+  await lab.replan({}, true);
+  expect(lab.plan).toMatchObject({ members: [{ name: 'kapacitor-4' }], redundancy: 5, data: { kind: 'none' } });
+  expect(lab.plan.members[0]?.api).toBeGreaterThan(19_000);
 });

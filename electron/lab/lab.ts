@@ -28,7 +28,13 @@ import { influxUrl } from './plan/member-config.ts';
 import type { KeptLine } from './processes/log-file.ts';
 import type { FilmListeners } from './folder/film.ts';
 import { type Past, readPast } from './folder/past.ts';
-import { foreignEngineCatchesNothing, foreignEngineSends, type Plan, type PlanOptions } from './plan/plan.ts';
+import {
+  foreignEngineCatchesNothing,
+  foreignEngineSends,
+  withoutPorts,
+  type Plan,
+  type PlanOptions,
+} from './plan/plan.ts';
 import { memberOnFreePorts } from './plan/port-probe.ts';
 import { soundPlan } from './plan/sound-plan.ts';
 import type { Programs } from './processes/programs.ts';
@@ -129,13 +135,8 @@ export class Lab {
     const dir = options.dir ?? this.options.dir;
     const saved = await readPlan(dir);
     if (!saved.ok) return failure('invalid-input', saved.error);
-    // Even with new ports, these two settings must be kept: the lab may still contain copied definitions, and the user
-    // may have redirected its alerts to the inbox.
-    const { keepsAlerts, catchesAlerts } = saved.value ?? {};
-    const wanted = { ...this.options, ...options, keepsAlerts, catchesAlerts };
-    return freshPorts
-      ? this.planAfter(null, { ...wanted, members: wanted.members ?? this.current.members.length })
-      : this.planAfter(saved.value, wanted);
+    const before = freshPorts && saved.value !== null ? withoutPorts(saved.value) : saved.value;
+    return this.planAfter(before, { ...this.options, ...options });
   }
 
   /** Resolves once the lab is running, or with the step that failed. */

@@ -86,6 +86,7 @@ export interface PlanOptions {
 /** Maps a port to a description of the program that uses it ("kafka (pid 2114)", "unknown process"). */
 export type TakenPorts = ReadonlyMap<number, string>;
 
+const noPort = 0;
 const firstMemberPort = 19_090;
 const firstInboxPort = 19_080;
 const firstInfluxPort = 19_060;
@@ -163,6 +164,12 @@ export function removeMember(plan: Plan, name: string): Plan {
   return { ...plan, members: plan.members.filter((member) => member.name !== name) };
 }
 
+/** Pass the result to `makePlan` as the saved plan, to get the same lab with newly chosen ports. */
+export function withoutPorts(plan: Plan): Plan {
+  const members = plan.members.map(({ name }) => ({ name, gossip: noPort, rpc: noPort, api: noPort }));
+  return { ...plan, members, inboxPort: noPort, influx: null };
+}
+
 /** Every port in the plan, and whether it must be free for UDP as well as TCP. */
 export function portsOf(plan: Plan): { port: number; udp: boolean }[] {
   const tcp = (number: number) => ({ port: number, udp: false });
@@ -204,7 +211,7 @@ function portAllocator(saved: Plan | null, taken: TakenPorts) {
       notes.push({ port: number, holder: taken.get(number) ?? 'unknown process', instead });
   };
   const keep = (number: number | undefined, first: number): number => {
-    if (number === undefined) return choose(first);
+    if (number === undefined || number === noPort) return choose(first);
     if (!taken.has(number)) return number;
     const instead = choose(first);
     note(number, instead);
