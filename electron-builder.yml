@@ -24,6 +24,9 @@ linux:
   syncDesktopName: true
   category: Development
   synopsis: Runs a Kapacitor cluster on your computer and shows what happens in it
+appImage:
+  # By default, the desktop entry passes --no-sandbox.
+  executableArgs: []
 mac:
   target: dmg
   category: public.app-category.developer-tools

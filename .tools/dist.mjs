@@ -19,22 +19,24 @@ const release = join(root, 'release');
 const wanted = process.argv.slice(2);
 const makes = (part) => wanted.length === 0 || wanted.includes(part);
 
+/** On Windows, npm and npx are batch files. They need a shell, so their arguments need quotes. */
+function spawn(command, args, options) {
+  const shell = process.platform === 'win32' && /^np[mx]$/.test(command);
+  return spawnSync(command, shell ? args.map((word) => `"${word}"`) : args, { cwd: root, shell, ...options });
+}
+
 function run(command, args) {
-  const { status, error } = spawnSync(command, args, {
-    cwd: root,
-    stdio: 'inherit',
-    shell: process.platform === 'win32',
-  });
+  const { status, error } = spawn(command, args, { stdio: 'inherit' });
   if (error) console.error(`dist: ${command}: ${error.message}`);
   if (status !== 0) process.exit(status ?? 1);
 }
 
 /** The folders of the packages that are needed at run time. */
 function packages() {
-  const listed = spawnSync('npm', ['ls', '--omit=dev', '--all', '--parseable'], { cwd: root, encoding: 'utf8' });
+  const listed = spawn('npm', ['ls', '--omit=dev', '--all', '--parseable'], { encoding: 'utf8' });
   return listed.stdout
     .trim()
-    .split('\n')
+    .split(/\r?\n/)
     .slice(1)
     .map((folder) => relative(root, folder))
     .filter((folder) => existsSync(join(root, folder)));
@@ -66,6 +68,9 @@ function makeServerArchive() {
 
 function makeApp() {
   const builder = ['--yes', '--prefer-offline', 'electron-builder@26.17.0'];
+  // Apple Silicon only runs signed apps. Without a certificate, the app gets an ad hoc signature.
+  if (process.platform === 'darwin' && !process.env.CSC_LINK && !process.env.CSC_NAME)
+    builder.push('-c.mac.identity=-', '-c.mac.hardenedRuntime=false');
   const distribution = process.env.ELECTRON_OVERRIDE_DIST_PATH;
   if (!distribution) return run('npx', [...builder, '--publish', 'never']);
   if (!existsSync(distribution)) {

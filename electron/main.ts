@@ -73,9 +73,10 @@ if (app.requestSingleInstanceLock()) {
     app.setAsDefaultProtocolClient('kapacitor-lab');
     app.setAppUserModelId('dev.kapacitor-lab');
   }
-  app.on('second-instance', (_event, words) => {
-    const film = filmAsked(words);
-    if (film.ok && film.value !== null) running?.host.showFilm(film.value);
+  app.on('second-instance', (_event, words, folder) => {
+    const film = filmAsked(words, { INIT_CWD: folder });
+    if (!film.ok) dialog.showErrorBox('The film cannot be opened', film.error);
+    else if (film.value !== null) running?.host.showFilm(film.value);
     show(linkAsked(words));
   });
   app.on('open-url', (event, url) => {

@@ -78,7 +78,7 @@ export function electronModule(context: Promise<BrowserContext>, endBrowser: () 
     electron,
     order(message) {
       if (message.kind === 'quit') quit();
-      if (message.kind === 'second-instance') events.emit('second-instance', {}, message.words);
+      if (message.kind === 'second-instance') events.emit('second-instance', {}, message.words, process.cwd());
       if (message.kind === 'close-window') void lastWindow()?.closeByUser();
       const window = lastWindow();
       if (message.kind === 'move-window' && window !== undefined) window.bounds = message.bounds;

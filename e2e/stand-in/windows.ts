@@ -146,6 +146,8 @@ export class StandInWindow extends EventEmitter {
       mainFrame,
       session: strict('session', {
         setPermissionRequestHandler: () => undefined,
+        setSpellCheckerLanguages: () => undefined,
+        setSpellCheckerEnabled: () => undefined,
         setPermissionCheckHandler: () => undefined,
       }),
       isDestroyed: () => this.isGone,

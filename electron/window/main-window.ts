@@ -51,6 +51,9 @@ function openWindow(preload: string, url: string, options: Options): BrowserWind
   const { session } = window.webContents;
   session.setPermissionRequestHandler((_page, permission, answer) => answer(isAllowed(permission)));
   session.setPermissionCheckHandler((_page, permission) => isAllowed(permission));
+  // The spell checker would download its dictionaries from the internet.
+  session.setSpellCheckerLanguages([]);
+  session.setSpellCheckerEnabled(false);
   void window.loadURL(url);
   return window;
 }

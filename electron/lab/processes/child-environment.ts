@@ -8,6 +8,8 @@ export function childEnvironment(extra: Readonly<Record<string, string>> = {}): 
     // KAPACITOR_* would override the planned configuration files. NODE_* would change how members run.
     if (value === undefined || /^(KAPACITOR_|NODE_OPTIONS$|NODE_CHANNEL_|NODE_UNIQUE_ID$|ELECTRON_)/.test(name))
       continue;
+    // Windows ignores case in these names. An inherited `Path` would hide the `PATH` in `extra`.
+    if (process.platform === 'win32' && name.toUpperCase() in extra) continue;
     environment[name] = value;
   }
   // Under Electron this makes the same binary run children as plain Node. Elsewhere it has no effect.

@@ -36,7 +36,7 @@ export function isLauncher(text: string): boolean {
 }
 
 function windowsText(script: string): string {
-  return `@set ELECTRON_RUN_AS_NODE=1\r\n@rem ${remark}\r\n@"${process.execPath}" "${script}" %*\r\n`;
+  return `@setlocal & set ELECTRON_RUN_AS_NODE=1\r\n@rem ${remark}\r\n@"${process.execPath}" "${script}" %*\r\n`;
 }
 
 function shellText(words: readonly string[]): string {
@@ -49,7 +49,14 @@ function shellText(words: readonly string[]): string {
  */
 function imageText(image: string, script: string): string {
   const place = JSON.stringify(relative(dirname(process.execPath), script));
-  return shellText([image, '-e', `require(require('node:path').join(process.execPath, '..', ${place}))`, 'script']);
+  // Unless it finds --no-sandbox among the arguments, the AppImage may insert it first, where Node rejects it.
+  return shellText([
+    image,
+    '-e',
+    `require(require('node:path').join(process.execPath, '..', ${place}))`,
+    '--',
+    '--no-sandbox',
+  ]);
 }
 
 function shellQuoted(text: string): string {
