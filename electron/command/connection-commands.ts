@@ -72,6 +72,7 @@ export async function runCopy({ connection, lab }: CopyCommand, surroundings: Su
     connectionCalls({
       book,
       isLab: () => false,
+      isRollingOut: () => false,
       onChanged: () => undefined,
       startLab: (name) => startLab(name === null ? newFolder(home, []) : { name, dir: join(home, name) }, surroundings),
     }),

@@ -351,9 +351,12 @@ export const requests = {
   'scenario.repeat': call(nothing, nothing, true),
   'scenario.pause': call(z.object({ paused: z.boolean() }), nothing, true),
   'scenario.leave': call(z.object({ heal: z.boolean() }), nothing, true),
-  /** Tests a connection before it is saved. This takes up to ten seconds. An address may contain credentials. */
+  /**
+   * Tests a connection before it is saved. This takes up to ten seconds. If a connection is being edited, `before` is
+   * its name, and its stored secrets fill in for missing ones.
+   */
   'connections.probe': call(
-    z.object({ settings: connectionSettings, secrets: connectionSecrets }),
+    z.object({ settings: connectionSettings, secrets: connectionSecrets, before: connectionName.nullable() }),
     z.object({ clusterId: z.string().nullable(), state: connectionState }),
     false,
   ),

@@ -19,6 +19,7 @@ interface ConnectionCallOptions {
   readonly book: ConnectionBook;
   /** Whether a lab already has this name. */
   readonly isLab: (name: string) => boolean;
+  readonly isRollingOut: (name: string) => boolean;
   /** Called with the names of connections that were changed or removed. */
   readonly onChanged: (names: readonly string[]) => void;
   readonly network?: ProbeNetwork;
@@ -32,7 +33,11 @@ export interface StartedLab extends LabFolder {
 }
 
 export function connectionCalls(options: ConnectionCallOptions): CallGroup<'connections'> {
-  const { book, isLab, onChanged, startLab, network = realNetwork } = options;
+  const { book, isLab, isRollingOut, onChanged, startLab, network = realNetwork } = options;
+  const refuseDuringRollout = (name: string): void => {
+    if (isRollingOut(name))
+      throw new HostFailure('wrong-state', `a rollout to ${name} is running; let it finish or roll it back first`);
+  };
   const read = async (name: string): Promise<Definitions> => {
     const settings = book.find(name);
     if (settings === undefined) throw new HostFailure('not-found', `there is no connection ${name}`);
@@ -41,8 +46,8 @@ export function connectionCalls(options: ConnectionCallOptions): CallGroup<'conn
     return definitions.value;
   };
   return {
-    'connections.probe': async ({ settings, secrets }) =>
-      tried(settings, { ...(await book.secretsOf(settings.name)), ...secrets }, network),
+    'connections.probe': async ({ settings, secrets, before }) =>
+      tried(settings, { ...(before === null ? {} : await book.secretsOf(before)), ...secrets }, network),
     'connections.readAddress': async ({ text }) => {
       const address = readAddress(text);
       if (!address.ok) throw new HostFailure('invalid-input', address.error);
@@ -50,12 +55,14 @@ export function connectionCalls(options: ConnectionCallOptions): CallGroup<'conn
     },
     'connections.save': async ({ settings, secrets, before }) => {
       if (isLab(settings.name)) throw new HostFailure('refused', `there is already a lab named ${settings.name}`);
-      const saved = await book.save(settings, secrets, before ?? settings.name);
+      if (before !== null) refuseDuringRollout(before);
+      const saved = await book.save(settings, secrets, before);
       if (!saved.ok) throw new HostFailure('refused', saved.error);
       onChanged([settings.name, ...(before === null ? [] : [before])]);
       return { secretsIn: book.secretsKind };
     },
     'connections.remove': async ({ name }) => {
+      refuseDuringRollout(name);
       const removed = await book.remove(name);
       onChanged([name]);
       if (!removed.ok) throw new HostFailure('unknown', removed.error);

@@ -1,14 +1,23 @@
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { ok } from '../../member/base/result.ts';
 import type { Answer } from '../contract/bridge.ts';
 import { decode, encode } from '../contract/codec.ts';
 import type { ConnectionSettings } from '../contract/connections.ts';
 import { requests } from '../contract/requests.ts';
 import { aConnection } from '../contract/testing/states.ts';
+import { KapacitorApi } from '../lab/import/kapacitor-api.ts';
+import { fakeKapacitor } from '../lab/import/testing/fake-kapacitor.ts';
+import { healthOf } from '../remote/rollout/health.ts';
+import { changesOf } from '../remote/rollout/merge.ts';
+import { prepareRollout } from '../remote/rollout/prepare.ts';
 import { someMember, type SomeMember } from '../remote/testing/some-member.ts';
 import { ConnectionDoor } from './connection-door.ts';
+
+// The real function needs a running lab.
+vi.mock('../remote/rollout/prepare.ts', { spy: true });
 
 let folder = '';
 let member: SomeMember;
@@ -19,7 +28,7 @@ beforeEach(async () => {
   member = await someMember('a', () => [member]);
 });
 afterEach(async () => {
-  for (const door of doors.splice(0)) door.close();
+  for (const door of doors.splice(0)) await door.close();
   await member.stop();
   await rm(folder, { recursive: true });
 });
@@ -32,7 +41,7 @@ async function page(part: Partial<ConnectionSettings>) {
     host: 'browser',
     version: '',
     changesFile: join(folder, 'changes.jsonl'),
-    labOf: () => null,
+    labOf: (name) => ({ name, dir: folder }),
     programs: { resources: '', checkScripts: '' },
     checksOutputs: true,
     onTrouble: (message) => expect.unreachable(message),
@@ -48,11 +57,12 @@ async function page(part: Partial<ConnectionSettings>) {
   );
   expect(await door.store.until(({ members }) => members[0]?.process === 'running', 5_000)).toBe(true);
   let id = 0;
-  return (name: string, input: unknown): Promise<Answer<unknown>> =>
+  const ask = (name: string, input: unknown): Promise<Answer<unknown>> =>
     new Promise((resolve) => {
       waiting.set(++id, resolve);
       connection.receive(encode({ kind: 'request', id, name, input }));
     });
+  return { ask, door, leave: () => connection.close() };
 }
 
 const change = {
@@ -65,7 +75,7 @@ const change = {
 
 describe('a connection', () => {
   it('M19: refuses every call that changes something while it is read-only, also one sent by hand', async () => {
-    const ask = await page({});
+    const { ask } = await page({});
     const changing = Object.entries(requests).filter(([, { changes }]) => changes);
     expect(changing.length).toBeGreaterThan(20);
     const codes: [string, string][] = [];
@@ -78,7 +88,7 @@ describe('a connection', () => {
   });
 
   it('M19: changes production only if the name was typed, and records what was changed', async () => {
-    const ask = await page({ isReadOnly: false });
+    const { ask } = await page({ isReadOnly: false });
     expect(await ask('api.change', change)).toMatchObject({ ok: false, error: { code: 'refused' } });
     expect(await ask('api.change', { ...change, confirmed: 'prod-us' })).toMatchObject({ ok: false });
     expect(member.asked.some((request) => request.startsWith('DELETE '))).toBe(false);
@@ -90,5 +100,53 @@ describe('a connection', () => {
       member: '127.0.0.1',
       command: 'kapacitor delete tasks cpu',
     });
+  });
+});
+
+/** Prepares a rollout that adds one template to one member. */
+async function pageWithRollout() {
+  const target = await fakeKapacitor();
+  onTestFinished(() => target.close());
+  const api = KapacitorApi.at(target.url);
+  if (!api.ok) throw new Error(api.error);
+  const before = { templates: [], tasks: [], handlers: [], unreadable: [] };
+  const lab = { ...before, templates: [{ id: 'limit', type: 'stream', script: 'stream|from()' }] };
+  vi.mocked(prepareRollout).mockResolvedValue(
+    ok({
+      members: [{ name: 'a', api: api.value, before, health: healthOf('a', api.value, Date.now), earlier: null }],
+      changes: changesOf({ copied: before, lab, cluster: before }).map((one) => ({ ...one, checks: [] })),
+    }),
+  );
+  const opened = await page({ isReadOnly: false, isProduction: false });
+  await opened.door.store.until(() => opened.door.isKnown, 10_000);
+  const items = [{ kind: 'template', id: 'limit', topic: null }];
+  return {
+    ...opened,
+    target,
+    start: (watchMs: number) => opened.ask('rollout.start', { lab: 'copy', items, watchMs }),
+  };
+}
+
+describe('a running rollout', () => {
+  it('keeps the connection open after the last page has left, until it ends', async () => {
+    const { door, leave, start } = await pageWithRollout();
+    await start(1_000);
+    leave();
+    expect(door.isKnown).toBe(true);
+    await expect.poll(() => door.isKnown, { timeout: 10_000 }).toBe(false);
+    expect(door.store.state.connection?.rollout?.status).toBe('done');
+  });
+
+  it('is rolled back before the app quits', async () => {
+    const { door, target, start } = await pageWithRollout();
+    await start(60_000);
+    await expect.poll(() => target.definitions.size, { timeout: 10_000 }).toBe(1);
+    await door.close();
+    expect(target.definitions.size).toBe(0);
+  });
+
+  it('blocks a second one that starts at the same moment', async () => {
+    const { start } = await pageWithRollout();
+    expect(await Promise.all([start(60_000), start(60_000)])).toMatchObject([{ ok: true }, { ok: false }]);
   });
 });

@@ -1,6 +1,6 @@
 /**
- * Gives the pages of this process access to one connection. The cluster is watched while a page shows it. A read-only
- * connection refuses every call that changes something, whoever sends it.
+ * Gives the pages of this process access to one connection. The cluster is watched while a page shows it or a rollout
+ * runs. A read-only connection refuses every call that changes something, whoever sends it.
  */
 import { appendFile } from 'node:fs/promises';
 import type { Noticed } from '../clusters/cluster-watch.ts';
@@ -57,6 +57,7 @@ export class ConnectionDoor implements WireServer {
       labOf,
       programs,
       members: () => this.reached(),
+      onIdle: () => this.stopIfUnused(),
     });
     const served = serveContract(
       this.calls(),
@@ -82,6 +83,10 @@ export class ConnectionDoor implements WireServer {
     return this.cluster?.isKnown === true;
   }
 
+  get isRollingOut(): boolean {
+    return this.rollouts.isBusy;
+  }
+
   connect(send: (text: string) => void, hangUp: () => void): WireConnection {
     if (this.pages.size === 0) void this.open();
     this.pages.add(hangUp);
@@ -91,16 +96,22 @@ export class ConnectionDoor implements WireServer {
       close: () => {
         connection.close();
         this.pages.delete(hangUp);
-        if (this.pages.size === 0) this.stopWatching();
+        this.stopIfUnused();
       },
     };
   }
 
-  /** Disconnects all pages. They then reconnect to the changed connection, or find that it was removed. */
-  close(): void {
-    this.stopWatching();
+  /**
+   * Rolls back an unfinished rollout, then disconnects all pages. They reconnect to the changed connection, or find
+   * that it was removed.
+   */
+  async close(): Promise<void> {
+    const { settings, onTrouble } = this.options;
+    const stuck = await this.rollouts.close();
+    if (stuck !== null) onTrouble(`The rollout to ${settings.name} was not fully rolled back. ${stuck}`);
     for (const hangUp of this.pages) hangUp();
     this.pages.clear();
+    this.stopIfUnused();
   }
 
   private async open(): Promise<void> {
@@ -111,7 +122,8 @@ export class ConnectionDoor implements WireServer {
     this.cluster = new RemoteCluster({ settings, secrets, store: this.store, network, logs: this.logs, onNoticed });
   }
 
-  private stopWatching(): void {
+  private stopIfUnused(): void {
+    if (this.pages.size > 0 || this.isRollingOut) return;
     this.cluster?.close();
     this.cluster = null;
   }

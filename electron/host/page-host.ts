@@ -107,10 +107,9 @@ export class PageHost implements WireServer {
     this.film = file;
   }
 
-  /** Stops the labs that this process runs, and disconnects from all connections. */
+  /** Stops the labs that this process runs, rolls back unfinished rollouts, and disconnects from all connections. */
   async close(): Promise<void> {
-    for (const door of this.connections.values()) door.close();
-    await Promise.all(this.doors.map((door) => door.close()));
+    await Promise.all([...this.connections.values(), ...this.doors].map((door) => door.close()));
   }
 
   private serverOf(name: string): WireServer | undefined {
@@ -160,7 +159,7 @@ export class PageHost implements WireServer {
     for (const name of names) {
       const door = this.connections.get(name);
       this.connections.delete(name);
-      door?.close();
+      void door?.close();
     }
   }
 
@@ -188,6 +187,7 @@ export class PageHost implements WireServer {
       ...connectionCalls({
         book: this.book,
         isLab: (name) => existsSync(join(this.home, name)) || this.doors.some(({ folder }) => folder.name === name),
+        isRollingOut: (name) => this.connections.get(name)?.isRollingOut === true,
         onChanged: (names) => this.connectionsChanged(names),
         startLab: async (name) => ({
           ...(await this.startLab(name ?? this.newLab().name)),

@@ -24,11 +24,16 @@ interface RolloutsOptions {
   readonly labOf: (name: string) => LabFolder | null;
   readonly programs: RolloutPrograms;
   readonly members: () => RemoteMembers;
+  /** Called when a rollout has ended or has failed to start. */
+  readonly onIdle: () => void;
 }
 
 export class Rollouts {
   private readonly options: RolloutsOptions;
   private current: Rollout | null = null;
+  /** Settles when the rollout has ended. It is set from the first check on, so that no second rollout can start. */
+  private work: Promise<void> | null = null;
+  private isClosed = false;
   /**
    * Each member's counts at the first comparison. The longer ago that was, the better the averages for the time before
    * the change.
@@ -46,9 +51,47 @@ export class Rollouts {
     return changes.map(({ wanted: _wanted, ...change }) => change);
   }
 
-  async start({ lab, items, watchMs }: RequestInput<'rollout.start'>): Promise<void> {
+  get isBusy(): boolean {
+    return this.work !== null;
+  }
+
+  async start(order: RequestInput<'rollout.start'>): Promise<void> {
     if (this.isBusy) throw new HostFailure('wrong-state', 'another rollout is not finished yet');
+    const created = this.create(order);
+    this.work = created
+      .then(
+        (rollout) => rollout.run(),
+        // The caller gets this error below.
+        () => undefined,
+      )
+      .finally(() => {
+        this.work = null;
+        this.current = null;
+        this.options.onIdle();
+      });
+    await created;
+  }
+
+  /** Rolls back an unfinished rollout, because nobody would watch it. Returns what is still changed, or null. */
+  async close(): Promise<string | null> {
+    const { current } = this;
+    this.isClosed = true;
+    current?.rollBack('The connection was closed.');
+    await this.work;
+    return current?.state.status === 'stuck' ? current.state.reason : null;
+  }
+
+  control(order: RequestInput<'rollout.control'>['order']): void {
+    const { current } = this;
+    if (current === null) throw new HostFailure('wrong-state', 'no rollout is running');
+    if (order === 'skip-wait') current.skipWait();
+    else if (order === 'roll-back') current.rollBack();
+    else current.pause(order === 'pause');
+  }
+
+  private async create({ lab, items, watchMs }: RequestInput<'rollout.start'>): Promise<Rollout> {
     const { members, changes } = await this.prepare(lab);
+    if (this.isClosed) throw new HostFailure('wrong-state', 'the connection was closed, so nothing was changed');
     const away = this.options.store.state.members.filter(({ process }) => process !== 'running');
     if (away.length > 0)
       throw new HostFailure('wrong-state', `${away[0]?.name ?? ''} does not answer, so nothing was changed`);
@@ -66,19 +109,7 @@ export class Rollouts {
       onState: (state) => this.show(state),
     });
     this.show(this.current.state);
-    void this.current.run();
-  }
-
-  control(order: RequestInput<'rollout.control'>['order']): void {
-    const { current } = this;
-    if (current === null || !this.isBusy) throw new HostFailure('wrong-state', 'no rollout is running');
-    if (order === 'skip-wait') current.skipWait();
-    else if (order === 'roll-back') current.rollBack();
-    else current.pause(order === 'pause');
-  }
-
-  private get isBusy(): boolean {
-    return this.current !== null && /^(running|paused|rolling-back)$/.test(this.current.state.status);
+    return this.current;
   }
 
   private reasonOf({ id, isAlsoChangedThere, checks }: RolloutChange): string {

@@ -57,19 +57,19 @@ export class ConnectionBook {
   async save(
     settings: ConnectionSettings,
     changed: ConnectionSecrets,
-    before = settings.name,
+    before: string | null = null,
   ): Promise<Result<void, string>> {
     if (this.trouble !== null) return err(this.trouble);
     if (settings.name !== before && this.find(settings.name) !== undefined)
-      return err(`there is already a connection named ${settings.name}`);
-    const secrets = { ...(await this.secretsOf(before)), ...changed };
+      return err(`there is already a connection named ${settings.name}; choose another name`);
+    const secrets = { ...(before === null ? {} : await this.secretsOf(before)), ...changed };
     const kept = Object.fromEntries(Object.entries(secrets).filter(([, secret]) => typeof secret === 'string'));
     const hasSecrets = Object.keys(kept).length > 0;
     const stored = await this.secrets.set(settings.name, hasSecrets ? JSON.stringify(kept) : null);
     if (!stored.ok) return stored;
     const place = this.connections.findIndex(({ name }) => name === before);
     await this.write(place === -1 ? [...this.connections, settings] : this.connections.with(place, settings));
-    return settings.name === before ? ok(undefined) : this.secrets.set(before, null);
+    return before === null || before === settings.name ? ok(undefined) : this.secrets.set(before, null);
   }
 
   async remove(name: string): Promise<Result<void, string>> {

@@ -80,8 +80,8 @@ export class Rollout {
     this.isSkipped = true;
   }
 
-  rollBack(): void {
-    this.backReason ??= 'You have rolled it back.';
+  rollBack(reason = 'You have rolled it back.'): void {
+    this.backReason ??= reason;
   }
 
   async run(): Promise<void> {

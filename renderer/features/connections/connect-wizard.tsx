@@ -115,6 +115,7 @@ function useWizard(edited: ConnectionSettings | null, onClose: () => void) {
       // The user chooses the name in the last step.
       settings: { ...wanted.settings, name: wanted.settings.name || 'new' },
       secrets: wanted.secrets,
+      before: edited?.name ?? null,
     });
     setBusy(false);
     if (!answer.ok) return fail(answer.error);

@@ -1,5 +1,5 @@
 /** One connection: which members it reaches, where it fails, and what this window may do there. */
-import { AppWindow, FlaskConical, Pencil, RefreshCw, Trash2, TriangleAlert } from 'lucide-react';
+import { AppWindow, CircleX, FlaskConical, Pencil, RefreshCw, Trash2, TriangleAlert } from 'lucide-react';
 import { useEffect, useMemo, useState, type ReactElement } from 'react';
 import type { ConnectionSettings } from '../../../electron/contract/connections.ts';
 import type { ConnectionState, HostState, LabMember } from '../../../electron/contract/state.ts';
@@ -14,6 +14,7 @@ import { classes } from '../../ui/class-names.ts';
 import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { LoadingPanel } from '../../ui/panels.tsx';
+import { showNote } from '../../ui/toasts.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { GuardChips } from '../../shared/guard-chips.tsx';
 import { ConnectionTopics } from './connection-topics.tsx';
@@ -205,11 +206,17 @@ function Behaviour({ settings }: DetailProps): ReactElement {
   const tabs = useTabs();
   const [isRemoving, setRemoving] = useState(false);
   const { name, login, user, ca, tunnel, isReadOnly, isProduction, notifies } = settings;
+  const fail = (title: string, original: string): void => showNote({ title, original, icon: CircleX, tone: 'bad' });
   const save = (part: Partial<ConnectionSettings>): void =>
-    void tabs.window.request('connections.save', { settings: { ...settings, ...part }, secrets: {}, before: name });
+    void tabs.window
+      .request('connections.save', { settings: { ...settings, ...part }, secrets: {}, before: name })
+      .then((saved) => {
+        if (!saved.ok) fail(`${name} was not changed.`, saved.error.message);
+      });
   const remove = async (): Promise<void> => {
     tabs.close(name);
-    await tabs.window.request('connections.remove', { name });
+    const removed = await tabs.window.request('connections.remove', { name });
+    if (!removed.ok) fail(`Forgetting ${name} failed.`, removed.error.message);
   };
   const logins = { none: 'No login.', password: `User ${user ?? ''}.`, token: 'With a token.' };
   return (
