@@ -20,9 +20,9 @@ export async function readConnection(
   let last: Result<Definitions, string> = err('this connection has no address');
   try {
     for (const url of urls) {
-      const detour = tunnel === null ? null : await tunnel.entranceTo(url);
-      if (tunnel !== null && detour === null) return err(tunnel.failure?.cause ?? 'the tunnel is closed');
-      const access = accessTo(url, settings, secrets, detour);
+      const entrance = await tunnel?.entranceTo(url);
+      if (entrance?.ok === false) return err(`${entrance.error.cause} ${entrance.error.text}`.trim());
+      const access = accessTo(url, settings, secrets, entrance?.value ?? null);
       const api = KapacitorApi.at(url, access);
       last = api.ok ? await readDefinitions(api.value, signal) : api;
       access.agent.destroy();

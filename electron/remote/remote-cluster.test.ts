@@ -47,6 +47,39 @@ describe('a cluster elsewhere', () => {
     expect(reach?.nextTryAt).toBeGreaterThan(Date.now());
   });
 
+  it('drops removed members, whether they are dead or their address was entered', async () => {
+    const all: SomeMember[] = [];
+    for (const id of ['a', 'b', 'dead']) all.push(await member(id, () => all));
+    await open.pop()?.close();
+    const store = connect(all[0]?.url ?? '');
+    expect(
+      await store.until(({ members }) => members.length === 3 && members.some(({ id }) => id === 'b'), 5_000),
+    ).toBe(true);
+    all.pop();
+    all.shift();
+    expect(await store.until(({ members }) => members.map(({ id }) => id).join() === 'b', 8_000)).toBe(true);
+  });
+
+  it('reaches all members again when it is opened a second time', async () => {
+    const all: SomeMember[] = [];
+    for (const id of ['a', 'b']) all.push(await member(id, () => all));
+    const settings = aConnection({ urls: [all[0]?.url ?? ''] });
+    const store = new StateStore(connectionHost(settings));
+    for (const visit of ['first', 'second']) {
+      const cluster = new RemoteCluster({
+        settings,
+        secrets: {},
+        store,
+        network: realNetwork,
+        onNoticed: () => undefined,
+      });
+      open.push({ close: () => cluster.close() });
+      await expect.poll(() => cluster.isKnown, { timeout: 8_000 }).toBe(true);
+      expect(cluster.reached(() => undefined).reached, visit).toHaveLength(2);
+      cluster.close();
+    }
+  });
+
   it('shows its members in the order of their addresses, however they list each other', async () => {
     const all: SomeMember[] = [];
     for (const id of ['a', 'b', 'c', 'd']) all.push(await member(id, () => all));

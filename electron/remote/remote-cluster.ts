@@ -53,6 +53,10 @@ interface Reached {
   isForeign: boolean | null;
   /** False once the vendor's `kapacitorctl` has also failed to return a member list for this member. */
   hasVendorList: boolean;
+  /** Its latest member list. Null while it does not respond. */
+  view: ClusterView | null;
+  /** The ID of the cluster whose other members have listed it. Null if none has. */
+  listedIn: string | null;
   failures: number;
   nextTryAt: number | null;
   timer: NodeJS.Timeout | null;
@@ -83,11 +87,14 @@ export class RemoteCluster {
       onAlerts: () => undefined,
       onView: (name, view) => this.viewed(name, view),
     });
+    // Members from an earlier visit would count as known, and never be watched again.
+    for (const { name } of store.state.members) store.change({ part: 'member-gone', name });
     for (const url of settings.urls) this.add(url);
   }
 
-  /** Retries all members now. Resolves when each has responded or failed. */
+  /** Retries the tunnel and all members now. Resolves when each has responded or failed. */
   async probeNow(): Promise<void> {
+    this.tunnel?.reopen();
     await Promise.all([...this.members.values()].map((member) => this.tryNow(member)));
   }
 
@@ -141,6 +148,8 @@ export class RemoteCluster {
       report: null,
       isForeign: null,
       hasVendorList: true,
+      view: null,
+      listedIn: null,
       failures: 0,
       nextTryAt: null,
       timer: null,
@@ -162,16 +171,22 @@ export class RemoteCluster {
     member.timer = null;
     if (this.tunnel !== null) {
       const entrance = await this.tunnel.entranceTo(member.url);
-      // The tunnel itself reports why it is closed, and reopens automatically.
-      if (entrance === null) return this.retry(member);
-      if (JSON.stringify(entrance) !== JSON.stringify(member.detour)) member.access = null;
-      member.detour = entrance;
+      if (this.isClosed || this.members.get(member.name) !== member) return;
+      if (!entrance.ok) {
+        const { cause, text } = entrance.error;
+        const step = { id: 'tunnel', state: 'failed', detail: text, ms: null } as const;
+        member.report = { url: member.url, at: Date.now(), steps: [step], cause, version: null };
+        return this.retry(member);
+      }
+      if (JSON.stringify(entrance.value) !== JSON.stringify(member.detour)) member.access = null;
+      member.detour = entrance.value;
     }
     const { url, detour } = member;
     const report = await probe({ url, settings, secrets, detour, network });
     if (this.isClosed || this.members.get(member.name) !== member) return;
     member.report = report;
-    const wasUp = memberState({ store }, member.name)?.process === 'running';
+    // A reopened tunnel has new entrances, so the member must be watched through those.
+    const wasUp = member.access !== null && memberState({ store }, member.name)?.process === 'running';
     this.showProcess(member, report.cause === null ? 'running' : 'unreachable', report.cause);
     if (report.cause !== null) return this.retry(member);
     member.failures = 0;
@@ -215,6 +230,7 @@ export class RemoteCluster {
     // The member may be running a different version when it responds again.
     member.isForeign = null;
     member.hasVendorList = true;
+    member.view = null;
     this.watch.close(member.name);
     this.options.logs?.close(member.name);
     this.showProcess(member, 'unreachable', member.report?.cause ?? null);
@@ -245,7 +261,8 @@ export class RemoteCluster {
     }
   }
 
-  private discover({ name, url }: Reached, view: ClusterView): void {
+  private discover(asked: Reached, view: ClusterView): void {
+    const { name, url } = asked;
     const { store } = this.options;
     const own = view['member-id'];
     const double = store.state.members.find((other) => other.id === own && other.name !== name);
@@ -260,6 +277,22 @@ export class RemoteCluster {
         store.state.members.some((member) => member.id === id) ||
         [...this.members.values()].some((member) => member.url === found);
       if (!isKnown && URL.canParse(found)) this.add(found);
+    }
+    asked.view = view;
+    this.dropRemoved();
+  }
+
+  /** Drops members that their cluster no longer lists. Dead members are still listed, so they stay. */
+  private dropRemoved(): void {
+    const views = [...this.members.values()].flatMap(({ view }) => view ?? []);
+    for (const member of this.members.values()) {
+      const id = memberState(this.options, member.name)?.id;
+      const listsIt = ({ members }: ClusterView): boolean =>
+        members.some((one) => one.id === id || member.url.endsWith(`//${one.api}`));
+      member.listedIn ??= views.find((view) => view !== member.view && listsIt(view))?.['cluster-id'] ?? null;
+      // A removed member gets a new cluster ID, so its own list does not count.
+      const ofCluster = views.filter((view) => view['cluster-id'] === member.listedIn);
+      if (ofCluster.length > 0 && !ofCluster.some(listsIt)) this.drop(member.name);
     }
   }
 

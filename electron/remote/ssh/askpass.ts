@@ -38,7 +38,7 @@ export async function askpass(
 ): Promise<Askpass> {
   const file = join(folder, 'askpass');
   await writeFile(file, script, { mode: 0o700 });
-  const answers = password === null || process.platform === 'win32' ? null : join(folder, 'answers');
+  const answers = password === null ? null : join(folder, 'answers');
   const pipe = answers === null ? null : await answerPipe(answers, `${password ?? ''}\n`.repeat(mostQuestions));
   const env = {
     ...process.env,

@@ -7,6 +7,25 @@ export interface SshFailure {
   readonly hostKey: string | null;
 }
 
+const refusedLogin = /Permission denied|Too many authentication failures/;
+
+export const noTunnelsOnWindows: SshFailure = {
+  text: '',
+  cause:
+    "SSH tunnels don't work on Windows, because its ssh can't share a connection (ControlMaster). " +
+    'Forward a port to each member with ssh -L, and connect to those ports.',
+  hostKey: null,
+};
+
+/** Whether a retry is useless until the user acts. Repeating a refused login could also lock the account. */
+export function needsUser(failure: SshFailure): boolean {
+  return (
+    failure === noTunnelsOnWindows ||
+    refusedLogin.test(failure.text) ||
+    failure.text.includes('Host key verification failed')
+  );
+}
+
 const causes: readonly (readonly [RegExp, string])[] = [
   [
     /IDENTIFICATION HAS CHANGED/,
@@ -18,10 +37,7 @@ const causes: readonly (readonly [RegExp, string])[] = [
     /Could not resolve hostname/,
     'No name server knows the SSH host. Check the spelling. Internal names may need a VPN.',
   ],
-  [
-    /Permission denied|Too many authentication failures/,
-    'The SSH host refused the login. Check the user, and the key, agent or password.',
-  ],
+  [refusedLogin, 'The SSH host refused the login. Check the user, and the key, agent or password, then try again.'],
   [/Connection refused/, 'The SSH host is up but accepts no SSH connections on this port.'],
   [/timed out|No route to host|Network is unreachable/, "The SSH host can't be reached from this computer."],
   [/administratively prohibited|open failed/, 'The SSH host does not allow connections to the member.'],

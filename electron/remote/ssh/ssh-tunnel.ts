@@ -4,16 +4,16 @@
  */
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
-import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { TunnelSettings } from '../../contract/connections.ts';
-import type { Detour } from '../access.ts';
 import { askpass } from './askpass.ts';
-import { sshFailure, type SshFailure } from './ssh-failure.ts';
+import { noTunnelsOnWindows, sshFailure, type SshFailure } from './ssh-failure.ts';
 
-type Entrance = NonNullable<Detour>;
+export interface Entrance {
+  readonly socketPath: string;
+}
 
 const openLimitMs = 15_000;
 const readyWord = 'tunnel-is-open';
@@ -32,14 +32,14 @@ export class SshTunnel {
   private readonly folder: string;
   private readonly target: string;
   private readonly process: ChildProcess;
-  private readonly entrances = new Map<string, Promise<Result<Entrance, string>>>();
+  private readonly entrances = new Map<string, Promise<Result<Entrance, SshFailure>>>();
+  private sockets = 0;
 
   private constructor(folder: string, target: string, process: ChildProcess, ended: Promise<SshFailure>) {
     this.folder = folder;
     this.target = target;
     this.process = process;
     this.ended = ended;
-    void ended.then(() => rm(folder, { recursive: true, force: true }));
   }
 
   /** Hosts are added to `knownHosts`, by default to the user's own file. */
@@ -48,22 +48,22 @@ export class SshTunnel {
     password: string | null,
     knownHosts: string | null = null,
   ): Promise<Result<SshTunnel, SshFailure>> {
+    if (process.platform === 'win32') return err(noTunnelsOnWindows);
     const folder = await mkdtemp(join(tmpdir(), 'kl-ssh-'));
     const answers = await askpass(folder, { password, hostKey: settings.hostKey });
     const { env } = answers;
     const target = settings.user === null ? settings.host : `${settings.user}@${settings.host}`;
     const hosts = knownHosts === null ? [] : ['-o', `UserKnownHostsFile=${knownHosts}`];
     const words = ['ssh', ...optionsOf(settings, folder), ...hosts, target];
-    const ssh =
-      process.platform === 'win32'
-        ? spawn('ssh', words.slice(1), { env, stdio: 'pipe', windowsHide: true })
-        : spawn('sh', ['-c', leash, 'ssh-tunnel', ...words], { env, stdio: 'pipe' });
+    // Detached, so that Ctrl-C in a terminal does not end the tunnel that a rollback still needs.
+    const ssh = spawn('sh', ['-c', leash, 'ssh-tunnel', ...words], { env, stdio: 'pipe', detached: true });
     let text = '';
     ssh.stderr.setEncoding('utf8').on('data', (part: string) => (text = (text + part).slice(-20_000)));
     const ended = new Promise<SshFailure>((resolve) => {
       ssh.on('error', (error) => resolve(sshFailure(error.message)));
       ssh.on('close', () => resolve(sshFailure(text)));
     });
+    void ended.then(() => rm(folder, { recursive: true, force: true }));
     const ready = new Promise<'ready'>((resolve) => {
       ssh.stdout.setEncoding('utf8').on('data', (part: string) => part.includes(readyWord) && resolve('ready'));
     });
@@ -75,11 +75,13 @@ export class SshTunnel {
   }
 
   /** Returns the local entrance that leads to this host and port at the other end of the tunnel. */
-  entranceTo(host: string, port: number): Promise<Result<Entrance, string>> {
+  async entranceTo(host: string, port: number): Promise<Result<Entrance, SshFailure>> {
     const key = `${host}:${port}`;
     const known = this.entrances.get(key) ?? this.addEntrance(host, port);
     this.entrances.set(key, known);
-    return known;
+    const entrance = await known;
+    if (!entrance.ok) this.entrances.delete(key);
+    return entrance;
   }
 
   close(): void {
@@ -87,17 +89,17 @@ export class SshTunnel {
     this.process.kill();
   }
 
-  private async addEntrance(host: string, port: number): Promise<Result<Entrance, string>> {
-    const entrance = await newEntrance(join(this.folder, `${this.entrances.size}`));
-    const near = 'socketPath' in entrance ? entrance.socketPath : `${entrance.host}:${entrance.port}`;
+  private async addEntrance(host: string, port: number): Promise<Result<Entrance, SshFailure>> {
+    const socketPath = join(this.folder, String(this.sockets++));
     const far = `${host.includes(':') ? `[${host}]` : host}:${port}`;
     const added = await new Promise<string | null>((resolve) => {
-      const words = ['-S', controlPath(this.folder), '-O', 'forward', '-L', `${near}:${far}`, this.target];
+      const words = ['-S', controlPath(this.folder), '-O', 'forward', '-L', `${socketPath}:${far}`, this.target];
       execFile('ssh', words, { timeout: openLimitMs }, (error, _out, text) =>
         resolve(error === null ? null : text.trim() || error.message),
       );
     });
-    return added === null ? ok(entrance) : err(added);
+    if (added === null) return ok({ socketPath });
+    return err({ text: added, cause: `The tunnel is open, but ssh could not forward to ${far}.`, hostKey: null });
   }
 }
 
@@ -126,16 +128,3 @@ function optionsOf({ port, keyFile }: TunnelSettings, folder: string): readonly 
 }
 
 const controlPath = (folder: string): string => join(folder, 'control');
-
-/**
- * Creates a socket that only this user can open. On Windows, ssh has no such sockets, so a port on loopback is used
- * instead.
- */
-async function newEntrance(socketPath: string): Promise<Entrance> {
-  if (process.platform !== 'win32') return { socketPath };
-  const server = createServer();
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-  const { port } = server.address() as AddressInfo;
-  await new Promise((resolve) => server.close(resolve));
-  return { host: '127.0.0.1', port };
-}

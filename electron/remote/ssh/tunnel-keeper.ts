@@ -1,18 +1,20 @@
-/** Keeps a tunnel open. After a failure, it retries less and less often. */
+/** Keeps a tunnel open. After a failure, it retries less and less often, unless only the user can fix it. */
+import { err, type Result } from '../../../member/base/result.ts';
 import type { TunnelSettings } from '../../contract/connections.ts';
-import type { Detour } from '../access.ts';
-import type { SshFailure } from './ssh-failure.ts';
-import { SshTunnel } from './ssh-tunnel.ts';
+import { needsUser, type SshFailure } from './ssh-failure.ts';
+import { SshTunnel, type Entrance } from './ssh-tunnel.ts';
 
 const [firstRetryMs, lastRetryMs] = [2_000, 60_000];
 
 export class TunnelKeeper {
-  /** Why the tunnel is closed. Null while it is open or being opened. */
+  /** Why the tunnel is closed. Null while it is open or being opened for the first time. */
   failure: SshFailure | null = null;
   private readonly settings: TunnelSettings;
   private readonly password: string | null;
   private readonly onChange: () => void;
-  private opening: Promise<SshTunnel | null>;
+  private opening: Promise<Result<SshTunnel, SshFailure>>;
+  /** True while no ssh is running. */
+  private isDown = false;
   private failures = 0;
   private timer: NodeJS.Timeout | null = null;
   private isClosed = false;
@@ -25,26 +27,32 @@ export class TunnelKeeper {
     this.opening = this.open();
   }
 
-  /** Null while the tunnel is closed, or if no entrance for this address could be opened. */
-  async entranceTo(url: string): Promise<Detour> {
+  async entranceTo(url: string): Promise<Result<Entrance, SshFailure>> {
     const { hostname, port, protocol } = new URL(url);
     const tunnel = await this.opening;
     const host = hostname.replace(/^\[|\]$/g, '');
-    const entrance = await tunnel?.entranceTo(host, Number(port) || (protocol === 'https:' ? 443 : 80));
-    return entrance?.ok === true ? entrance.value : null;
+    return tunnel.ok ? tunnel.value.entranceTo(host, Number(port) || (protocol === 'https:' ? 443 : 80)) : tunnel;
+  }
+
+  /** Opens the tunnel now, unless it is open or being opened. */
+  reopen(): void {
+    if (!this.isDown || this.isClosed) return;
+    if (this.timer !== null) clearTimeout(this.timer);
+    this.isDown = false;
+    this.opening = this.open();
   }
 
   close(): void {
     this.isClosed = true;
     if (this.timer !== null) clearTimeout(this.timer);
-    void this.opening.then((tunnel) => tunnel?.close());
+    void this.opening.then((tunnel) => tunnel.ok && tunnel.value.close());
   }
 
-  private async open(): Promise<SshTunnel | null> {
+  private async open(): Promise<Result<SshTunnel, SshFailure>> {
     const opened = await SshTunnel.open(this.settings, this.password);
     if (!opened.ok) {
-      this.closed(opened.error);
-      return null;
+      this.closed(opened.error, !needsUser(opened.error));
+      return opened;
     }
     this.failures = 0;
     if (this.failure !== null) {
@@ -52,19 +60,18 @@ export class TunnelKeeper {
       // Notify later, so that the first member to ask for the tunnel already finds it.
       setImmediate(this.onChange);
     }
-    void opened.value.ended.then((failure) => this.closed(failure));
-    return opened.value;
+    void opened.value.ended.then((failure) => this.closed(failure, true));
+    return opened;
   }
 
-  private closed(failure: SshFailure): void {
+  private closed(failure: SshFailure, retries: boolean): void {
     if (this.isClosed) return;
     this.failure = failure;
-    this.opening = Promise.resolve(null);
+    this.opening = Promise.resolve(err(failure));
+    this.isDown = true;
     const waitMs = Math.min(lastRetryMs, firstRetryMs * 2 ** this.failures);
     this.failures += 1;
-    this.timer = setTimeout(() => {
-      this.opening = this.open();
-    }, waitMs);
+    if (retries) this.timer = setTimeout(() => this.reopen(), waitMs);
     this.onChange();
   }
 }

@@ -19,11 +19,13 @@ export interface SomeMember {
  */
 export async function someMember(id: string, others: (() => readonly SomeMember[]) | null): Promise<SomeMember> {
   const asked: string[] = [];
+  // Like a real member, it forms a cluster of its own once it has been removed.
+  const isRemoved = (): boolean => others?.().every((other) => other.id !== id) === true;
   const view = (): ClusterView => ({
     state: 'initialized',
-    'cluster-id': 'cluster-1',
+    'cluster-id': isRemoved() ? `cluster-of-${id}` : 'cluster-1',
     'member-id': id,
-    members: (others?.() ?? []).map((other) => ({
+    members: (isRemoved() ? [{ id, api }] : (others?.() ?? [])).map((other) => ({
       id: other.id,
       api: other.api,
       gossip: '',
@@ -46,7 +48,7 @@ export async function someMember(id: string, others: (() => readonly SomeMember[
   });
   server.listen(0, '127.0.0.1');
   await once(server, 'listening');
-  const api = `127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const api: string = `127.0.0.1:${(server.address() as AddressInfo).port}`;
   return {
     id,
     url: `http://${api}`,

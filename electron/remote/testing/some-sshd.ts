@@ -2,12 +2,16 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { connect, createServer, type AddressInfo } from 'node:net';
-import { tmpdir, userInfo } from 'node:os';
+import { machine, tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
 import type { TunnelSettings } from '../../contract/connections.ts';
 
 const sshd = '/usr/sbin/sshd';
 export const hasSshd = existsSync(sshd);
+/** Gives one process a user database of its own. Debian has it in the package libnss-wrapper. */
+const nssWrapper = `/usr/lib/${machine()}-linux-gnu/libnss_wrapper.so`;
+export const hasPasswordSshd = hasSshd && existsSync(nssWrapper);
+const passwordHash = '$5$kapacitor$irCH9whVQkEWnR4ftibiXS33KxzuuB1gylP.1v2f8N8';
 
 export interface SomeSshd {
   /** Log in with these. The host key is not confirmed yet. */
@@ -17,7 +21,8 @@ export interface SomeSshd {
   readonly stop: () => void;
 }
 
-export async function someSshd(): Promise<SomeSshd> {
+/** With `password`, the server accepts only a made-up user with the password `jump 22`. */
+export async function someSshd(login: 'key' | 'password' = 'key'): Promise<SomeSshd> {
   const folder = mkdtempSync(join(tmpdir(), 'kl-sshd-'));
   const file = (name: string): string => join(folder, name);
   const newKey = (name: string, passphrase = ''): void =>
@@ -35,18 +40,27 @@ export async function someSshd(): Promise<SomeSshd> {
     `AuthorizedKeysFile ${file('authorized')}`,
     `PidFile ${file('pid')}`,
     'StrictModes no',
-    'PasswordAuthentication no',
+    login === 'key' ? 'PasswordAuthentication no' : 'PubkeyAuthentication no',
     'KbdInteractiveAuthentication no',
     'PermitRootLogin yes',
   ];
   writeFileSync(file('config'), `${config.join('\n')}\n`);
-  const { uid, username } = userInfo();
+  const { uid, gid, username } = userInfo();
   // This folder is normally created by Debian's ssh service. Only an sshd that runs as root needs it.
   if (uid === 0) mkdirSync('/run/sshd', { recursive: true });
-  const server = spawn(sshd, ['-D', '-e', '-f', file('config')], { stdio: 'ignore' });
+  writeFileSync(
+    file('passwd'),
+    `jumper:${passwordHash}:${uid}:${gid}::${folder}:/bin/sh\nsshd:*:65534:65534::/:/bin/false\n`,
+  );
+  const users = { LD_PRELOAD: nssWrapper, NSS_WRAPPER_PASSWD: file('passwd'), NSS_WRAPPER_GROUP: '/etc/group' };
+  const account = login === 'key' ? { user: username, keyFile: file('user') } : { user: 'jumper', keyFile: null };
+  const server = spawn(sshd, ['-D', '-e', '-f', file('config')], {
+    stdio: 'ignore',
+    env: login === 'key' ? process.env : users,
+  });
   await reachable(port);
   return {
-    settings: { host: '127.0.0.1', port, user: username, keyFile: file('user'), hostKey: null },
+    settings: { host: '127.0.0.1', port, ...account, hostKey: null },
     file,
     stop() {
       server.kill();
