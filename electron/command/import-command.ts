@@ -4,7 +4,8 @@
  */
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { connectControl } from '../host/control-client.ts';
-import { copyDefinitions, type CopiedItem, type Target } from '../lab/import/copy.ts';
+import type { CopyResult } from '../contract/connections.ts';
+import { copyDefinitions, type Target } from '../lab/import/copy.ts';
 import { readDefinitions, type Definitions } from '../lab/import/definitions.ts';
 import { KapacitorApi } from '../lab/import/kapacitor-api.ts';
 import { withoutSecrets } from '../lab/import/secrets.ts';
@@ -13,6 +14,8 @@ import type { ImportCommand } from './arguments.ts';
 import { labDir, refuse, type ClientSurroundings } from './clients.ts';
 import { table } from './human.ts';
 import type { Output } from './output.ts';
+
+type CopiedItem = CopyResult['items'][number];
 
 type Targets = readonly [Target, ...Target[]];
 
@@ -104,6 +107,7 @@ export function tellSummary(items: readonly CopiedItem[], removed: readonly stri
       row('Templates', 'template'),
       row('Tasks', 'task'),
       row('Topic handlers', 'handler'),
+      ...(items.some(({ kind }) => kind === 'config') ? [row('Configuration', 'config')] : []),
     ]),
   );
   const failed = items.filter(({ outcome }) => outcome === 'failed');

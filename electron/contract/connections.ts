@@ -84,10 +84,13 @@ export const definitionName = z.object({
   topic: z.string().nullable(),
 });
 
+/** What can be copied into a lab: a definition, or the configuration of an alert service such as `slack/ops`. */
+export const copyName = definitionName.extend({ kind: z.enum([...definitionName.shape.kind.options, 'config']) });
+
 export const clusterContents = z.object({
   items: z.array(
     z.object({
-      ...definitionName.shape,
+      ...copyName.shape,
       /** For example `stream, telegraf` or `slack`. */
       detail: z.string(),
       /** Why it can't be copied. Null if it can. */
@@ -101,7 +104,7 @@ export const clusterContents = z.object({
 export const copyResult = z.object({
   items: z.array(
     z.object({
-      ...definitionName.shape,
+      ...copyName.shape,
       outcome: z.enum(['copied', 'replaced', 'unchanged', 'failed']),
       reason: z.string().nullable(),
     }),
@@ -179,6 +182,7 @@ export type RolloutState = z.infer<typeof rolloutState>;
 export type MemberFigures = z.infer<typeof memberFigures>;
 export type DefinitionName = z.infer<typeof definitionName>;
 export type ClusterContents = z.infer<typeof clusterContents>;
+export type CopyName = z.infer<typeof copyName>;
 export type CopyResult = z.infer<typeof copyResult>;
 export type ConnectionSettings = z.infer<typeof connectionSettings>;
 export type ConnectionSecrets = z.infer<typeof connectionSecrets>;

@@ -9,6 +9,7 @@ import {
   connectionName,
   connectionSecrets,
   connectionSettings,
+  copyName,
   copyResult,
   definitionName,
   rolloutChange,
@@ -389,7 +390,7 @@ export const requests = {
    * null, creates a new lab.
    */
   'connections.copy': call(
-    z.object({ name: connectionName, into: z.string().min(1).max(64).nullable(), items: z.array(definitionName) }),
+    z.object({ name: connectionName, into: z.string().min(1).max(64).nullable(), items: z.array(copyName) }),
     z.object({ lab: z.string(), result: copyResult }),
     true,
   ),

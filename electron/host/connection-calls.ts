@@ -5,10 +5,9 @@ import { readConnections, type ConnectionBook } from '../remote/connection-book.
 import { realNetwork, type ProbeNetwork } from '../remote/probe/probe-network.ts';
 import { RemoteCluster } from '../remote/remote-cluster.ts';
 import { StateStore } from '../clusters/state-store.ts';
-import type { Definitions } from '../lab/import/definitions.ts';
 import type { LabFolder } from '../lab/folder/lab-folder.ts';
 import { chosenOf, contentsOf, copyIntoLab } from '../remote/copy-to-lab.ts';
-import { readConnection } from '../remote/read-connection.ts';
+import { readConnection, type ClusterSetup } from '../remote/read-connection.ts';
 import type { CallGroup } from './call-group.ts';
 import { connectionHost } from './connection-door.ts';
 import { HostFailure } from './host-failure.ts';
@@ -38,7 +37,7 @@ export function connectionCalls(options: ConnectionCallOptions): CallGroup<'conn
     if (isRollingOut(name))
       throw new HostFailure('wrong-state', `a rollout to ${name} is running; let it finish or roll it back first`);
   };
-  const read = async (name: string): Promise<Definitions> => {
+  const read = async (name: string): Promise<ClusterSetup> => {
     const settings = book.find(name);
     if (settings === undefined) throw new HostFailure('not-found', `there is no connection ${name}`);
     const definitions = await readConnection(settings, await book.secretsOf(name));

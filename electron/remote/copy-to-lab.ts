@@ -1,19 +1,23 @@
 /**
- * Copies definitions, without their secrets, from a cluster that runs elsewhere into a lab. The lab sends all its
- * alerts to its own inbox.
+ * Copies definitions and alert services, without their secrets, from a cluster that runs elsewhere into a lab. The lab
+ * sends all its alerts to its own inbox.
  */
 import { err, ok, type Result } from '../../member/base/result.ts';
-import type { ClusterContents, DefinitionName } from '../contract/connections.ts';
+import type { ClusterContents, CopyName, CopyResult } from '../contract/connections.ts';
 import { connectControl } from '../host/control-client.ts';
-import { copyDefinitions, type CopiedItem, type Target } from '../lab/import/copy.ts';
-import type { Definitions } from '../lab/import/definitions.ts';
+import { copyDefinitions, type Target } from '../lab/import/copy.ts';
 import { KapacitorApi } from '../lab/import/kapacitor-api.ts';
 import { withoutSecrets } from '../lab/import/secrets.ts';
 import type { LabFolder } from '../lab/folder/lab-folder.ts';
+import { copyService, type AlertService } from './alert-services.ts';
+import type { ClusterSetup } from './read-connection.ts';
 import { recordCopy } from './rollout/copy-record.ts';
 
-export function contentsOf(definitions: Definitions): ClusterContents {
-  const { templates, tasks, handlers, unreadable } = definitions;
+const servicesOf = ({ services }: ClusterSetup): readonly AlertService[] => (services.ok ? services.value : []);
+const configName = (id: string): CopyName => ({ kind: 'config', id, topic: null });
+
+export function contentsOf(setup: ClusterSetup): ClusterContents {
+  const { templates, tasks, handlers, unreadable, services } = setup;
   return {
     items: [
       ...tasks.map(({ id, type, dbrps }) => ({
@@ -31,23 +35,34 @@ export function contentsOf(definitions: Definitions): ClusterContents {
         problem: null,
       })),
       ...handlers.map(({ id, kind, topic }) => ({ kind: 'handler' as const, id, topic, detail: kind, problem: null })),
+      ...(services.ok
+        ? services.value.map(({ id, options }) => ({
+            ...configName(id),
+            detail: options['global'] === true ? 'alert service, global' : 'alert service',
+            problem: null,
+          }))
+        : [{ ...configName('Alert services'), detail: '', problem: services.error }]),
       ...unreadable.map(({ reason, ...name }) => ({ ...name, detail: '', problem: reason })),
     ],
-    secrets: [...withoutSecrets(definitions).removed],
+    secrets: [
+      ...withoutSecrets(setup).removed,
+      ...servicesOf(setup).flatMap(({ id, secrets }) => secrets.map((name) => `config ${id}: ${name}`)),
+    ],
   };
 }
 
 /** Returns the chosen definitions. If a task uses a template, that template is included. */
-export function chosenOf(definitions: Definitions, items: readonly DefinitionName[]): Definitions {
-  const isChosen = (kind: DefinitionName['kind'], id: string, topic: string | null = null): boolean =>
+export function chosenOf(setup: ClusterSetup, items: readonly CopyName[]): ClusterSetup {
+  const isChosen = (kind: CopyName['kind'], id: string, topic: string | null = null): boolean =>
     items.some((item) => item.kind === kind && item.id === id && item.topic === topic);
-  const tasks = definitions.tasks.filter(({ id }) => isChosen('task', id));
+  const tasks = setup.tasks.filter(({ id }) => isChosen('task', id));
   const needed = new Set(tasks.map((task) => task['template-id']));
   return {
     tasks,
-    templates: definitions.templates.filter(({ id }) => needed.has(id) || isChosen('template', id)),
-    handlers: definitions.handlers.filter(({ id, topic }) => isChosen('handler', id, topic)),
+    templates: setup.templates.filter(({ id }) => needed.has(id) || isChosen('template', id)),
+    handlers: setup.handlers.filter(({ id, topic }) => isChosen('handler', id, topic)),
     unreadable: [],
+    services: ok(servicesOf(setup).filter(({ id }) => isChosen('config', id))),
   };
 }
 
@@ -55,10 +70,10 @@ export function chosenOf(definitions: Definitions, items: readonly DefinitionNam
 export async function copyIntoLab(
   lab: LabFolder,
   from: string,
-  definitions: Definitions,
+  setup: ClusterSetup,
   /** A new lab contains only samples, which may be overwritten. */
   isNew: boolean,
-): Promise<Result<readonly CopiedItem[], string>> {
+): Promise<Result<CopyResult['items'], string>> {
   const control = await connectControl(lab.dir);
   if (control === null) return err(`${lab.name} is not running`);
   const prepared = await control.bridge.request('lab.prepareImport', { from });
@@ -72,8 +87,11 @@ export async function copyIntoLab(
   }
   const [first, ...others] = targets;
   if (first === undefined) return err('this lab has no members');
-  const items: CopiedItem[] = [];
-  const copied = await copyDefinitions(withoutSecrets(definitions).definitions, {
+  const items: CopyResult['items'] = [];
+  // Services come first, because a task looks up its endpoints and the global services when it starts.
+  for (const service of servicesOf(setup))
+    items.push({ ...configName(service.id), ...(await copyService(service, targets)) });
+  const copied = await copyDefinitions(withoutSecrets(setup).definitions, {
     targets: [first, ...others],
     replaces: isNew,
     isLab: true,
@@ -81,6 +99,6 @@ export async function copyIntoLab(
     onItem: (item) => items.push(item),
   });
   if (!copied.ok) return copied;
-  await recordCopy(lab.dir, from, definitions);
+  await recordCopy(lab.dir, from, setup);
   return ok(items);
 }

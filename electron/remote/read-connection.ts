@@ -1,30 +1,37 @@
 /**
- * Reads the definitions of a cluster that runs elsewhere, from the first member that responds. Sends only GET requests.
+ * Reads the definitions and alert services of a cluster that runs elsewhere, from the first member that responds.
+ * Sends only GET requests.
  */
-import { err, type Result } from '../../member/base/result.ts';
+import { err, ok, type Result } from '../../member/base/result.ts';
 import type { ConnectionSecrets, ConnectionSettings } from '../contract/connections.ts';
 import { readDefinitions, type Definitions } from '../lab/import/definitions.ts';
 import { KapacitorApi } from '../lab/import/kapacitor-api.ts';
 import { accessTo } from './access.ts';
+import { readServices, type AlertService } from './alert-services.ts';
 import { TunnelKeeper } from './ssh/tunnel-keeper.ts';
 
 const limitMs = 60_000;
 
+export interface ClusterSetup extends Definitions {
+  /** The services in use. A member may refuse to show them, and its definitions can still be copied. */
+  readonly services: Result<readonly AlertService[], string>;
+}
+
 export async function readConnection(
   settings: ConnectionSettings,
   secrets: ConnectionSecrets,
-): Promise<Result<Definitions, string>> {
+): Promise<Result<ClusterSetup, string>> {
   const { tunnel: through, urls } = settings;
   const tunnel = through === null ? null : new TunnelKeeper(through, secrets.tunnelPassword ?? null, () => undefined);
   const signal = AbortSignal.timeout(limitMs);
-  let last: Result<Definitions, string> = err('this connection has no address');
+  let last: Result<ClusterSetup, string> = err('this connection has no address');
   try {
     for (const url of urls) {
       const entrance = await tunnel?.entranceTo(url);
       if (entrance?.ok === false) return err(`${entrance.error.cause} ${entrance.error.text}`.trim());
       const access = accessTo(url, settings, secrets, entrance?.value ?? null);
       const api = KapacitorApi.at(url, access);
-      last = api.ok ? await readDefinitions(api.value, signal) : api;
+      last = api.ok ? await readSetup(api.value, signal) : api;
       access.agent.destroy();
       if (last.ok) return last;
     }
@@ -32,4 +39,11 @@ export async function readConnection(
   } finally {
     tunnel?.close();
   }
+}
+
+async function readSetup(api: KapacitorApi, signal: AbortSignal): Promise<Result<ClusterSetup, string>> {
+  const definitions = await readDefinitions(api, signal);
+  if (!definitions.ok) return definitions;
+  const all = await readServices(api);
+  return ok({ ...definitions.value, services: all.ok ? ok(all.value.filter(({ isUsed }) => isUsed)) : all });
 }

@@ -65,7 +65,7 @@ describe('a cluster elsewhere', () => {
     for (const id of ['a', 'b']) all.push(await member(id, () => all));
     const settings = aConnection({ urls: [all[0]?.url ?? ''] });
     const store = new StateStore(connectionHost(settings));
-    for (const visit of ['first', 'second']) {
+    for (let visit = 0; visit < 2; visit++) {
       const cluster = new RemoteCluster({
         settings,
         secrets: {},
@@ -75,7 +75,7 @@ describe('a cluster elsewhere', () => {
       });
       open.push({ close: () => cluster.close() });
       await expect.poll(() => cluster.isKnown, { timeout: 8_000 }).toBe(true);
-      expect(cluster.reached(() => undefined).reached, visit).toHaveLength(2);
+      expect(cluster.reached(() => undefined).reached).toHaveLength(2);
       cluster.close();
     }
   });

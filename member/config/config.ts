@@ -6,6 +6,8 @@
 export { loadConfig, type ConfigFlags, type ConfigSources, type LoadedConfig } from './load.ts';
 export { printConfig } from './print.ts';
 export { isSectionName, optionAt, sections, type MemberConfig, type SectionName } from './schema.ts';
+export { handlerSections } from '../handlers/registry.ts';
+export { hideIn } from './overrides/hidden-options.ts';
 export { variableOf } from './environment.ts';
 export { isEmpty, unsetList, unsetMap, type Field } from '../base/config-fields.ts';
 export { elementProblem, listProblem } from './cross-checks.ts';

@@ -100,6 +100,7 @@ export function connectionAnswers(state: () => HostState): ConnectionCalls {
         { kind: 'template', id: 'limit', topic: null, detail: 'stream', problem: null },
         { kind: 'handler', id: 'on-call', topic: 'payments', detail: 'pagerduty2', problem: null },
         { kind: 'handler', id: 'ops-chat', topic: 'cpu-alerts', detail: 'slack', problem: null },
+        { kind: 'config', id: 'slack/ops', topic: null, detail: 'alert service', problem: null },
       ],
       secrets: ['handler ops-chat of topic cpu-alerts: token'],
     }),

@@ -34,7 +34,7 @@ export interface CopyOptions {
 /** `unchanged`: the target already has the same definition. */
 export type CopyOutcome = 'copied' | 'replaced' | 'unchanged' | 'failed';
 
-interface Copied {
+export interface Copied {
   readonly outcome: CopyOutcome;
   /** Why the copy failed, otherwise null. */
   readonly reason: string | null;
@@ -89,7 +89,7 @@ async function busyTopics(api: KapacitorApi): Promise<Result<ReadonlySet<string>
  * Combines the results from all members into the worst one. Names the member that failed, unless all of them failed in
  * the same way.
  */
-function together(copies: readonly CopyAt[]): Copied {
+export function together(copies: readonly CopyAt[]): Copied {
   const failed = copies.filter(({ outcome }) => outcome === 'failed');
   const [worst] = failed;
   if (worst !== undefined) {
@@ -100,7 +100,7 @@ function together(copies: readonly CopyAt[]): Copied {
   return { outcome, reason: null };
 }
 
-const failed = (reason: string): Copied => ({ outcome: 'failed', reason });
+export const failed = (reason: string): Copied => ({ outcome: 'failed', reason });
 
 /** Connection problems are errors. A refusal by the target is an outcome. */
 async function copyItem(item: Item, api: KapacitorApi, replaces: boolean): Promise<Result<Copied, string>> {

@@ -4,7 +4,7 @@
  */
 import { BellOff, Check, KeyRound, Minus } from 'lucide-react';
 import { useEffect, useState, type ReactElement } from 'react';
-import type { ClusterContents, CopyResult, DefinitionName } from '../../../electron/contract/connections.ts';
+import type { ClusterContents, CopyResult, CopyName } from '../../../electron/contract/connections.ts';
 import { useTabs, useTabsState } from '../../shared/cluster-tabs.ts';
 import { counted, duration } from '../../state/words.ts';
 import { Button } from '../../ui/button.tsx';
@@ -16,11 +16,12 @@ import { ErrorPanel, LoadingPanel } from '../../ui/panels.tsx';
 
 type Item = ClusterContents['items'][number];
 
-const keyOf = ({ kind, id, topic }: DefinitionName): string => JSON.stringify([kind, id, topic]);
+const keyOf = ({ kind, id, topic }: CopyName): string => JSON.stringify([kind, id, topic]);
 const groups = [
   ['task', 'Tasks'],
   ['template', 'Templates'],
   ['handler', 'Handlers'],
+  ['config', 'Configuration'],
 ] as const;
 
 export function CopyDialog({ from, onClose }: { readonly from: string; readonly onClose: () => void }): ReactElement {
@@ -234,7 +235,7 @@ function DoneDialog({ from, lab, result, onClose }: DoneProps): ReactElement {
     >
       <div className="grid gap-3 overflow-y-auto px-[22px] pb-[18px]">
         <p className="text-ink-2">
-          {counted(copied, 'definition')} copied in {duration(result.ms)}. Nobody is paged.
+          {counted(copied, 'item')} copied in {duration(result.ms)}. Nobody is paged.
         </p>
         <ul aria-label="What was copied" className="rounded-md shadow-line">
           {groups.map(([kind, title]) => {

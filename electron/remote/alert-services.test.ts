@@ -1,0 +1,64 @@
+import { expect, it, onTestFinished } from 'vitest';
+import { aConnection } from '../contract/testing/states.ts';
+import { KapacitorApi } from '../lab/import/kapacitor-api.ts';
+import { fakeKapacitor } from '../lab/import/testing/fake-kapacitor.ts';
+import { copyService } from './alert-services.ts';
+import { contentsOf } from './copy-to-lab.ts';
+import { readConnection } from './read-connection.ts';
+
+async function memberWith(config: Readonly<Record<string, readonly object[]>> | null) {
+  const sections = Object.entries(config ?? {}).map(([name, all]) => [
+    name,
+    { elements: all.map((options) => ({ options })) },
+  ]);
+  const fake = await fakeKapacitor(config === null ? {} : { '/config': { sections: Object.fromEntries(sections) } });
+  onTestFinished(() => fake.close());
+  const [api, setup] = [KapacitorApi.at(fake.url), await readConnection(aConnection({ urls: [fake.url] }), {})];
+  if (!api.ok || !setup.ok) throw new Error('the member was not read');
+  const { services } = setup.value;
+  return { name: 'a', api: api.value, contents: contentsOf(setup.value), services: services.ok ? services.value : [] };
+}
+
+it('reads only the alert services in use, without secrets and file paths', async () => {
+  const { services, contents } = await memberWith({
+    influxdb: [{ name: 'prod', enabled: true }],
+    kubernetes: [{ id: 'prod', enabled: true }],
+    scraper: [{ name: 'prod', enabled: true }],
+    smtp: [{ enabled: false }],
+    slack: [{ workspace: 'ops', enabled: true, default: false, url: true, 'ssl-ca': '/etc/ca.pem', unknown: 1 }],
+    httppost: [
+      { endpoint: 'example', url: 'http://example.com' },
+      {
+        endpoint: 'pager',
+        url: 'https://me:hunter22@pager.example.com/',
+        headers: { Cookie: 'hunter22', Team: 'ops' },
+        'basic-auth': true,
+        'alert-template': '{"routing_key": "hunter22"}',
+        'row-template-file': '/etc/row',
+      },
+    ],
+  });
+  expect(Object.fromEntries(services.map(({ id, options }) => [id, options]))).toEqual({
+    'httppost/pager': {
+      url: 'https://pager.example.com/',
+      headers: { Cookie: 'removed', Team: 'ops' },
+      'alert-template': '{"routing_key": "removed"}',
+    },
+    'slack/ops': { enabled: true, default: true, url: 'https://slack.invalid/removed' },
+  });
+  expect(contents.secrets).toHaveLength(5);
+});
+
+it('says why the configuration is missing if a member does not show it', async () => {
+  expect((await memberWith(null)).contents.items).toMatchObject([{ kind: 'config', problem: 'no /config' }]);
+});
+
+it.each([
+  ['copied', { enabled: false, host: 'localhost' }],
+  ['unchanged', { enabled: true, host: 'mail' }],
+  ['failed', { enabled: true, host: 'other' }],
+])('reports "%s" if the lab has %j', async (outcome, smtp) => {
+  const { services } = await memberWith({ smtp: [{ enabled: true, host: 'mail' }] });
+  const lab = await memberWith({ smtp: [smtp] });
+  expect(await Promise.all(services.map((service) => copyService(service, [lab])))).toMatchObject([{ outcome }]);
+});

@@ -1,0 +1,120 @@
+/**
+ * Copies the configuration of alert services into a lab, so that copied scripts find their endpoints and workspaces.
+ * No other section is copied: with those for InfluxDB, scrapers or autoscaling, the lab would reach production.
+ */
+import { isDeepStrictEqual } from 'node:util';
+import { secretNames } from '../../member/base/hide-passwords.ts';
+import { err, ok, type Result } from '../../member/base/result.ts';
+import { isWireList, isWireObject, type WireValue } from '../../member/base/wire-value.ts';
+import { handlerSections, hideIn, optionAt, type ShownSections } from '../../member/config/config.ts';
+import { failed, together, type Copied, type Target } from '../lab/import/copy.ts';
+import type { KapacitorApi } from '../lab/import/kapacitor-api.ts';
+import { readSections } from '../lab/import/overrides.ts';
+import { cleanText } from '../lab/import/secrets.ts';
+
+/** A section such as `[smtp]`, or one element of a section such as `[[slack]]`. */
+export interface AlertService {
+  /** For example `smtp` or `slack/ops`. */
+  readonly id: string;
+  readonly section: string;
+  /** The option that names the element, and its value. The key is null if the section does not repeat. */
+  readonly element: { readonly key: string | null; readonly name: string };
+  readonly isUsed: boolean;
+  /** Contains no secrets, no file paths, and not the element's name. */
+  readonly options: Readonly<Record<string, WireValue>>;
+  /** The options that contained a secret. */
+  readonly secrets: readonly string[];
+}
+
+const placeholder = 'removed';
+const fileOption = /^ssl-(ca|cert|key)$|-file$/;
+const secretOption = new RegExp(`(?:${secretNames})$`, 'i');
+/** Matches `"token": "…"` in the template for a request body. */
+const secretInJson = new RegExp(String.raw`((?:${secretNames})"\s*:\s*")[^"{]+(?=")`, 'gi');
+
+export async function readServices(api: KapacitorApi): Promise<Result<readonly AlertService[], string>> {
+  const answer = await api.call('GET', '/config');
+  const body = answer.ok ? answer.value.body : answer;
+  if (!body.ok) return body;
+  const shown = readSections(body.value);
+  return shown === null ? err(`${api.shown} does not show its configuration`) : ok(servicesIn(shown));
+}
+
+function servicesIn(shown: ShownSections): readonly AlertService[] {
+  return Object.entries(handlerSections).flatMap(([section, { elementKey: key }]) => {
+    const elements = shown[section] ?? [];
+    const services = elements.map((given): AlertService => {
+      const named = given[key ?? ''];
+      const name = typeof named === 'string' ? named : '';
+      const { options, secrets } = cleanOptions(
+        section,
+        Object.entries(given).filter(([option]) => option !== key),
+      );
+      // A sole element is the default without saying so. In the lab, it stands next to the built-in one.
+      if (elements.length === 1 && 'default' in options) options['default'] = true;
+      // Endpoints can't be disabled, and every Kapacitor comes with an example.
+      const isUsed = given['enabled'] !== false && !(name === 'example' && given['url'] === 'http://example.com');
+      return {
+        id: name === '' ? section : `${section}/${name}`,
+        section,
+        element: { key, name },
+        isUsed,
+        options,
+        secrets,
+      };
+    });
+    // The default comes first, because a member refuses several MQTT brokers without one.
+    return services.toSorted((a, b) => Number(b.options['default'] === true) - Number(a.options['default'] === true));
+  });
+}
+
+function cleanOptions(section: string, given: readonly (readonly [string, WireValue])[]) {
+  const options: Record<string, WireValue> = {};
+  const secrets: string[] = [];
+  for (const [name, value] of given) {
+    const field = optionAt(`${section}.${name}`)?.field;
+    if (field === undefined || value === null || fileOption.test(name)) continue;
+    if (!field.secret && !secretOption.test(name)) {
+      options[name] = cleanValue(hideIn(value));
+      if (!isDeepStrictEqual(options[name], value)) secrets.push(name);
+    } else if (value !== false && value !== '') {
+      // The API only says whether a secret is set. An enabled service needs some valid value in its place.
+      secrets.push(name);
+      if (field.kind === 'string')
+        options[name] = name.endsWith('url') ? `https://${section}.invalid/${placeholder}` : placeholder;
+    }
+  }
+  return { options, secrets };
+}
+
+function cleanValue(value: WireValue): WireValue {
+  if (isWireList(value)) return value.map(cleanValue);
+  if (isWireObject(value))
+    return Object.fromEntries(Object.entries(value).map(([name, one]) => [name, cleanValue(one)]));
+  if (typeof value !== 'string') return value;
+  return cleanText(value).replaceAll('[REDACTED]', placeholder).replace(secretInJson, `$1${placeholder}`);
+}
+
+/** Sets the service up on each member. A service that a member already uses is kept. */
+export async function copyService(service: AlertService, targets: readonly Target[]): Promise<Copied> {
+  return together(
+    await Promise.all(targets.map(async ({ name, api }) => ({ ...(await copyTo(api, service)), target: name }))),
+  );
+}
+
+async function copyTo(api: KapacitorApi, { id, section, element, options }: AlertService): Promise<Copied> {
+  const present = await readServices(api);
+  if (!present.ok) return failed(present.error);
+  const old = present.value.find((service) => service.id === id);
+  if (old?.isUsed === true) {
+    const isSame = isDeepStrictEqual(old.options, { ...old.options, ...options });
+    return isSame
+      ? { outcome: 'unchanged', reason: null }
+      : failed('the lab has other settings for it; copy into a new lab');
+  }
+  const answer = await (old === undefined && element.key !== null
+    ? api.call('POST', `/config/${section}`, { json: { add: { ...options, [element.key]: element.name } } })
+    : api.call('POST', `/config/${section}/${encodeURIComponent(element.name)}`, { json: { set: options } }));
+  const body = answer.ok ? answer.value.body : answer;
+  return body.ok ? { outcome: 'copied', reason: null } : failed(body.error);
+}
