@@ -4,17 +4,28 @@
  */
 import { execFileSync } from 'node:child_process';
 import { hasSshd, someSshd, type SomeSshd } from '../../electron/remote/testing/some-sshd.ts';
+import { standIn } from '../../member/shell/autoscale/testing/stand-in.ts';
 import { startLab, type LabProcess } from '../fixtures/lab-process.ts';
+import { write } from '../fixtures/member-api.ts';
 import { membersOf } from '../fixtures/running-lab.ts';
 import { expect, test as base } from '../fixtures/window-test.ts';
 import { connect } from '../pages/connect-wizard.ts';
 
-const test = base.extend<{ readonly remote: LabProcess; readonly sshd: SomeSshd }>({
+const test = base.extend<{
+  readonly remote: LabProcess;
+  readonly sshd: SomeSshd;
+  readonly receiver: Awaited<ReturnType<typeof standIn>>;
+}>({
   // Playwright looks at the first parameter to find out which fixtures are needed.
   remote: async ({ hostKind: _anyHost }, use) => {
     const remote = await startLab();
     await use(remote);
     await remote.stop();
+  },
+  receiver: async ({ hostKind: _anyHost }, use) => {
+    const receiver = await standIn(() => ({ body: '{}' }));
+    await use(receiver);
+    await receiver.close();
   },
   sshd: async ({ hostKind: _anyHost }, use) => {
     const sshd = await someSshd();
@@ -42,7 +53,13 @@ test('M18, M23: one address is enough to see a whole cluster, and a member that 
   process.kill(remote.ready.members[2]?.pid ?? 0, 'SIGKILL');
   await page.getByRole('tab', { name: 'All labs and connections' }).click();
   const table = page.getByRole('table', { name: 'Members of prod-eu' });
-  await expect(table.getByRole('row').filter({ hasText: 'port failed' })).toContainText('nothing listens');
+  await expect(table.getByRole('row').filter({ hasText: 'port failed' })).toContainText(/nothing listens.*\d\ss ago/);
+
+  // Once nobody answers, the map keeps all members and says how old they are.
+  for (const { pid } of remote.ready.members.slice(0, 2)) process.kill(pid ?? 0, 'SIGKILL');
+  await tab.click();
+  await expect(page.getByText(/^as of \d+\ss ago$/)).toHaveCount(3);
+  await expect(page.getByRole('application', { name: 'Cluster map' })).toContainText('rank 0');
 });
 
 test.describe('with an SSH host', () => {
@@ -58,16 +75,41 @@ test.describe('with an SSH host', () => {
   });
 });
 
-test('tasks and handlers of a cluster run in a new lab, and nobody is paged', async ({ fresh, remote }) => {
-  const { page } = await fresh();
+/** Defines a task that pages through an endpoint, a global Slack workspace and a topic handler. */
+async function definePaging(api: string, url: string): Promise<void> {
+  const script = "stream|from().measurement('door')|alert().crit(lambda: TRUE).topic('door').post().endpoint('pager')";
+  const dbrps = [{ db: 'telegraf', rp: 'autogen' }];
+  for (const [path, body] of Object.entries({
+    'config/httppost': { add: { endpoint: 'pager', url: `${url}/endpoint` } },
+    'config/slack': { add: { workspace: 'ops', enabled: true, default: true, global: true, channel: '#door', url } },
+    'alerts/topics/door/handlers': { id: 'pager', kind: 'post', options: { url: `${url}/handler` } },
+    tasks: { id: 'door', type: 'stream', dbrps, script, status: 'enabled' },
+  })) {
+    const answer = await fetch(`${api}/kapacitor/v1/${path}`, { method: 'POST', body: JSON.stringify(body) });
+    expect(answer.ok, await answer.text()).toBe(true);
+  }
+}
+
+test('tasks, handlers and alert services run in a new lab, and nobody is paged', async ({
+  fresh,
+  remote,
+  receiver,
+}) => {
+  const { page, home } = await fresh();
+  await definePaging(remote.ready.members[0]?.api ?? '', receiver.url);
   await connect(page, prodEu(remote.ready.members[0]?.api));
   await page.getByRole('tab', { name: 'All labs and connections' }).click();
   await page.getByRole('button', { name: 'Copy into a lab' }).click();
   const copy = page.getByRole('dialog', { name: 'Copy prod-eu into a lab' });
   await expect(copy.getByRole('checkbox', { name: 'cpu_high' })).toBeChecked();
+  await expect(copy.getByRole('checkbox', { name: 'httppost/pager' })).toBeChecked();
+  await expect(copy).toContainText('config slack/ops: url');
   await copy.getByRole('button', { name: 'Copy into a new lab' }).click();
   const done = page.getByRole('dialog', { name: / is ready$/ });
-  await done.getByRole('button', { name: /^Open / }).click({ timeout: 60_000 });
+  await expect(done).toContainText('Configuration 2', { timeout: 60_000 });
+  const open = done.getByRole('button', { name: /^Open / });
+  const [member] = await membersOf(home, (await open.innerText()).replace('Open ', ''));
+  await open.click();
 
   await page.getByRole('link', { name: 'Tasks' }).click();
   await expect(
@@ -75,7 +117,14 @@ test('tasks and handlers of a cluster run in a new lab, and nobody is paged', as
   ).toBeVisible();
   await page.getByRole('link', { name: 'Alerts' }).click();
   await page.getByRole('tab', { name: /Inbox/ }).click();
-  await expect(page.getByRole('switch', { name: 'Send all alerts of this lab here instead' })).toBeChecked();
+  const catches = page.getByRole('switch', { name: 'Send all alerts of this lab here instead' });
+  await expect(catches).toBeChecked();
+  await expect(catches).toBeDisabled();
+  await write([member?.api ?? ''], 'door open=1');
+  const deliveries = page.getByRole('listbox', { name: 'Deliveries' });
+  for (const name of ['POST to /endpoint', 'POST to /handler', 'Slack, #door'])
+    await expect(deliveries.getByRole('option', { name }).first()).toBeVisible();
+  expect(receiver.asked).toEqual([]);
 });
 
 test('changes made in a copy reach the cluster member by member, and are taken back if one dies', async ({
@@ -113,6 +162,11 @@ test('changes made in a copy reach the cluster member by member, and are taken b
   const order = page.getByRole('list', { name: 'Order' }).getByRole('listitem');
   await order.nth(0).getByRole('button', { name: 'Continue now' }).click({ timeout: 30_000 });
   await expect(order.nth(1)).toContainText('being watched');
+
+  await page.getByRole('tab', { name: 'All labs and connections' }).click();
+  await page.getByRole('switch', { name: 'Read-only' }).click();
+  await expect(page.getByText('a rollout to prod-eu is running').first()).toBeVisible();
+  await page.getByRole('button', { name: 'Open prod-eu' }).click();
 
   const [first, second] = remote.ready.members;
   process.kill(second?.pid ?? 0, 'SIGKILL');

@@ -1,11 +1,14 @@
-/** Two labs run at the same time, each in a tab with its own colour. Stopping one does not affect the other. */
+/** Labs and connections are open at the same time, each in a tab with its own colour. */
 import { clusterView } from '../fixtures/member-api.ts';
 import { membersOf } from '../fixtures/running-lab.ts';
 import { expect, test } from '../fixtures/window-test.ts';
+import { connect } from '../pages/connect-wizard.ts';
 import { FirstStart } from '../pages/first-start.ts';
 import { LabWindow } from '../pages/lab-window.ts';
 
-test('two labs run in two tabs; stopping one leaves the other untouched', async ({ fresh }) => {
+test('S12: two labs and two connections have four colours; stopping one lab leaves the other untouched', async ({
+  fresh,
+}) => {
   const { page, home } = await fresh();
   const window = new LabWindow(page, home);
   const tabs = page.getByRole('tablist', { name: 'Labs and connections' }).getByRole('tab');
@@ -17,17 +20,29 @@ test('two labs run in two tabs; stopping one leaves the other untouched', async 
 
   const names = (await tabs.allInnerTexts()).slice(1).map((text) => text.replace(/, lab[\s\S]*/, ''));
   const [first = '', second = ''] = names;
-  const colour = (at: number) =>
-    tabs
-      .nth(at)
-      .locator('[style]')
-      .evaluate((line) => getComputedStyle(line).backgroundColor);
-  expect(await colour(1)).not.toBe(await colour(2));
   const [ofFirst, ofSecond] = [await membersOf(home, first), await membersOf(home, second)];
   const clusters = await Promise.all([ofFirst, ofSecond].map((members) => clusterView(members[0]?.api ?? '')));
   expect(clusters.map(({ members }) => members.length)).toEqual([3, 3]);
   expect(clusters[0]?.['cluster-id']).not.toBe(clusters[1]?.['cluster-id']);
 
+  const colours = () =>
+    tabs
+      .locator('[style*="--kl-hue"]')
+      .evaluateAll((lines) => lines.map((line) => getComputedStyle(line).backgroundColor));
+  // The two labs also serve as the remote clusters.
+  for (const [name, [member]] of [
+    ['staging', ofFirst],
+    ['edge', ofSecond],
+  ] as const) {
+    await tabs.first().click();
+    await connect(page, { name, addresses: [member?.api ?? ''], members: 3 });
+    await expect(tabs.last()).toHaveAccessibleName(`${name}, connection, read-only`);
+  }
+  expect(new Set(await colours()).size).toBe(4);
+  // The wizard suggested colour 4 for the first connection, and 5 for the second.
+  await expect(tabs.last().locator('[style*="--kl-hue-5"]')).toHaveCount(1);
+
+  await tabs.nth(2).click();
   await window.runFromPalette('stop lab', 'Stop lab');
   await expect(start.start).toBeVisible({ timeout: 15_000 });
   await tabs.nth(1).click();
@@ -37,4 +52,6 @@ test('two labs run in two tabs; stopping one leaves the other untouched', async 
     'alive',
     'alive',
   ]);
+  await tabs.nth(3).click();
+  await expect(page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: /, alive$/ })).toHaveCount(3);
 });

@@ -54,7 +54,12 @@ export class ClusterTabs {
     this.window.subscribe('clusters', null, (list) => {
       const isFirst = this.store.getState().list === null;
       const { film } = this.store.getState().list ?? { film: null };
-      this.store.setState({ list });
+      // The tab of a new connection opens before the list has its colour, and the user can change that colour later.
+      const tabs = this.store.getState().tabs.map((tab) => {
+        const hue = chosenHue(list, tab.name) ?? tab.hue;
+        return hue === tab.hue ? tab : { ...tab, hue };
+      });
+      this.store.setState({ list, tabs });
       if (isFirst) this.begin(list, remembered);
       if (list.film !== null && list.film !== film) this.readFilm(list.film);
     });
@@ -157,8 +162,7 @@ export class ClusterTabs {
   }
 
   private add(name: string): void {
-    const chosen = this.store.getState().list?.clusters.find((cluster) => cluster.name === name)?.connection?.hue;
-    this.addTab(name, this.connect(name), chosen === undefined ? null : chosen - 1);
+    this.addTab(name, this.connect(name), chosenHue(this.store.getState().list, name));
   }
 
   private addTab(name: string, handle: LabHandle, chosen: number | null, isFilm = false): void {
@@ -179,6 +183,12 @@ export class ClusterTabs {
       else noteFilmRefused(file, opened.error);
     });
   }
+}
+
+/** Null for a lab. Connections count their colours from 1, and tabs from 0. */
+function chosenHue(list: ClusterList | null, name: string): number | null {
+  const hue = list?.clusters.find((cluster) => cluster.name === name)?.connection?.hue;
+  return hue === undefined ? null : hue - 1;
 }
 
 export const TabsContext = createContext<ClusterTabs | null>(null);

@@ -62,6 +62,7 @@ export function staleness(
   heardAt: number,
   now: number,
 ): number | null {
+  if (process === 'unreachable' && seenAt !== null) return Math.max(0, now - seenAt);
   if (process !== 'running' || !isConnected) return null;
   const last = Math.max(seenAt ?? 0, heardAt);
   return last > 0 && now - last > staleAfterMs ? now - last : null;

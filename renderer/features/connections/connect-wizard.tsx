@@ -6,7 +6,7 @@ import { Check, KeyRound, TriangleAlert } from 'lucide-react';
 import { useState, type ReactElement, type ReactNode } from 'react';
 import type { ConnectionSettings } from '../../../electron/contract/connections.ts';
 import type { HostError, RequestOutput } from '../../../electron/contract/requests.ts';
-import { useTabs } from '../../shared/cluster-tabs.ts';
+import { useTabs, type ClusterTabs } from '../../shared/cluster-tabs.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -99,11 +99,24 @@ interface TextProblem {
   readonly original: string | null;
 }
 
+/** Suggests a colour that no tab and no other connection has. Labs take theirs from the start of the palette. */
+function newDraft({ store }: ClusterTabs): Draft {
+  const { tabs, list } = store.getState();
+  const taken = new Set([
+    ...tabs.map(({ hue }) => hue + 1),
+    ...(list?.clusters ?? []).map(({ connection }) => connection?.hue),
+  ]);
+  const hue = [4, 5, 6, 3, 2, 1].find((one) => !taken.has(one)) ?? freshDraft.settings.hue;
+  return { ...freshDraft, settings: { ...freshDraft.settings, hue } };
+}
+
 function useWizard(edited: ConnectionSettings | null, onClose: () => void) {
   const tabs = useTabs();
   const [step, setStep] = useState<Step>(edited === null ? 'Address' : 'Access');
   const [text, setText] = useState(edited?.urls.join(' ') ?? '');
-  const [draft, setDraft] = useState<Draft>(edited === null ? freshDraft : { settings: edited, secrets: {} });
+  const [draft, setDraft] = useState<Draft>(() =>
+    edited === null ? newDraft(tabs) : { settings: edited, secrets: {} },
+  );
   const [probed, setProbed] = useState<Probed | null>(null);
   const [problem, setProblem] = useState<TextProblem | null>(null);
   const [isBusy, setBusy] = useState(false);

@@ -62,7 +62,7 @@ function AsOf(): ReactElement | null {
   );
 }
 
-/** Returns the age of a running member's own views if it has not reported for a long time. */
+/** Returns the age of a member's own views if it is unreachable or has not reported for a long time. */
 function useStaleness(): (name: string) => number | null {
   const host = useWorld((world) => world.host);
   const lanes = useWorld((world) => world.facts.lanes);
