@@ -78,9 +78,12 @@ test.describe('with an SSH host', () => {
 /** Defines a task that pages through an endpoint, a global Slack workspace and a topic handler. */
 async function definePaging(api: string, url: string): Promise<void> {
   const script = "stream|from().measurement('door')|alert().crit(lambda: TRUE).topic('door').post().endpoint('pager')";
+  // This broker is gone before the copy, so its configuration would be refused if the lab tried to contact it.
+  const broker = await standIn(() => ({ body: '' }));
   const dbrps = [{ db: 'telegraf', rp: 'autogen' }];
   for (const [path, body] of Object.entries({
     'config/httppost': { add: { endpoint: 'pager', url: `${url}/endpoint` } },
+    'config/mqtt/default': { set: { enabled: true, url: broker.url.replace('http:', 'tcp:') } },
     'config/slack': { add: { workspace: 'ops', enabled: true, default: true, global: true, channel: '#door', url } },
     'alerts/topics/door/handlers': { id: 'pager', kind: 'post', options: { url: `${url}/handler` } },
     tasks: { id: 'door', type: 'stream', dbrps, script, status: 'enabled' },
@@ -88,6 +91,7 @@ async function definePaging(api: string, url: string): Promise<void> {
     const answer = await fetch(`${api}/kapacitor/v1/${path}`, { method: 'POST', body: JSON.stringify(body) });
     expect(answer.ok, await answer.text()).toBe(true);
   }
+  await broker.close();
 }
 
 test('tasks, handlers and alert services run in a new lab, and nobody is paged', async ({
@@ -106,7 +110,7 @@ test('tasks, handlers and alert services run in a new lab, and nobody is paged',
   await expect(copy).toContainText('config slack/ops: url');
   await copy.getByRole('button', { name: 'Copy into a new lab' }).click();
   const done = page.getByRole('dialog', { name: / is ready$/ });
-  await expect(done).toContainText('Configuration 2', { timeout: 60_000 });
+  await expect(done).toContainText('Configuration 3', { timeout: 60_000 });
   const open = done.getByRole('button', { name: /^Open / });
   const [member] = await membersOf(home, (await open.innerText()).replace('Open ', ''));
   await open.click();

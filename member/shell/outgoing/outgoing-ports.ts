@@ -152,6 +152,8 @@ export function influxProblem(config: MemberConfig, sender: HttpSender): string 
 
 /** Returns an error if a newly enabled broker, or one with a new URL, does not respond. */
 export async function mqttProblem(before: MemberConfig, after: MemberConfig): Promise<string | undefined> {
+  // A lab with copied tasks sends everything to its inbox, and must not contact the real broker.
+  if (inboxOf(before)?.isHere === null) return undefined;
   for (const { enabled, name, url } of after.mqtt) {
     if (!enabled || before.mqtt.some((held) => held.enabled && held.name === name && held.url === url)) continue;
     const address = URL.canParse(url) ? new URL(url).host : url;
