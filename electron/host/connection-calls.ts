@@ -5,10 +5,9 @@ import { readConnections, type ConnectionBook } from '../remote/connection-book.
 import { realNetwork, type ProbeNetwork } from '../remote/probe/probe-network.ts';
 import { RemoteCluster } from '../remote/remote-cluster.ts';
 import { StateStore } from '../clusters/state-store.ts';
-import type { Definitions } from '../lab/import/definitions.ts';
 import type { LabFolder } from '../lab/folder/lab-folder.ts';
 import { chosenOf, contentsOf, copyIntoLab } from '../remote/copy-to-lab.ts';
-import { readConnection } from '../remote/read-connection.ts';
+import { readConnection, type ClusterSetup } from '../remote/read-connection.ts';
 import type { CallGroup } from './call-group.ts';
 import { connectionHost } from './connection-door.ts';
 import { HostFailure } from './host-failure.ts';
@@ -19,6 +18,7 @@ interface ConnectionCallOptions {
   readonly book: ConnectionBook;
   /** Whether a lab already has this name. */
   readonly isLab: (name: string) => boolean;
+  readonly isRollingOut: (name: string) => boolean;
   /** Called with the names of connections that were changed or removed. */
   readonly onChanged: (names: readonly string[]) => void;
   readonly network?: ProbeNetwork;
@@ -32,8 +32,12 @@ export interface StartedLab extends LabFolder {
 }
 
 export function connectionCalls(options: ConnectionCallOptions): CallGroup<'connections'> {
-  const { book, isLab, onChanged, startLab, network = realNetwork } = options;
-  const read = async (name: string): Promise<Definitions> => {
+  const { book, isLab, isRollingOut, onChanged, startLab, network = realNetwork } = options;
+  const refuseDuringRollout = (name: string): void => {
+    if (isRollingOut(name))
+      throw new HostFailure('wrong-state', `a rollout to ${name} is running; let it finish or roll it back first`);
+  };
+  const read = async (name: string): Promise<ClusterSetup> => {
     const settings = book.find(name);
     if (settings === undefined) throw new HostFailure('not-found', `there is no connection ${name}`);
     const definitions = await readConnection(settings, await book.secretsOf(name));
@@ -41,8 +45,8 @@ export function connectionCalls(options: ConnectionCallOptions): CallGroup<'conn
     return definitions.value;
   };
   return {
-    'connections.probe': async ({ settings, secrets }) =>
-      tried(settings, { ...(await book.secretsOf(settings.name)), ...secrets }, network),
+    'connections.probe': async ({ settings, secrets, before }) =>
+      tried(settings, { ...(before === null ? {} : await book.secretsOf(before)), ...secrets }, network),
     'connections.readAddress': async ({ text }) => {
       const address = readAddress(text);
       if (!address.ok) throw new HostFailure('invalid-input', address.error);
@@ -50,12 +54,14 @@ export function connectionCalls(options: ConnectionCallOptions): CallGroup<'conn
     },
     'connections.save': async ({ settings, secrets, before }) => {
       if (isLab(settings.name)) throw new HostFailure('refused', `there is already a lab named ${settings.name}`);
-      const saved = await book.save(settings, secrets, before ?? settings.name);
+      if (before !== null) refuseDuringRollout(before);
+      const saved = await book.save(settings, secrets, before);
       if (!saved.ok) throw new HostFailure('refused', saved.error);
       onChanged([settings.name, ...(before === null ? [] : [before])]);
       return { secretsIn: book.secretsKind };
     },
     'connections.remove': async ({ name }) => {
+      refuseDuringRollout(name);
       const removed = await book.remove(name);
       onChanged([name]);
       if (!removed.ok) throw new HostFailure('unknown', removed.error);
