@@ -1,6 +1,6 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { ArrowDown, ChevronDown, ScrollText, SearchX } from 'lucide-react';
-import { useEffect, useRef, useState, type KeyboardEvent, type ReactElement } from 'react';
+import { memo, useEffect, useRef, useState, type KeyboardEvent, type ReactElement } from 'react';
 import { createStore } from 'zustand/vanilla';
 import { useStore } from 'zustand';
 import type { LogLine } from '../../../electron/contract/notices.ts';
@@ -171,7 +171,7 @@ function Lines({ lines }: { readonly lines: readonly LogLine[] }): ReactElement 
     count: lines.length,
     getScrollElement: () => box.current,
     estimateSize: () => rowPx,
-    overscan: 20,
+    overscan: 8,
     initialRect: { width: 1000, height: 400 },
   });
   useEffect(() => {
@@ -259,7 +259,7 @@ interface LineProps {
 }
 
 /** One log line. Clicking its time shows the lab at that moment. The text can be selected. */
-function Line({ line, top, isLater }: LineProps): ReactElement {
+const Line = memo(function Line({ line, top, isLater }: LineProps): ReactElement {
   const { replay } = useLab().feed;
   return (
     <div
@@ -287,4 +287,4 @@ function Line({ line, top, isLater }: LineProps): ReactElement {
       <span>{line.text}</span>
     </div>
   );
-}
+});
