@@ -58,6 +58,7 @@ const shots = {
   'topology-many-12': ['scene=many-12&still'],
   'topology-many-20': ['scene=many-20&still&member=kapacitor-7'],
   'topology-down': ['scene=down&still'],
+  'topology-down-remote': ['scene=remote-down&still'],
   'topology-member': ['scene=topology&still&member=kapacitor-1'],
   labs: ['scene=topology&still&labs'],
   connections: ['scene=remote&still&labs'],

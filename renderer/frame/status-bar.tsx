@@ -169,7 +169,7 @@ function clusterFact(host: HostState | null, isShort: boolean): readonly [string
   const members = host === null ? [] : allMembers(host);
   if (host === null || members.length === 0) return ['no members', 'unknown'];
   const { sides } = clusterSides(host);
-  if (sides.length === 0) return [`0 of ${members.length} running`, 'dead'];
+  if (sides.length === 0) return [`0 of ${members.length} ${host.connection === null ? 'running' : 'answer'}`, 'dead'];
   if (sides.length > 1)
     return [`split, ${listed(sides.map((side) => String(side.length)))} of ${members.length}`, 'suspect'];
   const bad =

@@ -97,11 +97,13 @@ export const remoteMany: Part = (now) => {
   };
 };
 
+const answering = { 'all answer': 3, 'one is away': 2, 'none answers': 0 };
+
 /** Three members; the API of the third has not answered for four minutes, unless `all answer`. */
 export const remote =
   (
     part: Partial<NonNullable<HostState['connection']>['settings']> = {},
-    reached: 'one is away' | 'all answer' = 'one is away',
+    reached: keyof typeof answering = 'one is away',
   ): Part =>
   (now) => ({
     lab: aLab({ plan: aPlan(3, { name: 'prod-eu', dir: '' }), inbox: null }),
@@ -124,8 +126,8 @@ export const remote =
       reach: [1, 2, 3].map((number) => ({
         member: memberName(number),
         url: host(number),
-        report: report(number, now - 2_000, number === 3 && reached === 'one is away' ? 'port' : null),
-        nextTryAt: number === 3 && reached === 'one is away' ? now + 12_000 : null,
+        report: report(number, now - 2_000, number > answering[reached] ? 'port' : null),
+        nextTryAt: number > answering[reached] ? now + 12_000 : null,
       })),
       lacks: [],
       rollout: null,
@@ -134,7 +136,7 @@ export const remote =
     members: members(3, now).map((member, index) => ({
       ...member,
       api: host(index + 1),
-      ...(index === 2 && reached === 'one is away'
+      ...(index >= answering[reached]
         ? { process: 'unreachable' as const, processSince: now - 252_000, seenAt: now - 252_000 }
         : { seenAt: now - 1_000 }),
     })),

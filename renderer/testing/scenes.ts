@@ -273,6 +273,7 @@ const scenes: Readonly<Record<string, Scene>> = {
   })),
   down: showing('All members crashed', down),
   remote: showing('A read-only connection, one member away', remote()),
+  'remote-down': showing('A connection where no member answers', remote({}, 'none answers')),
   'remote-open': showing('A connection that may be changed', remote({ isReadOnly: false })),
   'remote-well': showing(
     'A connection that may be changed, all members answer',

@@ -20,7 +20,7 @@ import { GuardChips } from '../../shared/guard-chips.tsx';
 import { ConnectionTopics } from './connection-topics.tsx';
 import { CopyDialog } from './copy-dialog.tsx';
 import { Guard } from './guard-step.tsx';
-import { Ladder, reportMs, stepNames } from './ladder.tsx';
+import { Ladder, reportMs, stepNames } from '../../shared/ladder.tsx';
 
 interface DetailProps {
   readonly settings: ConnectionSettings;

@@ -5,7 +5,7 @@ import { classes } from '../../ui/class-names.ts';
 import { TextField } from '../../ui/fields.tsx';
 import type { Probed } from './connect-wizard.tsx';
 import type { Draft } from './draft.ts';
-import { Ladder, reportMs } from './ladder.tsx';
+import { Ladder, reportMs } from '../../shared/ladder.tsx';
 
 interface GuardProps {
   readonly draft: Draft;

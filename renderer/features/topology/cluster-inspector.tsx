@@ -1,7 +1,7 @@
 import { Unlink } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
 import { clusterIdOf } from '../../../electron/contract/state.ts';
-import { useHost, useLacks, useWorld } from '../../shared/lab-context.tsx';
+import { useHost, useIsLab, useLacks, useWorld } from '../../shared/lab-context.tsx';
 import { useTopicScene } from '../../shared/map/use-topic-scene.ts';
 import { select, useSession } from '../../shared/session.ts';
 import { startOf } from '../../../electron/contract/alert-times.ts';
@@ -16,21 +16,25 @@ import { useNow } from '../../ui/use-now.ts';
 import { BeliefSection } from './belief-matrix.tsx';
 import { DoubledSection, DownSections, HealSection, SplitFoot } from './cluster-states.tsx';
 import { InspectorHead, Section } from './inspector-parts.tsx';
+import { UnreachableSections } from './unreachable-sections.tsx';
 
 export function ClusterInspector(): ReactElement {
   const clusterId = useHost((host) => clusterIdOf(host.members));
   const sides = useHost((host) => clusterSides(host).sides.length);
+  const down = useIsLab() ? <DownSections /> : <UnreachableSections />;
   return (
     <>
       <InspectorHead title="Cluster" id={clusterId} chips={<StateChip sides={sides} />} />
-      {sides === 0 ? <DownSections /> : sides > 1 ? <SplitSections /> : <CalmSections />}
+      {sides === 0 ? down : sides > 1 ? <SplitSections /> : <CalmSections />}
     </>
   );
 }
 
 function StateChip({ sides }: { readonly sides: number }): ReactElement | null {
   const state = useHost((host) => host.members.find((member) => member.clusterState !== null)?.clusterState ?? null);
-  if (sides === 0) return <StatusChip of="dead">none running</StatusChip>;
+  const isLab = useIsLab();
+  if (sides === 0)
+    return <StatusChip of={isLab ? 'dead' : 'unknown'}>{isLab ? 'none running' : 'no response'}</StatusChip>;
   if (sides > 1) {
     return (
       <Chip tone="suspect">

@@ -87,3 +87,9 @@ test('with four or more members, the topic is in the middle and says who deliver
   expect(within(map()).getByRole('button', { name: 'kapacitor-3, alive, rank 0 for cpu-alerts' })).toBeTruthy();
   expect(within(map()).queryAllByRole('button', { name: /^Link / })).toEqual([]);
 });
+
+test('does not claim that an unreachable cluster has stopped, and shows where each probe fails', async () => {
+  await renderLab('remote-down');
+  expect(document.body.textContent).not.toMatch(/none running|0 of 3 running|Start only/);
+  expect(inspector().textContent.match(/port failed/g)).toHaveLength(3);
+});

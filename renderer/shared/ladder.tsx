@@ -1,10 +1,10 @@
 /** Shows the steps of a probe in one row: name, route, port, TLS, login, Kapacitor. The failed step is highlighted. */
 import { Check, Minus, X } from 'lucide-react';
 import type { ReactElement } from 'react';
-import type { ProbeReport, ProbeStep } from '../../../electron/contract/connections.ts';
-import { classes } from '../../ui/class-names.ts';
-import { StatusGlyph } from '../../ui/glyphs.tsx';
-import { Icon } from '../../ui/icon.tsx';
+import type { ProbeReport, ProbeStep } from '../../electron/contract/connections.ts';
+import { classes } from '../ui/class-names.ts';
+import { StatusGlyph } from '../ui/glyphs.tsx';
+import { Icon } from '../ui/icon.tsx';
 
 export const stepNames: Readonly<Record<ProbeStep['id'], string>> = {
   tunnel: 'tunnel',

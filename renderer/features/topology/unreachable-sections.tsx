@@ -1,0 +1,44 @@
+/** The inspector for a connection when no member responds. The members may still be running. */
+import { RefreshCw } from 'lucide-react';
+import type { ReactElement } from 'react';
+import { useHost, useLab } from '../../shared/lab-context.tsx';
+import { Ladder } from '../../shared/ladder.tsx';
+import { age } from '../../state/words.ts';
+import { Button } from '../../ui/button.tsx';
+import { useNow } from '../../ui/use-now.ts';
+import { Section } from './inspector-parts.tsx';
+
+export function UnreachableSections(): ReactElement {
+  const { bridge } = useLab();
+  const reach = useHost((host) => host.connection?.reach) ?? [];
+  const now = useNow(1000);
+  const causes = [...new Set(reach.flatMap(({ report }) => report?.cause ?? []))];
+  const nextTryAt = Math.min(...reach.flatMap((member) => member.nextTryAt ?? []));
+  return (
+    <>
+      {causes.length > 0 && (
+        <Section title="Likely cause">
+          <div className="flex flex-col items-start gap-2 text-xs">
+            {causes.map((cause) => (
+              <p key={cause}>{cause}</p>
+            ))}
+            <p className="text-ink-2">The cluster may still be running and sending alerts.</p>
+            <Button icon={RefreshCw} onClick={async () => void (await bridge.request('connection.probe', null))}>
+              Try now
+            </Button>
+          </div>
+        </Section>
+      )}
+      <Section title="How far we get" note={nextTryAt < Infinity && `next try in ${age(nextTryAt - now)}`}>
+        <ul className="flex flex-col gap-2">
+          {reach.map(({ member, report }) => (
+            <li key={member}>
+              <b className="text-xs font-[550]">{member}</b>
+              <Ladder report={report} />
+            </li>
+          ))}
+        </ul>
+      </Section>
+    </>
+  );
+}
