@@ -93,6 +93,7 @@ function Frames({ isLabOpen: isLabRunning }: { readonly isLabOpen: boolean }): R
         <Palette />
         <KeyTable />
         <RemoveDialog />
+        <ConfirmDialog />
       </>
     );
   }

@@ -30,7 +30,7 @@ export function ConfirmDialog(): ReactElement | null {
       role="alertdialog"
       isOpen
       onClose={() => answer(false)}
-      width={500}
+      width={640}
       foot={
         <span className="ml-auto flex gap-2">
           <Button look="ghost" onClick={() => answer(false)}>
@@ -42,13 +42,15 @@ export function ConfirmDialog(): ReactElement | null {
         </span>
       }
     >
-      <form onSubmit={submit} className="grid gap-3.5 px-[22px] pb-[18px]">
+      <form onSubmit={submit} className="flex min-h-0 flex-col gap-3.5 px-[22px] pb-[18px]">
         <p className="text-ink-2">
           <Chip tone="line">production</Chip> This changes <b className="text-ink-1">{listed(members)}</b> of {cluster}.
         </p>
-        {[...new Set(changes.map(({ command }) => command))].map((command) => (
-          <CommandLine key={command} line={command} />
-        ))}
+        <div className="grid min-h-0 grid-cols-1 gap-1.5 overflow-y-auto">
+          {[...new Set(changes.map(({ command }) => command))].map((command) => (
+            <CommandLine key={command} line={command} />
+          ))}
+        </div>
         <TextField label={`Type ${cluster} to continue`} autoFocus value={typed} onChange={setTyped} />
       </form>
     </Dialog>

@@ -12,14 +12,28 @@ export interface Row<T> {
   readonly differing: readonly string[];
 }
 
-export type TaskRow = Row<ListedTask>;
+export interface TaskRow extends Row<ListedTask> {
+  /** The members on which the task is enabled. */
+  readonly enabledOn: readonly string[];
+}
+
 export type TemplateRow = Row<ListedTemplate>;
 
 /** `lists` has the tasks of each member that has answered. Rows are sorted by ID. */
 export function taskRows(lists: ReadonlyMap<string, readonly ListedTask[]>): readonly TaskRow[] {
-  return joined(lists, ({ script, dbrps, status, vars }) =>
+  const enabled = new Map(
+    [...lists].map(([member, tasks]) => [
+      member,
+      new Set(tasks.filter(({ status }) => status === 'enabled').map(({ id }) => id)),
+    ]),
+  );
+  const rows = joined(lists, ({ script, dbrps, status, vars }) =>
     JSON.stringify([withoutEndings(script), dbrps, status, vars ?? {}]),
   );
+  return rows.map((row) => ({
+    ...row,
+    enabledOn: row.holders.filter((member) => enabled.get(member)?.has(row.id) === true),
+  }));
 }
 
 export function templateRows(lists: ReadonlyMap<string, readonly ListedTemplate[]>): readonly TemplateRow[] {

@@ -5,8 +5,8 @@ import { renderLab, type RenderedLab } from '../../testing/render-lab.tsx';
 // The window loads this screen only when it is first opened. Importing it here makes it open at once.
 import './tasks-screen.tsx';
 
-async function tasks(): Promise<RenderedLab> {
-  const lab = await renderLab('topology', { screen: 'tasks' });
+async function tasks(scene = 'topology'): Promise<RenderedLab> {
+  const lab = await renderLab(scene, { screen: 'tasks' });
   await lab.pass(100);
   return lab;
 }
@@ -44,6 +44,50 @@ test('disabling a task can be undone, and each member gets its own command', asy
   click('Undo');
   await lab.pass(200);
   expect(commands(lab).at(-1)).toBe('kapacitor -url http://127.0.0.1:19098 enable deadman_hosts');
+});
+
+test('Reload, and Undo after Disable, leave the task disabled where it was disabled', async () => {
+  const lab = await tasks();
+  const disable = {
+    method: 'PATCH',
+    path: '/tasks/cpu_high',
+    body: '{"status":"disabled"}',
+    command: 'disable',
+  } as const;
+  await lab.host.bridge.request('api.change', { member: 'kapacitor-3', ...disable });
+  await lab.pass(1_100);
+  await act(lab, 'cpu_high', 'Reload');
+  await act(lab, 'cpu_high', 'Disable');
+  click('Undo');
+  await lab.pass(200);
+  expect(commands(lab).filter((line) => line.includes(' enable '))).toEqual(
+    [19_092, 19_095, 19_092, 19_095].map((port) => `kapacitor -url http://127.0.0.1:${port} enable cpu_high`),
+  );
+});
+
+test('M19: production asks once for all commands of a reload, and asks again for the next reload', async () => {
+  const lab = await tasks('remote-well');
+  const sent = (): number => lab.asked().filter((name) => name === 'api.change').length;
+  await act(lab, 'cpu_high', 'Reload');
+  expect(sent()).toBe(0);
+  fireEvent.change(screen.getByLabelText('Type prod-eu to continue'), { target: { value: 'prod-eu' } });
+  click('Change 3 members');
+  await lab.pass(200);
+  expect(sent()).toBe(6);
+  await act(lab, 'cpu_high', 'Reload');
+  click('Cancel');
+  await lab.pass(200);
+  expect(sent()).toBe(6);
+  expect(screen.queryByText(/was not reloaded/)).toBeNull();
+});
+
+test('says so if the only member does not accept a script', async () => {
+  const lab = await tasks();
+  fireEvent.click(option(/^disk_forecast/));
+  lab.host.crash('kapacitor-1');
+  click('Define on kapacitor-1');
+  await lab.pass(200);
+  expect(screen.getByText(/This member did not accept the script/)).toBeTruthy();
 });
 
 test('a deleted task can be restored as it was on each member', async () => {

@@ -2,7 +2,7 @@
 import { CircleX, Pause, Play, RotateCw, Trash2 } from 'lucide-react';
 import type { HostError } from '../../../electron/contract/requests.ts';
 import type { Result } from '../../../member/base/result.ts';
-import { useMemberApi, type MemberApi } from '../../shared/api/member-api.ts';
+import { isCancelled, useMemberApi, type MemberApi } from '../../shared/api/member-api.ts';
 import { taskDetail, taskPath } from '../../shared/api/tasks.ts';
 import { contentOf, useTaskChanges, type TaskChanges } from '../../shared/tasks/task-changes.ts';
 import { inWords } from '../../state/words.ts';
@@ -29,19 +29,22 @@ export function useTaskActions(): TaskActions {
       const done = await enableOn(id, holders);
       if (done.length > 0) showNote({ title: `${id} runs on ${placeOf(done)}.`, icon: Play, durationMs: shortNoteMs });
     },
-    async disable({ id, holders }) {
+    async disable({ id, holders, enabledOn }) {
       const done = await onEach(holders, `${id} was not disabled everywhere.`, (member) =>
         changes.setStatus(member, id, 'disabled'),
       );
       if (done.length === 0) return;
+      const stopped = done.filter((member) => enabledOn.includes(member));
       showNote({
         title: `${id} is disabled on ${placeOf(done)}.`,
         icon: Pause,
-        actions: [{ label: 'Undo', run: () => void enableOn(id, done) }],
+        actions: [{ label: 'Undo', run: () => void enableOn(id, stopped) }],
       });
     },
-    async reload({ id, holders }) {
-      const done = await onEach(holders, `${id} was not reloaded everywhere.`, (member) => changes.reload(member, id));
+    async reload({ id, enabledOn }) {
+      const done = await onEach(enabledOn, `${id} was not reloaded everywhere.`, (member) =>
+        changes.reload(member, id),
+      );
       if (done.length > 0)
         showNote({ title: `${id} was reloaded on ${placeOf(done)}.`, icon: RotateCw, durationMs: shortNoteMs });
     },
@@ -98,7 +101,9 @@ async function onEach(
   change: (member: string) => Promise<Result<unknown, HostError>>,
 ): Promise<readonly string[]> {
   const answers = await Promise.all(members.map(async (member) => ({ member, answer: await change(member) })));
-  const failed = answers.flatMap(({ member, answer }) => (answer.ok ? [] : [`${member}: ${answer.error.message}`]));
+  const failed = answers.flatMap(({ member, answer }) =>
+    answer.ok || isCancelled(answer) ? [] : [`${member}: ${answer.error.message}`],
+  );
   if (failed.length > 0)
     showNote({
       title: failure,

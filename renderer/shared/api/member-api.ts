@@ -16,8 +16,18 @@ export type ApiChange = Omit<RequestInput<'api.change'>, 'member' | 'body'> & { 
 
 export interface MemberApi {
   read<T>(member: string, path: string, schema: z.ZodType<T>): Promise<Result<T, HostError>>;
-  /** Returns the answer's JSON, or null if it has no body. */
-  change(member: string, change: ApiChange): Promise<Result<unknown, HostError>>;
+  /**
+   * Sends the changes in order until one fails. In production, the user confirms all of them before the first is sent.
+   * Returns the last answer's JSON, or null if it has no body.
+   */
+  change(member: string, ...changes: readonly ApiChange[]): Promise<Result<unknown, HostError>>;
+}
+
+const notConfirmed: HostError = { code: 'refused', message: 'You did not confirm the change.', details: null };
+
+/** True if nothing was sent because the user cancelled the confirmation. */
+export function isCancelled(answer: Result<unknown, HostError>): boolean {
+  return !answer.ok && answer.error === notConfirmed;
 }
 
 export function useMemberApi(): MemberApi {
@@ -31,14 +41,19 @@ export function memberApi(bridge: Pick<LabBridge, 'request'>, hostOf: () => Host
       const answer = await bridge.request('api.read', { member, path });
       return answer.ok ? checkedAnswer(answer.value, path, schema) : err(answer.error);
     },
-    async change(member, { json, ...change }) {
-      const body = json === undefined ? null : JSON.stringify(json);
-      const confirmed = await confirmation(hostOf(), [{ member, command: change.command }]);
-      if (confirmed === null)
-        return err({ code: 'refused', message: 'You did not confirm the change.', details: null });
-      const answer = await bridge.request('api.change', { member, body, ...change, ...confirmed });
+    async change(member, ...changes) {
+      const asked = changes.map(({ command }) => ({ member, command }));
+      const confirmed = await confirmation(hostOf(), asked);
+      if (confirmed === null) return err(notConfirmed);
+      let last: Result<unknown, HostError> = ok(null);
+      for (const { json, ...change } of changes) {
+        const body = json === undefined ? null : JSON.stringify(json);
+        const answer = await bridge.request('api.change', { member, body, ...change, ...confirmed });
+        last = answer.ok ? jsonOf(answer.value) : err(answer.error);
+        if (!last.ok) break;
+      }
       readAgain();
-      return answer.ok ? jsonOf(answer.value) : err(answer.error);
+      return last;
     },
   };
 }

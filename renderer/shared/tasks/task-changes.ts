@@ -5,10 +5,10 @@
 import { useMemo } from 'react';
 import { z } from 'zod';
 import type { HostError } from '../../../electron/contract/requests.ts';
-import { err, ok, type Result } from '../../../member/base/result.ts';
+import { ok, type Result } from '../../../member/base/result.ts';
 import { parseScript } from '../../../member/tick/syntax/parser.ts';
 import { kapacitorCommand } from '../../state/commands.ts';
-import { useMemberApi, type MemberApi } from '../api/member-api.ts';
+import { useMemberApi, type ApiChange, type MemberApi } from '../api/member-api.ts';
 import { taskDetail, taskPath, type Dbrp, type ListedTask, type TaskDetail } from '../api/tasks.ts';
 import { presentHost, useLab, type LabHandle } from '../lab-context.tsx';
 
@@ -56,81 +56,93 @@ export function useTaskChanges(): TaskChanges {
   return useMemo(() => taskChanges(api, feed), [api, feed]);
 }
 
-export function taskChanges(api: MemberApi, feed: LabHandle['feed']): TaskChanges {
-  const command = (name: string, ...words: readonly string[]): string => {
-    const member = presentHost(feed.store.getState()).members.find((each) => each.name === name);
-    return kapacitorCommand(member, ...words);
+/** Builds a `kapacitor` command for one member. */
+type Command = (...words: readonly string[]) => string;
+
+/** The requests that define something on one member, and what they achieve, in words. */
+type Plan = Result<{ readonly changes: readonly ApiChange[]; readonly outcome: string }, HostError>;
+
+function taskChanges(api: MemberApi, feed: LabHandle['feed']): TaskChanges {
+  const host = () => presentHost(feed.store.getState());
+  const commandFor = (name: string): Command => {
+    const member = host().members.find((each) => each.name === name);
+    return (...words) => kapacitorCommand(member, ...words);
   };
-  const patch = (member: string, id: string, json: unknown, line: string): Promise<Result<unknown, HostError>> =>
-    api.change(member, { method: 'PATCH', path: `/tasks/${encodeURIComponent(id)}`, json, command: line });
   const remove = (member: string, kind: 'tasks' | 'templates', id: string): Promise<Result<unknown, HostError>> =>
     api.change(member, {
       method: 'DELETE',
       path: `/${kind}/${encodeURIComponent(id)}`,
-      command: command(member, 'delete', kind, id),
+      command: commandFor(member)('delete', kind, id),
     });
-  const setStatus: TaskChanges['setStatus'] = (member, id, status) =>
-    patch(member, id, { status }, command(member, status === 'enabled' ? 'enable' : 'disable', id));
+  const planning = new Set<Promise<Plan>>();
   return {
     async define(member, content, status) {
-      if (content.isTemplate === true) return defineTemplate(api, member, content, command);
-      const { id } = content;
-      const known = await api.read(member, taskPath(id), taskDetail);
-      if (!known.ok && known.error.code !== 'not-found') return known;
-      const line = command(member, ...defineWords(content));
-      const json = requestOf(content);
-      if (!known.ok) {
-        const both = status === 'enabled' ? `${line} && ${command(member, 'enable', id)}` : line;
-        const made = await api.change(member, {
-          method: 'POST',
-          path: '/tasks',
-          json: { id, ...json, status },
-          command: both,
-        });
-        return made.ok ? ok(status === 'enabled' ? 'Defined and enabled' : 'Defined') : made;
-      }
-      if (known.value.status === 'disabled') {
-        const changed = await patch(member, id, json, line);
-        return changed.ok ? ok('Defined') : changed;
-      }
-      // A running task keeps its old script until it is restarted.
-      const stopped = await patch(
-        member,
-        id,
-        { ...json, status: 'disabled' },
-        `${line} -no-reload && ${command(member, 'disable', id)}`,
-      );
-      if (!stopped.ok) return stopped;
-      const started = await setStatus(member, id, 'enabled');
-      return started.ok ? ok('Defined and reloaded') : err(started.error);
+      const command = commandFor(member);
+      const planned =
+        content.isTemplate === true
+          ? planTemplate(api, member, content, command)
+          : planTask(api, member, { ...content, status }, command);
+      planning.add(planned);
+      const plan = await planned;
+      planning.delete(planned);
+      if (!plan.ok) return plan;
+      // Waits for slower members, so that the user confirms the commands for all members at once.
+      if (host().connection?.settings.isProduction === true) await Promise.all(planning);
+      const answer = await api.change(member, ...plan.value.changes);
+      return answer.ok ? ok(plan.value.outcome) : answer;
     },
-    setStatus,
-    async reload(member, id) {
-      const stopped = await setStatus(member, id, 'disabled');
-      return stopped.ok ? setStatus(member, id, 'enabled') : stopped;
+    setStatus: (member, id, status) => api.change(member, statusChange(id, status, commandFor(member))),
+    reload(member, id) {
+      const command = commandFor(member);
+      return api.change(member, statusChange(id, 'disabled', command), statusChange(id, 'enabled', command));
     },
     remove: (member, id) => remove(member, 'tasks', id),
     removeTemplate: (member, id) => remove(member, 'templates', id),
   };
 }
 
-async function defineTemplate(
+function patch(id: string, json: unknown, command: string): ApiChange {
+  return { method: 'PATCH', path: `/tasks/${encodeURIComponent(id)}`, json, command };
+}
+
+function statusChange(id: string, status: Status, command: Command): ApiChange {
+  return patch(id, { status }, command(status === 'enabled' ? 'enable' : 'disable', id));
+}
+
+async function planTask(
   api: MemberApi,
   member: string,
-  content: TaskContent,
-  command: (member: string, ...words: readonly string[]) => string,
-): Promise<Result<string, HostError>> {
+  task: TaskContent & { readonly status: Status },
+  command: Command,
+): Promise<Plan> {
+  const { id, status } = task;
+  const known = await api.read(member, taskPath(id), taskDetail);
+  if (!known.ok && known.error.code !== 'not-found') return known;
+  const line = command(...defineWords(task));
+  const json = requestOf(task);
+  if (!known.ok) {
+    const both = status === 'enabled' ? `${line} && ${command('enable', id)}` : line;
+    const create: ApiChange = { method: 'POST', path: '/tasks', json: { id, ...json, status }, command: both };
+    return ok({ changes: [create], outcome: status === 'enabled' ? 'Defined and enabled' : 'Defined' });
+  }
+  if (known.value.status === 'disabled') return ok({ changes: [patch(id, json, line)], outcome: 'Defined' });
+  // A running task keeps its old script until it is restarted.
+  const stop = patch(id, { ...json, status: 'disabled' }, `${line} -no-reload && ${command('disable', id)}`);
+  return ok({ changes: [stop, statusChange(id, 'enabled', command)], outcome: 'Defined and reloaded' });
+}
+
+async function planTemplate(api: MemberApi, member: string, content: TaskContent, command: Command): Promise<Plan> {
   const { id, script } = content;
   const known = await api.read(member, '/templates?limit=-1&fields=id', templateNames);
   if (!known.ok) return known;
   const isKnown = known.value.templates.some((template) => template.id === id);
-  const changed = await api.change(member, {
+  const change: ApiChange = {
     method: isKnown ? 'PATCH' : 'POST',
     path: isKnown ? `/templates/${encodeURIComponent(id)}` : '/templates',
     json: isKnown ? { script } : { id, script },
-    command: command(member, ...defineWords(content)),
-  });
-  return changed.ok ? ok('Defined') : changed;
+    command: command(...defineWords(content)),
+  };
+  return ok({ changes: [change], outcome: 'Defined' });
 }
 
 const templateNames = z.object({ templates: z.array(z.object({ id: z.string() })) });

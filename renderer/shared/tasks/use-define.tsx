@@ -15,6 +15,7 @@ import { CheckField } from '../../ui/fields.tsx';
 import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { showNote } from '../../ui/toasts.tsx';
+import { isCancelled } from '../api/member-api.ts';
 import type { ListedTask } from '../api/tasks.ts';
 import { useHost, useIsLab } from '../lab-context.tsx';
 import { useActions } from '../use-actions.tsx';
@@ -56,16 +57,18 @@ export function useDefine(): Define {
   const [shown, setShown] = useState<Shown | null>(null);
   const run = async (order: Order, members: readonly string[], before: Outcomes = new Map()): Promise<void> => {
     const { content, status, onDefined } = order;
-    const answers = await Promise.all(
-      members.map(async (member): Promise<readonly [string, Outcome]> => {
-        const from = wallNow();
+    const from = wallNow();
+    const results = await Promise.all(
+      members.map(async (member) => {
         const answer = await changes.define(member, content, status);
-        return [
-          member,
-          { isOk: answer.ok, text: answer.ok ? answer.value : answer.error.message, ms: wallNow() - from },
-        ];
+        return { member, answer, ms: wallNow() - from };
       }),
     );
+    if (results.some(({ answer }) => isCancelled(answer))) return;
+    const answers = results.map(({ member, answer, ms }): readonly [string, Outcome] => [
+      member,
+      { isOk: answer.ok, text: answer.ok ? answer.value : answer.error.message, ms },
+    ]);
     const outcomes = new Map([...before, ...answers]);
     const defined = answers.filter(([, { isOk }]) => isOk).map(([member]) => member);
     if (defined.length > 0) onDefined?.(defined);
@@ -167,7 +170,8 @@ function sentence(outcomes: Outcomes): string {
   if (outcomes.size === 0) return `${local} Choose which members get this one.`;
   const failed = [...outcomes.values()].filter(({ isOk }) => !isOk).length;
   const accepted = outcomes.size - failed;
-  if (accepted === 0) return `${local} ${outcomes.size === 1 ? 'This member' : 'None of them'} accepted the script.`;
+  if (accepted === 0)
+    return `${local} ${outcomes.size === 1 ? 'This member did not accept' : 'None of them accepted'} the script.`;
   const others = failed === 1 ? 'The other one was not changed.' : 'The others were not changed.';
   return `${local} ${capital(inWords(accepted))} of ${inWords(outcomes.size)} accepted the script. ${others}`;
 }
