@@ -5,6 +5,7 @@
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { hidePasswords } from '../../member/base/hide-passwords.ts';
 import type { TomlChange } from '../../member/base/toml-text.ts';
+import { shellWord } from './shell-word.ts';
 
 /**
  * Passwords must not appear in a list of commands. So a shell variable replaces each value that is secret or contains a
@@ -50,8 +51,4 @@ function stringIn(toml: string): string | null {
   if (!/^"(?:[^"\\]|\\["\\bfnrt]|\\u[0-9a-fA-F]{4})*"$/.test(toml)) return null;
   const text: unknown = JSON.parse(toml);
   return typeof text === 'string' ? text : null;
-}
-
-function shellWord(word: string): string {
-  return /^[\w./:=,@%+-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;
 }

@@ -79,6 +79,12 @@ export function useIsLab(): boolean {
   return useHost((host) => host.connection === null);
 }
 
+/** A member's address, for the command lines that screens show. Undefined if there is no such member. */
+export function useAddress(member: string | null): { readonly api: string } | undefined {
+  const api = useHost((host) => host.members.find(({ name }) => name === member)?.api);
+  return api === undefined ? undefined : { api };
+}
+
 /** True if the members' API does not provide this information. The original Kapacitor's API does not, for example. */
 export function useLacks(what: 'members' | 'alerts'): boolean {
   return useHost((host) => host.connection?.lacks.includes(what) === true);

@@ -1,4 +1,5 @@
 /** The equivalent command line for each button (feature S1). Menus and the palette show it, and it can be copied. */
+import { shellWord } from '../../electron/contract/shell-word.ts';
 import type { Lab, LabMember } from '../../electron/contract/state.ts';
 
 export type ProcessAction = 'crash' | 'freeze' | 'thaw' | 'stop' | 'start';
@@ -28,9 +29,10 @@ export function kapacitorCommand(member: Pick<LabMember, 'api'> | undefined, ...
   return ['kapacitor', ...url, ...words.map(shellWord)].join(' ');
 }
 
-/** Quotes a word if a shell would read it differently. */
-function shellWord(word: string): string {
-  return /^[\w./:@%+=,-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
+/** A `curl` command that posts JSON to one member. `path` is below `/kapacitor/v1`. */
+export function postCommand(member: Pick<LabMember, 'api'> | undefined, path: string, json: unknown): string {
+  const url = `${withoutSecret(member?.api ?? '')}/kapacitor/v1${path}`;
+  return `curl -X POST ${shellWord(url)} -d ${shellWord(JSON.stringify(json))}`;
 }
 
 export function showTopicCommand(topic: string): string {

@@ -8,8 +8,9 @@ import type { ConfigValue } from '../../../electron/contract/configuration.ts';
 import { optionAt, sections } from '../../../member/config/schema.ts';
 import { useMemberApi } from '../../shared/api/member-api.ts';
 import { useConfigs } from '../../shared/api/use-configs.ts';
-import { useCanChange, useHost } from '../../shared/lab-context.tsx';
+import { useAddress, useCanChange, useHost } from '../../shared/lab-context.tsx';
 import { ScreenHeader } from '../../shared/screen-header.tsx';
+import { postCommand } from '../../state/commands.ts';
 import { Button } from '../../ui/button.tsx';
 import { TextField } from '../../ui/fields.tsx';
 import { EmptyPanel, ErrorPanel, LoadingPanel } from '../../ui/panels.tsx';
@@ -97,11 +98,12 @@ interface EditProps {
 
 function Edit({ member, path, values, onClose }: EditProps): ReactElement {
   const api = useMemberApi();
+  const address = useAddress(member);
   const [text, setText] = useState(values[path]?.text ?? '');
   const value = parsed(text);
   const send = async (json: object): Promise<void> => {
     const place = placeOf(path, values);
-    const command = `curl -X POST "$KAPACITOR_URL/kapacitor/v1${place}" -d '${JSON.stringify(json)}'`;
+    const command = postCommand(address, place, json);
     const answer = await api.change(member, { method: 'POST', path: place, json, command });
     if (answer.ok) return onClose();
     showNote({ title: `${path} was not changed.`, original: answer.error.message, icon: CircleX, tone: 'bad' });

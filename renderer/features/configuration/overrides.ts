@@ -3,7 +3,8 @@ import { CircleX, Undo2 } from 'lucide-react';
 import type { ConfigValue } from '../../../electron/contract/configuration.ts';
 import { isSectionName, optionAt, sections } from '../../../member/config/schema.ts';
 import { useMemberApi, type ApiChange } from '../../shared/api/member-api.ts';
-import { useHost } from '../../shared/lab-context.tsx';
+import { useAddress } from '../../shared/lab-context.tsx';
+import { postCommand } from '../../state/commands.ts';
 import { showNote } from '../../ui/toasts.tsx';
 import { shownValue } from './option-words.ts';
 
@@ -42,9 +43,9 @@ export function overridesIn(values: Values): readonly ShownOverride[] {
 
 export function useTakeBack(member: string): (override: ShownOverride) => Promise<void> {
   const api = useMemberApi();
-  const address = useHost((host) => host.members.find(({ name }) => name === member)?.api ?? '');
+  const address = useAddress(member);
   return async ({ title, path, json }) => {
-    const command = `curl -X POST ${address}/kapacitor/v1${path} -d '${JSON.stringify(json)}'`;
+    const command = postCommand(address, path, json);
     const answer = await api.change(member, { method: 'POST', path, json, command });
     if (answer.ok) {
       showNote({ title: `${title} has the value from the file again.`, icon: Undo2, durationMs: 4_000 });

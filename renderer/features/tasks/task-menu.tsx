@@ -1,6 +1,6 @@
 import { Ellipsis, Form, Pause, Play, RotateCw, Trash2 } from 'lucide-react';
 import type { ReactElement } from 'react';
-import { useHost } from '../../shared/lab-context.tsx';
+import { useAddress } from '../../shared/lab-context.tsx';
 import { isRule, openAsForm, openVariables } from '../../shared/rules/new-task.ts';
 import { kapacitorCommand } from '../../state/commands.ts';
 import { Button } from '../../ui/button.tsx';
@@ -10,8 +10,8 @@ import { useTaskActions } from './use-task-actions.ts';
 
 /** The command for the first member that has the task. For the others, only the address differs. */
 function useCommand(holders: readonly string[]): (...words: readonly string[]) => string {
-  const api = useHost((host) => host.members.find(({ name }) => name === holders[0])?.api);
-  return (...words) => kapacitorCommand(api === undefined ? undefined : { api }, ...words);
+  const address = useAddress(holders[0] ?? null);
+  return (...words) => kapacitorCommand(address, ...words);
 }
 
 interface TaskMenuProps {

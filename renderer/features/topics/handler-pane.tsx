@@ -5,6 +5,7 @@ import type { HandlerSpec } from '../../../member/alerts/event.ts';
 import { useFrame } from '../../shared/frame-context.tsx';
 import { keyText } from '../../shared/keys.ts';
 import { useCanChange } from '../../shared/lab-context.tsx';
+import { kapacitorCommand } from '../../state/commands.ts';
 import { Button } from '../../ui/button.tsx';
 import { Chip, Kbd } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';
@@ -108,7 +109,10 @@ export function HandlerPane({ editing, others, events }: HandlerPaneProps): Reac
         )}
       </div>
       {shown !== null && (
-        <CommandFoot line={`kapacitor define-topic-handler ${shown.id}.yaml`} copied={defineCommand(shown)} />
+        <CommandFoot
+          line={kapacitorCommand(editing.address, 'define-topic-handler', `${shown.id}.yaml`)}
+          copied={defineCommand(shown, editing.address)}
+        />
       )}
     </section>
   );

@@ -3,11 +3,13 @@
  * and are restored when the text is saved.
  */
 import { isMap, isScalar, LineCounter, parseDocument, Scalar, stringify } from 'yaml';
+import { shellWord } from '../../../electron/contract/shell-word.ts';
 import type { HandlerSpec } from '../../../member/alerts/event.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { JsonValue } from '../../../member/base/store.ts';
 import { recordOf, textOf, type JsonObject } from '../../../member/handlers/json-parts.ts';
 import { handlerKind } from '../../../member/handlers/registry.ts';
+import { kapacitorCommand } from '../../state/commands.ts';
 
 const dots = '••••••••';
 const secretName = /auth|token|secret|password|key|cookie/i;
@@ -124,9 +126,10 @@ export function withKind(text: string, kind: string): string {
 }
 
 /** The equivalent terminal command for this definition. Secrets are left out. */
-export function defineCommand(handler: HandlerSpec): string {
+export function defineCommand(handler: HandlerSpec, member?: { readonly api: string }): string {
   const { id, topic, kind, match, options } = handler;
   const hidden = options === null ? null : hideSecrets(kind, options);
-  const json = JSON.stringify({ topic, id, kind, match, options: hidden }).replaceAll("'", String.raw`'\''`);
-  return `echo '${json}' > ${id}.json && kapacitor define-topic-handler ${id}.json`;
+  const json = JSON.stringify({ topic, id, kind, match, options: hidden });
+  const file = `${id}.json`;
+  return `echo ${shellWord(json)} > ${shellWord(file)} && ${kapacitorCommand(member, 'define-topic-handler', file)}`;
 }

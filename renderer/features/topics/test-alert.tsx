@@ -13,7 +13,7 @@ import { DeliveryPreview } from '../../shared/deliveries/preview.tsx';
 import { useInbox } from '../../shared/deliveries/use-inbox.ts';
 import { useHost } from '../../shared/lab-context.tsx';
 import { goTo } from '../../shared/session.ts';
-import { withoutSecret } from '../../state/commands.ts';
+import { postCommand } from '../../state/commands.ts';
 import { memberFacts } from '../../state/members.ts';
 import { memberOf } from '../../state/names.ts';
 import { duration } from '../../state/words.ts';
@@ -108,13 +108,12 @@ function useTest(handler: HandlerSpec): {
     const { member, rank } = chosen;
     const json = { topic: handler.topic, handler: handler.id, level };
     const path = '/cluster/handler-tests';
-    const url = `${withoutSecret(member.api)}/kapacitor/v1${path}`;
     const at = wallNow();
     const done = await api.change(member.name, {
       method: 'POST',
       path,
       json,
-      command: `curl -X POST ${url} -d '${JSON.stringify(json)}'`,
+      command: postCommand(member, path, json),
     });
     const read = done.ok ? answer.safeParse(done.value) : null;
     const error = read?.success === true ? read.data.error : done.ok ? notOurs : refusalOf(done.error);

@@ -119,3 +119,15 @@ test('given a read-only connection, then handlers can be read, and nothing offer
   for (const name of ['New handler', 'Save handler', 'Delete slack-ops', 'Send test alert', 'Let OK pass'])
     expect(screen.queryByRole('button', { name })).toBeNull();
 });
+
+test('S1: the commands that delete and define a handler name the member', async () => {
+  const { host, pass } = await openTopics('topics');
+  fireEvent.click(screen.getByLabelText(/^Delete /));
+  await pass(100);
+  fireEvent.click(screen.getByText('Undo'));
+  await pass(100);
+  expect(host.cluster.state.commands.slice(-2).map(({ line }) => line)).toEqual([
+    expect.stringMatching(/^kapacitor -url http:\S+ delete topic-handlers /),
+    expect.stringMatching(/ && kapacitor -url http:\S+ define-topic-handler /),
+  ]);
+});

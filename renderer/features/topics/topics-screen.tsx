@@ -8,6 +8,7 @@ import { openTask, session, useSession } from '../../shared/session.ts';
 import { topicScene, type Owner } from '../../state/deliveries.ts';
 import { shownTopic } from '../../state/topics.ts';
 import { age, counted, figure, listed } from '../../state/words.ts';
+import { kapacitorCommand } from '../../state/commands.ts';
 import { Button } from '../../ui/button.tsx';
 import { Chip, SeverityChip } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';
@@ -164,7 +165,7 @@ function Body({ data, rows, topic, editing }: BodyProps): ReactElement {
             />
           )}
         </div>
-        <CommandFoot line={`kapacitor show-topic ${topic.topic}`}>
+        <CommandFoot line={kapacitorCommand(editing.address, 'show-topic', topic.topic)}>
           {!isNarrow && events.length > 0 && (
             <>
               <i className="size-[9px] rounded-full bg-ink-1" />

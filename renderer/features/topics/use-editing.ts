@@ -6,6 +6,8 @@ import type { Result } from '../../../member/base/result.ts';
 import { useMemberApi, type MemberApi } from '../../shared/api/member-api.ts';
 import { handlersPath } from '../../shared/api/topics.ts';
 import { useDraft } from '../../shared/drafts.ts';
+import { useAddress } from '../../shared/lab-context.tsx';
+import { kapacitorCommand } from '../../state/commands.ts';
 import { showNote } from '../../ui/toasts.tsx';
 import { defineCommand, handlerText, readHandler, type TextProblem } from './handler-text.ts';
 import type { TopicData } from './use-topic-data.ts';
@@ -25,6 +27,8 @@ export interface Refusal {
 }
 
 export interface Editing {
+  /** The address of the member that gets the changes. */
+  readonly address: ReturnType<typeof useAddress>;
   readonly choice: Choice | null;
   /** The handler as saved on the members. Null if it is new. */
   readonly saved: HandlerSpec | null;
@@ -58,6 +62,7 @@ function newHandler(topic: string, others: readonly HandlerSpec[]): HandlerSpec 
 /** `topic` is the one that is shown. Its first handler is chosen until the user chooses another one. */
 export function useEditing(data: TopicData, topic: string | null): Editing {
   const api = useMemberApi();
+  const address = useAddress(data.member);
   const [wanted, setWanted] = useState<Choice | null>(null);
   const [refused, setRefused] = useState<{ readonly key: string; readonly refusal: Refusal } | null>(null);
   const { saved: live, choice, confirm } = useChosen(data, topic, wanted);
@@ -76,7 +81,7 @@ export function useEditing(data: TopicData, topic: string | null): Editing {
     if (!read.ok || choice === null || data.member === null) return false;
     const problem = problemOf(read.value, choice, data);
     if (problem !== null) return refuse(did, problem, true);
-    const done = await define(api, data.member, live, read.value);
+    const done = await define({ api, member: data.member, address }, live, read.value);
     if (!done.ok) return refuse(did, done.error.message);
     setRefused(null);
     confirm(read.value);
@@ -85,6 +90,7 @@ export function useEditing(data: TopicData, topic: string | null): Editing {
     return true;
   };
   return {
+    address,
     choice,
     saved: live,
     text,
@@ -109,7 +115,7 @@ export function useEditing(data: TopicData, topic: string | null): Editing {
     save,
     remove: async (handler) => {
       if (data.member === null) return;
-      const problem = await remove(api, data.member, handler);
+      const problem = await remove({ api, member: data.member, address }, handler);
       if (problem !== null) refuse('deleted', problem);
       else setRefused(null);
     },
@@ -157,24 +163,30 @@ function problemOf(handler: HandlerSpec, choice: Choice, { handlers }: TopicData
   return loop === null ? null : `Its events would loop: ${loop.join(' → ')}. Publish to a topic outside this chain.`;
 }
 
-function define(api: MemberApi, member: string, saved: HandlerSpec | null, handler: HandlerSpec) {
+interface Target extends Pick<Editing, 'address'> {
+  readonly api: MemberApi;
+  readonly member: string;
+}
+
+function define({ api, member, address }: Target, saved: HandlerSpec | null, handler: HandlerSpec) {
   const { topic, id, kind, options, match } = handler;
   return api.change(member, {
     method: saved === null ? 'POST' : 'PUT',
     path: handlersPath(topic, saved?.id),
     json: { id, kind, options, match },
-    command: defineCommand(handler),
+    command: defineCommand(handler, address),
   });
 }
 
 /** Returns why the handler was not deleted, or null. */
-async function remove(api: MemberApi, member: string, handler: HandlerSpec): Promise<string | null> {
+async function remove(target: Target, handler: HandlerSpec): Promise<string | null> {
   const { topic, id } = handler;
-  const command = `kapacitor delete topic-handlers ${topic} ${id}`;
+  const { api, member, address } = target;
+  const command = kapacitorCommand(address, 'delete', 'topic-handlers', topic, id);
   const done = await api.change(member, { method: 'DELETE', path: handlersPath(topic, id), command });
   if (!done.ok) return done.error.message;
   const undo = async (): Promise<void> => {
-    const back = await define(api, member, null, handler);
+    const back = await define(target, null, handler);
     if (!back.ok) showNote({ title: `${id} was not restored.`, original: back.error.message, tone: 'bad' });
   };
   showNote({ title: `${id} deleted.`, icon: Trash2, actions: [{ label: 'Undo', run: () => void undo() }] });
