@@ -56,7 +56,17 @@ import { dockTabsFor, mainScreens, screensFor, viewsOf } from '../places.tsx';
 import { linkEntries, settingEntries, windowEntries } from './window-entries.ts';
 
 export type PaletteGroup =
-  'Selection' | 'Lab' | 'Labs' | 'Members' | 'Faults' | 'Screens' | 'Topics' | 'Alerts' | 'Scenarios' | 'Settings';
+  | 'Selection'
+  | 'Lab'
+  | 'Labs'
+  | 'Members'
+  | 'Faults'
+  | 'Screens'
+  | 'Topics'
+  | 'Alerts'
+  | 'Scenarios'
+  | 'Settings'
+  | 'Tasks';
 
 export const groupOrder: readonly PaletteGroup[] = [
   'Selection',
@@ -69,6 +79,8 @@ export const groupOrder: readonly PaletteGroup[] = [
   'Scenarios',
   'Labs',
   'Settings',
+  // Tasks arrive after the palette has opened. At the end, they move no other row.
+  'Tasks',
 ];
 
 export interface PaletteEntry {
@@ -112,6 +124,7 @@ export function paletteEntries(sources: Sources): readonly PaletteEntry[] {
   const isLab = sources.host.connection === null;
   if (!isLab)
     return [
+      ...withoutTerminals(memberEntries(sources)),
       ...screenEntries(isLab),
       ...windowEntries(),
       ...topicEntries(sources),
@@ -144,10 +157,9 @@ function pastEntries(sources: Sources): readonly PaletteEntry[] {
     title: 'Return to live',
     run: () => replay.leave(),
   };
-  const members = memberEntries(sources).filter(({ id }) => !id.startsWith('term.'));
   return [
     ...(replay.isFilm ? [] : [back]),
-    ...members,
+    ...withoutTerminals(memberEntries(sources)),
     ...screenEntries(true),
     ...topicEntries(sources),
     ...alertEntries(sources),
@@ -312,6 +324,10 @@ function memberEntries({ host }: Sources): readonly PaletteEntry[] {
       run: () => openLog(member.name),
     },
   ]);
+}
+
+function withoutTerminals(entries: readonly PaletteEntry[]): readonly PaletteEntry[] {
+  return entries.filter(({ id }) => !id.startsWith('term.'));
 }
 
 function memberActions(facts: MemberFacts, { host, topic, actions }: Sources): readonly PaletteEntry[] {

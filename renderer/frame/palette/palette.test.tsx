@@ -1,5 +1,6 @@
 import { screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
+import { session } from '../../shared/session.ts';
 import { renderLab } from '../../testing/render-lab.tsx';
 
 const palette = () => screen.getByRole('dialog', { name: 'Command palette' });
@@ -78,4 +79,25 @@ test('? opens the table of shortcuts', async () => {
   const { user } = await renderLab('topology');
   await user.keyboard('?');
   expect(screen.getByRole('dialog', { name: 'Keyboard shortcuts' }).textContent).toContain('undo the last fault');
+});
+
+test('finds tasks, and disables one on all members', async () => {
+  const { user, pass, host } = await renderLab('topology');
+  await user.keyboard('{Control>}k{/Control}deadm');
+  await pass(50);
+  expect(titles()).toEqual(['deadman_hosts', 'Disable deadman_hosts', 'Reload deadman_hosts', 'Delete deadman_hosts']);
+  await user.keyboard('{ArrowDown}{Enter}');
+  await pass(50);
+  expect(host.cluster.state.commands.filter(({ line }) => line.endsWith('disable deadman_hosts'))).toHaveLength(3);
+});
+
+test('finds the members and tasks of a read-only connection, without actions', async () => {
+  const { user, pass } = await renderLab('remote');
+  await user.keyboard('{Control>}k{/Control}r-2');
+  await pass(50);
+  expect(titles()).toEqual(['kapacitor-2', 'Log of kapacitor-2']);
+  await user.keyboard('{Backspace>3/}deadm');
+  expect(titles()).toEqual(['deadman_hosts']);
+  await user.keyboard('{Enter}');
+  expect(session.getState()).toMatchObject({ screen: 'tasks', task: 'deadman_hosts' });
 });

@@ -2,7 +2,7 @@
 import { Command } from 'cmdk';
 import { Search } from 'lucide-react';
 import { Dialog } from 'radix-ui';
-import { useMemo, useState, type KeyboardEvent, type ReactElement } from 'react';
+import { useState, type KeyboardEvent, type ReactElement } from 'react';
 import { Kbd } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { copyText } from '../../ui/clipboard.ts';
@@ -13,6 +13,10 @@ import { keyText } from '../../shared/keys.ts';
 import { useLab } from '../../shared/lab-context.tsx';
 import { session, useSession } from '../../shared/session.ts';
 import { groupOrder, matchEntries, paletteEntries, paletteSources, type PaletteEntry } from './palette-entries.ts';
+import { useTaskEntries } from './use-task-entries.ts';
+
+/** A cluster may have thousands of tasks. Drawing them all would slow down typing. */
+const taskRowLimit = 50;
 
 export function Palette(): ReactElement {
   const isOpen = useSession((state) => state.isPaletteOpen);
@@ -42,9 +46,10 @@ function PaletteBody(): ReactElement {
   const [query, setQuery] = useState('');
   const [chosen, setChosen] = useState('');
   const tabs = useTabs();
-  // The list does not change while it is open, so a click never hits the wrong row.
-  const [all] = useState(() => paletteEntries(paletteSources(lab, tabs)));
-  const found = useMemo(() => matchEntries(all, query), [all, query]);
+  // These entries do not change while the palette is open, so a click never hits the wrong row.
+  const [fixed] = useState(() => paletteEntries(paletteSources(lab, tabs)));
+  const all = [...fixed, ...useTaskEntries()];
+  const found = matchEntries(all, query);
   const entry = found.find((each) => each.id === chosen) ?? found[0];
   const run = (each: PaletteEntry): void => {
     session.setState({ isPaletteOpen: false });
@@ -80,10 +85,12 @@ function PaletteBody(): ReactElement {
       </div>
       <Command.List className="max-h-[min(400px,52vh)] overflow-y-auto pt-1.5 pb-2">
         <Command.Empty className="px-[18px] py-6 text-center text-ink-2">
-          Nothing matches. Try a member, a topic or an action.
+          Nothing matches. Try a member, a task, a topic or an action.
         </Command.Empty>
         {groupOrder.map((group) => {
-          const rows = found.filter((each) => each.group === group);
+          const rows = found
+            .filter((each) => each.group === group)
+            .slice(0, group === 'Tasks' ? taskRowLimit : undefined);
           return (
             rows.length > 0 && (
               <Command.Group

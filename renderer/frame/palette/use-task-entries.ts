@@ -1,0 +1,84 @@
+/** The palette's entries for tasks. The host's state has no tasks, so they are read when the palette opens. */
+import { FileCode2, Pause, Play, Plus, RotateCw, Trash2, type LucideIcon } from 'lucide-react';
+import { useMemo } from 'react';
+import { taskRows, type TaskRow } from '../../features/tasks/task-rows.ts';
+import { useTaskActions, type TaskActions } from '../../features/tasks/use-task-actions.ts';
+import { taskList, tasksPath } from '../../shared/api/tasks.ts';
+import { useAnswering, useEachLive } from '../../shared/api/use-live.ts';
+import { presentHost, useCanChange, useIsPast, useLab } from '../../shared/lab-context.tsx';
+import { changeNewTask, openNewTask, useNewTask } from '../../shared/rules/new-task.ts';
+import { openTask, useSession } from '../../shared/session.ts';
+import { kapacitorCommand } from '../../state/commands.ts';
+import { counted } from '../../state/words.ts';
+import type { PaletteEntry } from './palette-entries.ts';
+
+/** Rows must not change under the pointer, so the tasks are in effect read only once. */
+const everyMs = 3_600_000;
+
+const newTask: PaletteEntry = {
+  id: 'tasks.new',
+  group: 'Tasks',
+  icon: Plus,
+  title: 'New task',
+  run: () => openNewTask(),
+};
+
+export function useTaskEntries(): readonly PaletteEntry[] {
+  const host = presentHost(useLab().feed.store.getState());
+  const [answering, canChange, isPast, actions] = [useAnswering(), useCanChange(), useIsPast(), useTaskActions()];
+  const hasTasks = !useSession((state) => state.isListShown) && !isPast && host.lab.status === 'running';
+  const lives = useEachLive(hasTasks ? answering : [], tasksPath, taskList, { everyMs });
+  const rows = useMemo(
+    () => taskRows(new Map([...lives].map(([name, { value }]) => [name, value?.tasks ?? []]))),
+    [lives],
+  );
+  const commandFor = ({ id, holders }: TaskRow): Command => {
+    const member = host.members.find(({ name }) => name === holders[0]);
+    return (...words) => kapacitorCommand(member, ...words, id);
+  };
+  const hasDraft = useNewTask() !== null;
+  const show = (id: string): void => {
+    // The form for a new task would cover this one. Its draft is kept.
+    if (hasDraft) changeNewTask({ isShown: false });
+    openTask(id);
+  };
+  const shown = rows.map((row): PaletteEntry => ({
+    id: `task.show.${row.id}`,
+    group: 'Tasks',
+    icon: FileCode2,
+    title: row.id,
+    detail: `${row.model.type} task, ${row.model.status}`,
+    command: commandFor(row)('show'),
+    run: () => show(row.id),
+  }));
+  if (!hasTasks || !canChange) return shown;
+  // Until all members have answered, an action would miss some that have the task.
+  const known = lives.size < answering.length ? [] : rows;
+  return [newTask, ...shown, ...known.flatMap((row) => actionEntries(row, actions, commandFor(row)))];
+}
+
+/** Builds a `kapacitor` command that ends with the task's ID. */
+type Command = (...words: readonly string[]) => string;
+
+function actionEntries(row: TaskRow, actions: TaskActions, command: Command): readonly PaletteEntry[] {
+  const { id, holders, enabledOn } = row;
+  const entry = (verb: string, icon: LucideIcon, line: string, run: TaskActions['enable']): PaletteEntry => ({
+    id: `task.${verb}.${id}`,
+    group: 'Tasks',
+    icon,
+    title: `${verb} ${id}`,
+    detail: `enabled on ${enabledOn.length} of ${counted(holders.length, 'member')}`,
+    command: line,
+    run: () => void run(row),
+  });
+  return [
+    ...(enabledOn.length < holders.length ? [entry('Enable', Play, command('enable'), actions.enable)] : []),
+    ...(enabledOn.length > 0
+      ? [
+          entry('Disable', Pause, command('disable'), actions.disable),
+          entry('Reload', RotateCw, command('reload'), actions.reload),
+        ]
+      : []),
+    entry('Delete', Trash2, command('delete', 'tasks'), actions.remove),
+  ];
+}
