@@ -37,6 +37,21 @@ export class Past {
     await expect.poll(() => this.at().then((now) => Math.abs(now - at))).toBeLessThanOrEqual(600);
   }
 
+  /** Names the moment on screen, using only the keyboard. */
+  async mark(name: string): Promise<void> {
+    await this.page.getByRole('button', { name: 'Mark this moment' }).press('Enter');
+    const field = this.page.getByRole('dialog').getByRole('textbox', { name: 'Name' });
+    await expect(field).toBeFocused();
+    await this.page.keyboard.type(`${name}\n`);
+    await expect(field).toBeHidden();
+  }
+
+  async goToMark(name: string): Promise<void> {
+    await this.page.getByRole('button', { name: 'Go to a mark' }).press('Enter');
+    await this.page.getByRole('menuitem', { name }).press('Enter');
+    await expect(this.journal).toContainText(`Mark: ${name}`, { timeout: 30_000 });
+  }
+
   /** What each member believed about the others. */
   beliefs(): Promise<readonly string[]> {
     return this.page.getByRole('table', { name: 'Who believes what' }).getByRole('row').allTextContents();

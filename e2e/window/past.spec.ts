@@ -72,6 +72,21 @@ test('a chosen moment shows the map, the views of all members, the journal and t
 test('the last hour is saved as one small film without secrets, which opens without a lab', async ({ lab, fresh }) => {
   test.setTimeout(240_000);
   const { at, beliefs } = await lastingDeath(lab);
+  const own = new Past(lab.page);
+  await own.enter();
+  await own.goTo(at);
+  const marked = await own.at();
+  await own.mark('two is down');
+  await expect(lab.page.getByRole('group', { name: 'Lanes' })).toContainText('two is down');
+  await lab.topology.member('kapacitor-2').click();
+  await lab.sidebar.getByRole('link', { name: 'Alerts', exact: true }).click();
+  const sharing = lab.page.waitForEvent('download');
+  await lab.page.getByRole('button', { name: 'Share moment' }).click();
+  const shared = join(lab.home, 'shared.kapfilm');
+  await (await sharing).saveAs(shared);
+  await own.returnToLive.click();
+  await lab.beCalm();
+
   const started = lab.page.waitForEvent('download');
   await lab.page.getByRole('button', { name: 'Save film' }).click();
   const file = join(lab.home, 'saved.kapfilm');
@@ -89,11 +104,19 @@ test('the last hour is saved as one small film without secrets, which opens with
   const elsewhere = await fresh(undefined, [file]);
   await expect(elsewhere.page.getByRole('main', { name: 'Topology, past' })).toBeVisible();
   const past = new Past(elsewhere.page);
-  await past.goTo(at);
+  await past.goToMark('two is down');
   const shown = new LabWindow(elsewhere.page, elsewhere.home);
   await expect(shown.topology.member('kapacitor-2')).toHaveAccessibleName(/^kapacitor-2, dead/);
   expect(await past.beliefs()).toEqual(beliefs);
   await expect(past.returnToLive).toHaveCount(0);
+
+  // A shared moment opens with its screen, its time and its selection (D12).
+  await elsewhere.page.getByRole('tab', { name: 'All labs and connections' }).click();
+  await elsewhere.page.getByLabel('Film to open').setInputFiles(shared);
+  await expect(elsewhere.page.getByRole('main', { name: 'Alerts, past' })).toBeVisible();
+  await shown.sidebar.getByRole('link', { name: 'Topology', exact: true }).click();
+  expect(await past.at()).toBe(marked);
+  await expect(shown.topology.member('kapacitor-2')).toHaveAttribute('aria-current', 'true');
 
   // The same film with very many log lines, which must still scroll smoothly.
   const first = text.indexOf('\n', text.indexOf('"kind":"past"')) + 1;
@@ -115,17 +138,17 @@ test('the last hour is saved as one small film without secrets, which opens with
   await expect(elsewhere.page.getByRole('log', { name: 'Log lines' })).toContainText('line 99999 of many');
 });
 
-test('the past outlives the lab and the app', async ({ fresh }) => {
+test('the past and its marks outlive the lab and the app', async ({ fresh }) => {
   test.setTimeout(300_000);
   const before = await fresh();
   await new FirstStart(before.page).startLab();
   const { at, beliefs } = await lastingDeath(new LabWindow(before.page, before.home));
+  await labCommand(before.home, 'mark', 'two is down', new Date(at).toISOString());
   await before.close();
   const after = await fresh(before.home);
   await new FirstStart(after.page).startLab();
   const past = new Past(after.page);
-  await past.enter();
-  await past.goTo(at);
+  await past.goToMark('two is down');
   await expect(new LabWindow(after.page, after.home).topology.member('kapacitor-2')).toHaveAccessibleName(
     /^kapacitor-2, dead/,
   );

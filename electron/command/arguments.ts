@@ -13,6 +13,7 @@ import type { DataChoice, Engine } from '../lab/plan/plan.ts';
 import { dataCalls } from './data-command.ts';
 import { faultCalls } from './fault-command.ts';
 import { inboxCall } from './inbox-command.ts';
+import { markCall } from './mark-command.ts';
 import { commands, isCommand, options, type CommandName } from './usage.ts';
 
 export interface UpCommand {
@@ -31,7 +32,8 @@ export interface UpCommand {
 }
 
 export interface ClientCommand {
-  readonly kind: 'status' | 'down' | 'logs' | 'fault' | 'data' | 'inbox' | 'scenario' | 'config' | 'align' | 'measure';
+  readonly kind:
+    'status' | 'down' | 'logs' | 'fault' | 'data' | 'inbox' | 'mark' | 'scenario' | 'config' | 'align' | 'measure';
   readonly dir: string | null;
   readonly isJson: boolean;
   readonly words: readonly string[];
@@ -339,7 +341,7 @@ function clientCommand(kind: ClientCommand['kind'], flags: Flags): Result<Comman
   const calls = callsOf(command);
   if (!calls.ok) return calls;
   const surplus = kind === 'logs' ? words[1] : words[0];
-  if (surplus !== undefined && !['fault', 'data', 'inbox', 'scenario'].includes(kind))
+  if (surplus !== undefined && !['fault', 'data', 'inbox', 'mark', 'scenario'].includes(kind))
     return err(`${kind} does not take ${quoted(surplus)}; see kapacitor-lab help ${kind}`);
   return ok(command);
 }
@@ -352,6 +354,8 @@ function callsOf(command: ClientCommand): Result<unknown, string> {
       return dataCalls(command);
     case 'inbox':
       return inboxCall(command.words);
+    case 'mark':
+      return markCall(command.words, 0);
     default:
       return ok(undefined);
   }

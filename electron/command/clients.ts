@@ -16,6 +16,7 @@ import { beliefs, labFacts } from './event-lines.ts';
 import { dataCalls } from './data-command.ts';
 import { faultCalls } from './fault-command.ts';
 import { inboxCall } from './inbox-command.ts';
+import { markCall } from './mark-command.ts';
 import { membersTable } from './human.ts';
 import type { Output } from './output.ts';
 
@@ -76,7 +77,8 @@ function act(client: ControlClient, command: ClientCommand, surroundings: Client
     case 'measure':
       return measure(client, command, surroundings.output);
     case 'inbox':
-      return inbox(client, command, surroundings.output);
+    case 'mark':
+      return singleCall(client, command, surroundings.output);
     case 'scenario':
       return scenario(client, command, surroundings.output);
   }
@@ -224,13 +226,13 @@ async function align(client: ControlClient, command: ClientCommand, output: Outp
   return items.some(({ error }) => error !== null) ? 1 : 0;
 }
 
-async function inbox(client: ControlClient, { words }: ClientCommand, output: Output): Promise<number> {
-  const call = inboxCall(words);
+async function singleCall(client: ControlClient, { kind, words }: ClientCommand, output: Output): Promise<number> {
+  const call = kind === 'mark' ? markCall(words, Date.now()) : inboxCall(words);
   if (!call.ok) return refuse(call.error, output);
   const { name, input } = call.value;
   const answer = await client.ask(name, input);
   if (!answer.ok) return refuse(answer.error.message, output);
-  output.event({ event: 'inbox', call: name, input });
+  output.event({ event: kind, call: name, input });
   return 0;
 }
 

@@ -109,6 +109,8 @@ describe('command line', () => {
     ['config kapacitor-2 alert:2', '"alert:2" is not a setting; write KEY=VALUE, as in alert.redundancy=2'],
     ['measure alert:2', '"alert:2" is not a setting; write KEY=VALUE, as in alert.redundancy=2'],
     ['align kapacitor-3', 'align needs two members, as in kapacitor-lab align kapacitor-3 --like kapacitor-1'],
+    ['mark', 'mark needs one name with at most 60 characters; see kapacitor-lab help mark'],
+    ['mark try 2', 'The time must look like 2026-11-25T14:36:04Z, not "2".'],
     ['inbox maybe', 'inbox needs one of on, off, empty, restore; see kapacitor-lab help inbox'],
     ['fault incident web-03 boom', 'An incident must be hot, gap, flapping or none, not "boom".'],
     ['import', 'import needs --from URL, as in kapacitor-lab import --from http://localhost:9092'],

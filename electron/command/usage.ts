@@ -152,6 +152,12 @@ export const commands = {
       'restore  show them again',
     ],
   },
+  mark: {
+    words: 'NAME [TIME]',
+    text: 'Name a moment on the timeline. Saved films keep their marks.',
+    options: ['lab', 'dir', 'json'],
+    more: ['TIME is written as in 2026-11-25T14:36:04Z. Without it, the current moment is marked.'],
+  },
   scenario: {
     words: 'NAME|FILE',
     text: 'Play a scenario to its end. The exit status is 0 if every expectation was met.',

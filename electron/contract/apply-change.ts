@@ -37,6 +37,8 @@ export function applyChange(state: HostState, change: Change): HostState {
       return { ...state, scenario: change.value };
     case 'scenarios':
       return { ...state, scenarios: change.value };
+    case 'marks':
+      return { ...state, marks: change.value };
     case 'command':
       return { ...state, commands: withCommand(state.commands, change.value) };
   }

@@ -21,6 +21,7 @@ import {
   scenarioSummary,
   topicOwners,
 } from './state.ts';
+import { mark } from './marks.ts';
 
 /** Each change replaces one part of the state. */
 export const change = z.discriminatedUnion('part', [
@@ -43,6 +44,7 @@ export const change = z.discriminatedUnion('part', [
   z.object({ part: z.literal('scenario'), value: scenarioRun.nullable() }),
   z.object({ part: z.literal('scenarios'), value: z.array(scenarioSummary) }),
   z.object({ part: z.literal('command'), value: commandLine }),
+  z.object({ part: z.literal('marks'), value: z.array(mark) }),
 ]);
 
 /** A change that happened before the page was opened. The page replays these (`lab.past`). */

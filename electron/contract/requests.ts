@@ -28,6 +28,7 @@ import { inboxPage } from './inbox.ts';
 import { pastChange } from './notices.ts';
 import { incident, shape } from './sample-data.ts';
 import { connectionState } from './state.ts';
+import { mark } from './marks.ts';
 
 const nothing = z.null();
 const call = <I extends z.ZodType, O extends z.ZodType, C extends boolean>(input: I, output: O, changes: C) => ({
@@ -139,6 +140,7 @@ export const requests = {
    * Prepares the lab for definitions copied from `from`. From then on, the lab sends all its alerts to its own inbox.
    */
   'lab.prepareImport': call(z.object({ from: z.string().min(1).max(2_048) }), importTarget, true),
+  'lab.mark': call(mark, nothing, true),
   'member.add': call(nothing, z.object({ name: memberName }), true),
   /**
    * Removes the member from the cluster, then stops its process. `left` is the subscription that still sends data to

@@ -7,6 +7,7 @@ import { linkSettings } from '../../member/api/link-settings.ts';
 import { connectionSettings, probeReport, rolloutState } from './connections.ts';
 import { linkFaultKinds } from './link-faults.ts';
 import { incidentSpan, span } from './sample-data.ts';
+import { mark } from './marks.ts';
 
 export const memberStatus = z.enum(['alive', 'suspect', 'dead', 'left']);
 /** `unreachable`: a member that runs elsewhere and does not respond, so the state of its process is unknown. */
@@ -281,6 +282,8 @@ export const hostState = z.object({
   scenarios: z.array(scenarioSummary),
   scenario: scenarioRun.nullable(),
   commands: z.array(commandLine),
+  /** Missing for connections, for labs that have not started, and in older films. */
+  marks: z.array(mark).exactOptional(),
 });
 
 /** A cluster that the window can show in a tab. Its name identifies it everywhere. */

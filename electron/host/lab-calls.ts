@@ -1,3 +1,5 @@
+import { ok } from '../../member/base/result.ts';
+import { markCommand, withMark } from '../contract/marks.ts';
 import type { Lab } from '../lab/lab.ts';
 import { folderFor } from '../lab/folder/lab-folder.ts';
 import type { PlanOptions } from '../lab/plan/plan.ts';
@@ -31,6 +33,14 @@ export function labCalls(lab: Lab, home: string | null): CallGroup<'lab'> {
     'lab.stop': async () => {
       void lab.stop();
       return null;
+    },
+    'lab.mark': async (mark) => {
+      const marked = await lab.act(markCommand(mark), async ({ context }) => {
+        context.journal.write({ kind: 'mark', mark });
+        lab.store.change({ part: 'marks', value: withMark(lab.store.state.marks ?? [], mark) });
+        return ok(null);
+      });
+      return valueOf(marked);
     },
     'lab.prepareImport': async ({ from }) => valueOf(await lab.prepareImport(from)),
   };

@@ -26,7 +26,7 @@ import { logLevel } from './processes/log-level.ts';
 import { influxUrl } from './plan/member-config.ts';
 import type { KeptLine } from './processes/log-file.ts';
 import type { FilmListeners } from './folder/film.ts';
-import { type Past, readPast } from './folder/past.ts';
+import { type Past, readPast, restoring } from './folder/past.ts';
 import { foreignEngineCatchesNothing, foreignEngineSends, type Plan, type PlanOptions } from './plan/plan.ts';
 import { memberOnFreePorts } from './plan/port-probe.ts';
 import { soundPlan } from './plan/sound-plan.ts';
@@ -176,9 +176,7 @@ export class Lab {
     if (!release.ok) return release;
     this.release = release.value;
     if (this.setup.home !== null) await rememberLab(this.setup.home, this.current.dir);
-    const { alerts, scenarios } = await this.past();
-    const played = this.store.state.scenarios.map((one) => ({ ...one, last: scenarios.get(one.name) ?? null }));
-    this.store.change({ part: 'alerts', value: [...alerts] }, { part: 'scenarios', value: played });
+    this.store.change(...restoring(await this.past(), this.store.state));
     let result = await this.startOnce();
     // Another program may take a port between its check and its use. The next plan then avoids that port.
     for (let again = 0; again < portRetries && !result.ok && result.error.code === 'port-taken'; again++)

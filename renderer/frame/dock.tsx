@@ -47,7 +47,7 @@ export function Dock(): ReactElement {
       {isOpen && !isMaximised && <Edge box={box} tab={active} />}
       <div
         className={classes(
-          'flex h-(--kl-h-docktabs) shrink-0 items-center gap-0.5 pr-2.5 pl-3',
+          '@container flex h-(--kl-h-docktabs) shrink-0 items-center gap-0.5 pr-2.5 pl-3',
           isOpen && 'border-b border-line-1',
         )}
       >
@@ -93,6 +93,7 @@ function PresentOnly({ name = '' }: { readonly name?: string | undefined }): Rea
 function DockTabs({ isOpen, active }: { readonly isOpen: boolean; readonly active: DockTab }): ReactElement {
   const members = useHost((host) => host.members.length);
   const dockTabs = dockTabsFor(useIsLab());
+  const isPast = useIsPast();
   const list = useRef<HTMLDivElement>(null);
   const open = (tab: DockTab): void => {
     session.setState({ dockTab: tab });
@@ -127,7 +128,8 @@ function DockTabs({ isOpen, active }: { readonly isOpen: boolean; readonly activ
             )}
           >
             <Icon of={icon} size={14} className="text-ink-3" />
-            {name}
+            {/* In the past, the timeline has more tools, which need the room. */}
+            <span className={classes(isPast && isOpen && !isOn && '@max-[1080px]:sr-only')}>{name}</span>
             {tab === 'terminals' && (
               <span aria-hidden="true" className="num font-normal text-ink-3">
                 {members}

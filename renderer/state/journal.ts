@@ -15,8 +15,8 @@ import { capital, duration, listed, numberOf } from './words.ts';
 export interface JournalLine {
   readonly key: string;
   readonly at: number;
-  /** The member that noticed something, a fault set by the user, or a delivery to the inbox. */
-  readonly by: { readonly member: string } | { readonly fault: ActiveFault['kind'] | 'healed' } | 'inbox';
+  /** The member that noticed something, a fault set by the user, a delivery to the inbox, or a mark. */
+  readonly by: { readonly member: string } | { readonly fault: ActiveFault['kind'] | 'healed' } | 'inbox' | 'mark';
   readonly text: string;
   /** Emphasised, because a belief or a delivery has changed. */
   readonly isStrong: boolean;
@@ -156,7 +156,7 @@ export function journalAround(sources: JournalSources, at: number, hasRoutine: b
     const { text, isStrong = false } = words;
     return [{ key: `notice ${first + index}`, at: notice.at, by: { member: notice.member }, text, isStrong }];
   });
-  const others = [...faultLines(sources), ...deliveryLines(host)].toSorted((a, b) => a.at - b.at);
+  const others = [...faultLines(sources), ...deliveryLines(host), ...markLines(host)].toSorted((a, b) => a.at - b.at);
   const middle = countUntil(others, at);
   return [...lines, ...others.slice(Math.max(0, middle - linesBefore), middle + linesAfter)]
     .toSorted((a, b) => a.at - b.at)
@@ -184,6 +184,10 @@ function faultLines({ history, host }: JournalSources): readonly JournalLine[] {
     if (to === null) return [begun];
     return [begun, { ...begun, key: `healed ${key}`, at: to, by: { fault: 'healed' }, text: `Healed: ${words}` }];
   });
+}
+
+function markLines({ marks = [] }: HostState): readonly JournalLine[] {
+  return marks.map(({ at, name }) => ({ key: `mark ${at}`, at, by: 'mark', text: `Mark: ${name}`, isStrong: true }));
 }
 
 function deliveryLines({ alerts, members }: HostState): readonly JournalLine[] {

@@ -46,7 +46,7 @@ export type TimelineMark =
       readonly alertKey: string;
     }
   | {
-      readonly kind: 'takeover' | 'back' | 'takeover-ahead' | 'dead-ahead';
+      readonly kind: 'named' | 'takeover' | 'back' | 'takeover-ahead' | 'dead-ahead';
       readonly x: number;
       readonly y: number;
       readonly label: string | null;
@@ -100,13 +100,15 @@ export function timelineScene(
   );
   const slots = faultSlots(faults, from);
   const shown = membersWithNews(host, history, topic, from);
-  const lanes = layLanes(host, shown, topic, Math.max(1, ...slots.values(), 0));
+  const named = (host.marks ?? []).filter(({ at }) => isSeen(at, at));
+  const lanes = layLanes(host, shown, topic, { rows: Math.max(1, ...slots.values(), 0), hasMarks: named.length > 0 });
   const laneY = (key: string): number => {
     const lane = lanes.find((each) => each.key === key) ?? lanes.find((each) => each.key === 'others');
     return lane === undefined ? 0 : lane.top + lane.height / 2;
   };
   const draw: Draw = { host, history, shown, x, from, isSeen, now, frame, laneY };
   const past = [
+    ...named.map(({ at, name }): TimelineMark => ({ kind: 'named', x: x(at), y: laneY('marks'), label: name })),
     ...faultMarks(draw, faults, slots, laneY('faults')),
     ...memberMarks(draw),
     ...sideMarks(draw),
@@ -183,13 +185,20 @@ function withoutCrowdedLabels(marks: readonly TimelineMark[]): readonly Timeline
   return marks.map((mark) => (crowded.has(mark) ? { ...mark, label: null } : mark));
 }
 
-function layLanes(host: HostState, shown: readonly string[], topic: string | null, rows: number): readonly Lane[] {
+function layLanes(
+  host: HostState,
+  shown: readonly string[],
+  topic: string | null,
+  { rows, hasMarks }: { readonly rows: number; readonly hasMarks: boolean },
+): readonly Lane[] {
   const rest = host.members.length - shown.length;
   const faultsPx = rows === 1 ? 0 : rows * faultLooks[2].pitch + 4;
-  const count = shown.length + (rest === 0 ? 0 : 1) + (topic === null ? 0 : 1) + (rows === 1 ? 1 : 0);
+  const count =
+    shown.length + (rest === 0 ? 0 : 1) + (topic === null ? 0 : 1) + (rows === 1 ? 1 : 0) + (hasMarks ? 1 : 0);
   const fitting = Math.floor((panePx - axisPx - 4 - faultsPx) / count);
   const laneHeight = Math.max(laneLimits.least, Math.min(laneLimits.most, fitting));
   const keys = [
+    ...(hasMarks ? [{ key: 'marks', title: 'Marks', height: laneHeight }] : []),
     { key: 'faults', title: 'Faults', height: Math.max(laneHeight, faultsPx) },
     ...shown.map((name) => ({ key: `member:${name}`, title: name, height: laneHeight })),
     ...(rest === 0 ? [] : [{ key: 'others', title: `${rest} others`, height: laneHeight }]),

@@ -385,6 +385,8 @@ export class FakeHost {
     'lab.cancel': async () => this.nothing(() => this.stopAll()),
     'lab.stop': async () => this.nothing(() => this.stopAll()),
     'lab.prepareImport': async () => ({ members: this.cluster.state.members.map(({ name, api }) => ({ name, api })) }),
+    'lab.mark': async (mark) =>
+      this.nothing(() => this.cluster.set({ part: 'marks', value: [...(this.cluster.state.marks ?? []), mark] })),
     'member.add': async () => {
       const number = Math.max(0, ...this.cluster.state.members.map((member) => Number(member.name.split('-')[1]))) + 1;
       this.cluster.join(number);

@@ -37,6 +37,8 @@ interface MenuProps {
   readonly groups: readonly (readonly MenuItem[])[];
   readonly head?: ReactNode;
   readonly width?: number;
+  /** The menu may have more items than fit in the window, so it scrolls. */
+  readonly isLong?: boolean;
   /** Gets the focus when the menu closes. By default the trigger does. */
   readonly returnFocus?: HTMLElement | SVGElement | null;
 }
@@ -88,6 +90,7 @@ function MenuContent({
   groups,
   head,
   width = 216,
+  isLong = false,
   returnFocus,
   onClose,
 }: MenuProps & { readonly onClose: () => void }): ReactElement {
@@ -117,7 +120,7 @@ function MenuContent({
         loop
         onKeyDown={byKey}
         onCloseAutoFocus={giveBack}
-        className={panel}
+        className={classes(panel, isLong && 'max-h-80 overflow-y-auto')}
         style={{ width }}
       >
         {head !== undefined && (

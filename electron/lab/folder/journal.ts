@@ -10,6 +10,7 @@ import type { Noticed } from '../../clusters/cluster-watch.ts';
 import type { StateStore } from '../../clusters/state-store.ts';
 import { BoundedFile } from './bounded-file.ts';
 import type { ProcessInfo } from '../processes/supervisor.ts';
+import type { Mark } from '../../contract/marks.ts';
 
 export type JournalEntry =
   | { readonly kind: 'lab'; readonly status: string }
@@ -19,6 +20,7 @@ export type JournalEntry =
   | { readonly kind: 'alert'; readonly alert: AlertRecord }
   | { readonly kind: 'command'; readonly line: string; readonly error: string | null }
   | { readonly kind: 'scenario'; readonly name: string; readonly result: ScenarioResult }
+  | { readonly kind: 'mark'; readonly mark: Mark }
   | { readonly kind: 'trouble'; readonly message: string }
   /**
    * The state as pages see it. Each file begins with a complete state, so that it can be read without the older file.

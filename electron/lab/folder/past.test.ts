@@ -119,7 +119,7 @@ test('reads the journal of an earlier version: owners, failed attempts and event
 });
 
 test('a lab without a journal has no history', async () => {
-  expect(await readPast(journal())).toEqual({ alerts: [], changes: [], scenarios: new Map() });
+  expect(await readPast(journal())).toEqual({ alerts: [], changes: [], scenarios: new Map(), marks: [] });
 });
 
 test('knows how each scenario ended the last time', async () => {

@@ -3,8 +3,9 @@
  * as a stream and only the newest records are kept, so a long journal takes more time but not more memory.
  */
 import { keptAlerts, newestFirst } from '../../contract/apply-change.ts';
+import { withMark, type Mark } from '../../contract/marks.ts';
 import type { Change, PastChange } from '../../contract/notices.ts';
-import type { AlertRecord, LabMember, ProcessState, ScenarioResult } from '../../contract/state.ts';
+import type { AlertRecord, HostState, LabMember, ProcessState, ScenarioResult } from '../../contract/state.ts';
 import { asWrittenToday } from '../../clusters/alert-log.ts';
 import { FaultBook, type ProcessFault } from '../faults/fault-book.ts';
 import type { JournalEntry } from './journal.ts';
@@ -19,6 +20,7 @@ export interface Past {
   readonly changes: readonly PastChange[];
   /** The latest result of each scenario, by name. */
   readonly scenarios: ReadonlyMap<string, ScenarioResult>;
+  readonly marks: readonly Mark[];
 }
 
 type Dated = JournalEntry & { readonly at: number };
@@ -28,17 +30,19 @@ const keptChanges = 2_000;
 const repeatMs = 100;
 /** Most lines are about probes and data. They are skipped without parsing. */
 const wanted =
-  /^\{"at":\d+,"kind":"(?:lab|process|links|alert|scenario)"|"kind":"(?:status|suspected|suspicion-confirmed|forgotten)"/;
+  /^\{"at":\d+,"kind":"(?:lab|process|links|alert|scenario|mark)"|"kind":"(?:status|suspected|suspicion-confirmed|forgotten)"/;
 
 /** Reads the journal and its older part. Unreadable parts are missing from the history and affect nothing else. */
 export async function readPast(journal: string): Promise<Past> {
   const alerts = new Map<string, AlertRecord>();
   const scenarios = new Map<string, ScenarioResult>();
+  let marks: Mark[] = [];
   let entries: Dated[] = [];
   const take = (line: string): void => {
     const entry = wanted.test(line) ? read(line) : null;
     if (entry === null) return;
     if (entry.kind === 'scenario') scenarios.set(entry.name, entry.result);
+    else if (entry.kind === 'mark') marks = withMark(marks, entry.mark);
     else if (entry.kind === 'alert') {
       // Earlier versions wrote a less complete record of the same alert after a restart.
       const known = alerts.get(entry.alert.key)?.deliveries.length ?? 0;
@@ -54,7 +58,17 @@ export async function readPast(journal: string): Promise<Past> {
     alerts: Array.from(alerts.values(), asWrittenToday).toSorted(newestFirst),
     changes: changesOf(entries),
     scenarios,
+    marks,
   };
+}
+
+/** The changes that give a starting lab the alerts, scenario results and marks from its earlier runs. */
+export function restoring({ alerts, scenarios, marks }: Past, state: HostState): readonly Change[] {
+  return [
+    { part: 'alerts', value: [...alerts] },
+    { part: 'scenarios', value: state.scenarios.map((one) => ({ ...one, last: scenarios.get(one.name) ?? null })) },
+    { part: 'marks', value: [...marks] },
+  ];
 }
 
 /** Null for a line that was cut off when the host was killed. */

@@ -139,6 +139,18 @@ function Point({ mark }: { readonly mark: TimelineMark }): ReactElement | null {
           {mark.label !== null && <Words x={mark.x + 12} y={y} text={mark.label} />}
         </>
       );
+    case 'named':
+      return (
+        <>
+          <path
+            d={`M${mark.x} ${y + 7}v-14l9 4-9 4`}
+            fill="var(--kl-ink-1)"
+            stroke="var(--kl-ink-1)"
+            strokeLinejoin="round"
+          />
+          {mark.label !== null && <Words x={mark.x + 14} y={y} text={mark.label} />}
+        </>
+      );
     case 'back':
       return <circle cx={mark.x} cy={y} r="4.5" fill="var(--kl-canvas)" stroke="var(--kl-alive)" strokeWidth="2" />;
     case 'takeover-ahead':

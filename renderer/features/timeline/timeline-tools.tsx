@@ -7,6 +7,7 @@ import { Button } from '../../ui/button.tsx';
 import { wallNow } from '../../ui/clock.ts';
 import { Segmented } from '../../ui/segmented.tsx';
 import { useFrame } from '../../shared/frame-context.tsx';
+import { AddMark, MarkMenu } from './mark-tools.tsx';
 import { rangeNames, rangeStore, useRange, type RangeName } from './range.ts';
 
 const speeds: readonly (readonly [string, Speed])[] = [
@@ -70,6 +71,8 @@ export function TimelineTools(): ReactElement {
         />
       )}
       {ranges}
+      {!replay.isFilm && <AddMark />}
+      <MarkMenu />
       {!replay.isFilm && (
         <Button
           look="ghost"

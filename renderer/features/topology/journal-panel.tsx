@@ -2,7 +2,7 @@
  * While the window shows the past, the inspector is a journal: what happened around the moment, and who believed what
  * then.
  */
-import { Inbox, ListFilter, Undo2 } from 'lucide-react';
+import { Flag, Inbox, ListFilter, Undo2 } from 'lucide-react';
 import { useMemo, useState, type ReactElement } from 'react';
 import { faultIcons } from '../../shared/fault-icons.ts';
 import { useLab, useMoment, useWorldNow } from '../../shared/lab-context.tsx';
@@ -104,7 +104,7 @@ function Line({ line, isLater = false }: { readonly line: JournalLine; readonly 
 }
 
 function Source({ by }: Pick<JournalLine, 'by'>): ReactElement {
-  if (by === 'inbox') return <Icon of={Inbox} size={12} className="text-ink-2" />;
+  if (typeof by === 'string') return <Icon of={by === 'inbox' ? Inbox : Flag} size={12} className="text-ink-2" />;
   if ('member' in by) return <RoundFigure>{numberOf(by.member)}</RoundFigure>;
   return by.fault === 'healed' ? (
     <Icon of={Undo2} size={12} className="text-ink-2" />

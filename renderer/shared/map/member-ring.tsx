@@ -72,6 +72,7 @@ export function MemberRing(props: MemberRingProps): ReactElement {
       <g
         role="button"
         aria-label={label}
+        aria-current={isSelected || undefined}
         tabIndex={tabIndex}
         data-member={facts.name}
         className="map-focusable"
