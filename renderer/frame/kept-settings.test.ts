@@ -1,7 +1,19 @@
 import { afterEach, expect, test, vi } from 'vitest';
+import { aHost, aPlannedHost } from '../../electron/contract/testing/states.ts';
 import { FakeHost } from '../testing/fake-host.ts';
+import { FakeLinks } from '../testing/fake-links.ts';
+import { ClusterTabs } from '../shared/cluster-tabs.ts';
+import { wallNow } from '../ui/clock.ts';
 import { keepSettings, readKept, takeKept } from './kept-settings.ts';
 import { freshSession, session } from '../shared/session.ts';
+
+/** Opens a window on the lab `first`. The other labs are not running. */
+function tabsOf(first: FakeHost, ...others: readonly string[]): ClusterTabs {
+  session.setState(freshSession, true);
+  const hosts = new Map([['first', first]]);
+  for (const name of others) hosts.set(name, new FakeHost({ state: aPlannedHost() }));
+  return new ClusterTabs(new FakeLinks(hosts, wallNow), wallNow);
+}
 
 afterEach(() => {
   session.setState(freshSession, true);
@@ -64,7 +76,7 @@ test('in a low window the dock starts closed, unless it was opened or closed bef
 test('saves a setting once it has stopped changing, and never saves temporary state', async () => {
   vi.useFakeTimers();
   const host = new FakeHost({ settings: { theme: 'light' } });
-  const stop = await keepSettings(host.bridge);
+  const stop = await keepSettings(tabsOf(host));
   expect(session.getState().theme).toBe('light');
   session.setState({ isPaletteOpen: true });
   session.setState({ theme: 'dark' });
@@ -79,10 +91,35 @@ test('saves a setting once it has stopped changing, and never saves temporary st
 test('saves the last change when the page is closed at once', async () => {
   vi.useFakeTimers();
   const host = new FakeHost({ settings: {} });
-  const stop = await keepSettings(host.bridge);
+  const stop = await keepSettings(tabsOf(host));
   session.setState({ timeStyle: 'relative' });
   window.dispatchEvent(new Event('pagehide'));
   const written = host.asked.filter((each) => each.name === 'settings.write');
   expect(written.map(({ input }) => input)).toEqual([expect.objectContaining({ timeStyle: 'relative' })]);
   stop();
+});
+
+test('D13: opens the same tabs after a restart, with the same tab and screen in front', async () => {
+  vi.useFakeTimers();
+  const host = new FakeHost({ state: aPlannedHost() });
+  const before = tabsOf(host, 'closed', 'deleted', 'behind', 'front');
+  const stop = await keepSettings(before);
+  for (const name of ['closed', 'deleted', 'behind', 'front']) before.open(name);
+  session.setState({ screen: 'tasks' });
+  await vi.advanceTimersByTimeAsync(1_000);
+  before.close('closed');
+  await vi.advanceTimersByTimeAsync(1_000);
+  stop();
+
+  const after = tabsOf(host, 'closed', 'behind', 'front');
+  (await keepSettings(after))();
+  expect(after.store.getState().tabs.map(({ name }) => name)).toEqual(['first', 'behind', 'front']);
+  expect(session.getState()).toMatchObject({ cluster: 'front', screen: 'tasks' });
+});
+
+test('a lab that was started after the tabs were saved stays in front', async () => {
+  const settings = { tabs: { open: ['other'], front: 'other' }, savedAt: -1 };
+  const tabs = tabsOf(new FakeHost({ state: aHost(), settings }), 'other');
+  (await keepSettings(tabs))();
+  expect(tabs.saved).toEqual({ open: ['first', 'other'], front: 'first' });
 });

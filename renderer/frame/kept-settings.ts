@@ -1,6 +1,7 @@
 /** Reads and writes saved settings. They come from a file, so each value is checked before use. */
-import type { LabBridge } from '../../electron/contract/bridge.ts';
+import { z } from 'zod';
 import { isObject } from '../../member/base/shape.ts';
+import type { ClusterTabs } from '../shared/cluster-tabs.ts';
 import { lowBelow } from '../shared/frame-context.tsx';
 import {
   dockLimits,
@@ -18,6 +19,7 @@ import {
   type ThemeChoice,
   type TimeStyle,
 } from '../shared/session.ts';
+import { wallNow } from '../ui/clock.ts';
 
 const writeDelayMs = 400;
 
@@ -29,6 +31,8 @@ const densities: readonly Density[] = ['comfortable', 'compact'];
 const zones: readonly ClockZone[] = ['local', 'utc'];
 const timeStyles: readonly TimeStyle[] = ['absolute', 'relative'];
 const sizes: readonly TextSize[] = [90, 100, 115, 130];
+
+const keptTabs = z.object({ tabs: z.object({ open: z.array(z.string()), front: z.string() }), savedAt: z.number() });
 
 export function readKept(stored: Readonly<Record<string, unknown>>): Partial<Session> {
   const oneOf = <T>(list: readonly T[], key: string, fallback: T): T =>
@@ -96,27 +100,32 @@ export function takeKept(stored: Readonly<Record<string, unknown>>, windowHeight
  * Applies the saved settings, then saves every later change after a short pause, or when the page is closed. Returns a
  * function that stops the saving.
  */
-export async function keepSettings(bridge: LabBridge): Promise<() => void> {
+export async function keepSettings(clusters: ClusterTabs): Promise<() => void> {
+  const bridge = clusters.window;
   const answer = await bridge.request('settings.read', null);
   if (answer.ok) takeKept(answer.value, window.innerHeight);
+  const before = keptTabs.safeParse(answer.ok ? answer.value : null);
+  if (before.success) clusters.restore(before.data.tabs, before.data.savedAt);
+  const kept = () => ({ ...keptPart(session.getState()), tabs: clusters.saved });
   let timer: ReturnType<typeof setTimeout> | null = null;
-  let written = JSON.stringify(keptPart(session.getState()));
+  let written = JSON.stringify(kept());
   const write = (): void => {
     if (timer === null) return;
     clearTimeout(timer);
     timer = null;
-    void bridge.request('settings.write', { ...keptPart(session.getState()) });
+    void bridge.request('settings.write', { ...kept(), savedAt: wallNow() });
   };
-  const stop = session.subscribe((state) => {
-    const text = JSON.stringify(keptPart(state));
+  const writeSoon = (): void => {
+    const text = JSON.stringify(kept());
     if (text === written) return;
     written = text;
     if (timer !== null) clearTimeout(timer);
     timer = setTimeout(write, writeDelayMs);
-  });
+  };
+  const stops = [session.subscribe(writeSoon), clusters.store.subscribe(writeSoon)];
   window.addEventListener('pagehide', write);
   return () => {
-    stop();
+    for (const stop of stops) stop();
     window.removeEventListener('pagehide', write);
     if (timer !== null) clearTimeout(timer);
   };

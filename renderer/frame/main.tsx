@@ -23,7 +23,7 @@ function content(): ReactElement {
     if (!isConnected || hasSettings) return;
     hasSettings = true;
     // The first history entry is the screen that was open last time.
-    void keepSettings(tabs.window).then(() => {
+    void keepSettings(tabs).then(() => {
       followHistory(window, tabs);
       followPlaces(window.desktop, tabs);
     });

@@ -30,6 +30,12 @@ export interface TabsState {
   readonly tabs: readonly ClusterTab[];
 }
 
+/** The tabs that the next start opens again. */
+export interface SavedTabs {
+  readonly open: readonly string[];
+  readonly front: string;
+}
+
 const hueCount = 6;
 
 export function hueOf({ hue }: ClusterTab): string {
@@ -44,12 +50,16 @@ export class ClusterTabs {
   private readonly links: HostLinks;
   private readonly now: () => number;
   private readonly resting = new Map<string, TabPart>();
+  private readonly isReloaded: boolean;
+  /** Saved tabs that wait for the list of clusters. */
+  private waiting: { readonly saved: SavedTabs; readonly savedAt: number } | null = null;
 
   /** `remembered` is the tab that this page showed before it was reloaded. */
   constructor(links: HostLinks, now: () => number, remembered: string | null = null) {
     this.links = links;
     this.now = now;
     this.openedAt = now();
+    this.isReloaded = remembered !== null;
     this.window = linkTo(links, windowLink);
     this.window.subscribe('clusters', null, (list) => {
       const isFirst = this.store.getState().list === null;
@@ -58,6 +68,32 @@ export class ClusterTabs {
       if (isFirst) this.begin(list, remembered);
       if (list.film !== null && list.film !== film) this.readFilm(list.film);
     });
+  }
+
+  /** Null if only the tab is open that every start opens. Films are not opened again. */
+  get saved(): SavedTabs | null {
+    const { list, tabs } = this.store.getState();
+    if (list === null) return this.waiting?.saved ?? null;
+    const open = tabs.filter(({ isFilm }) => !isFilm).map(({ name }) => name);
+    return open.every((name) => name === list.first) ? null : { open, front: session.getState().cluster };
+  }
+
+  /** Opens the saved tabs whose labs and connections still exist. */
+  restore(saved: SavedTabs, savedAt: number): void {
+    const { list, tabs } = this.store.getState();
+    this.waiting = list === null ? { saved, savedAt } : null;
+    if (list === null) return;
+    const known = new Set(saved.open.filter((name) => list.clusters.some((cluster) => cluster.name === name)));
+    for (const name of known) if (tabs.every((tab) => tab.name !== name)) this.add(name);
+    // A lab that has been started since, by `kapacitor-lab up`, stays in front. So does an opened film.
+    const isJustStarted = list.clusters.some(
+      ({ name, status, usedAt }) => name === list.first && status !== 'stopped' && (usedAt ?? 0) > savedAt,
+    );
+    if (this.isReloaded || isJustStarted || session.getState().cluster !== list.first || !known.has(saved.front))
+      return;
+    // The session already has this tab's saved screen, which `open` would reset.
+    session.setState({ cluster: saved.front });
+    this.links.show(saved.front);
   }
 
   /** Puts the cluster in front, in a new tab if it has none. */
@@ -147,6 +183,7 @@ export class ClusterTabs {
       .map(({ name }) => name);
     for (const name of new Set([first, ...running])) this.add(name);
     this.open(clusters.find(({ name }) => name === remembered)?.name ?? first);
+    if (this.waiting !== null) this.restore(this.waiting.saved, this.waiting.savedAt);
   }
 
   private connect(name: string): LabHandle {
