@@ -47,38 +47,46 @@ export function WhoTable({ rows, events, chosen, onNew, ...rest }: WhoTableProps
   const isChosen = ({ handler }: HandlerRow): boolean => handler.id === chosen?.id && handler.topic === chosen.topic;
   const hasChosen = rows.some(isChosen);
   return (
-    <div role="table" aria-label="Who gets which event" onKeyDown={moveInRows}>
-      <div role="row" style={columns} className="sticky top-0 z-10 grid border-b border-line-1 bg-canvas pr-3.5 pl-5">
-        <div role="columnheader" className="flex min-h-[52px] flex-col justify-center text-xs text-ink-3">
-          <span>Handlers of this topic</span>
-          {events.length > 0 && <span>and which of the last events each one gets</span>}
-        </div>
-        {events.map(({ key, name, level, at }) => (
-          <div
-            key={key}
-            role="columnheader"
-            aria-label={`${level} ${name}, ${clock(at)}`}
-            title={clock(at)}
-            className="flex flex-col items-center justify-center gap-[3px] overflow-hidden text-2xs text-ink-3"
-          >
-            <SeverityGlyph of={level} size={13} />
-            <span className="max-w-full overflow-hidden text-ellipsis whitespace-nowrap">{name}</span>
+    <>
+      <div role="table" aria-label="Who gets which event" onKeyDown={moveInRows}>
+        <div role="row" style={columns} className="sticky top-0 z-10 grid border-b border-line-1 bg-canvas pr-3.5 pl-5">
+          <div role="columnheader" className="flex min-h-[52px] flex-col justify-center text-xs text-ink-3">
+            <span>Handlers of this topic</span>
+            {events.length > 0 && <span>and which of the last events each one gets</span>}
           </div>
+          {events.map(({ key, name, level, at }) => (
+            <div
+              key={key}
+              role="columnheader"
+              aria-label={`${level} ${name}, ${clock(at)}`}
+              title={clock(at)}
+              className="flex flex-col items-center justify-center gap-[3px] overflow-hidden text-2xs text-ink-3"
+            >
+              <SeverityGlyph of={level} size={13} />
+              <span className="max-w-full overflow-hidden text-ellipsis whitespace-nowrap">{name}</span>
+            </div>
+          ))}
+        </div>
+        {rows.map((row, index) => (
+          <Row
+            key={`${row.handler.topic}/${row.handler.id}/${row.through?.id ?? ''}`}
+            row={row}
+            events={events}
+            columns={columns}
+            isLastInside={rows[index + 1]?.through !== row.through}
+            isChosen={isChosen(row)}
+            isStop={hasChosen ? isChosen(row) : index === 0}
+            {...rest}
+          />
         ))}
       </div>
-      {rows.map((row, index) => (
-        <Row
-          key={`${row.handler.topic}/${row.handler.id}/${row.through?.id ?? ''}`}
-          row={row}
-          events={events}
-          columns={columns}
-          isLastInside={rows[index + 1]?.through !== row.through}
-          isChosen={isChosen(row)}
-          isStop={hasChosen ? isChosen(row) : index === 0}
-          {...rest}
-        />
-      ))}
-    </div>
+      {rows.length > 1 && (
+        <p className="px-5 py-2.5 text-xs text-ink-3">
+          Handlers run at the same time. Saved ones are listed by name.
+          {onNew !== undefined && ' To move one in the list, change its id in the YAML.'}
+        </p>
+      )}
+    </>
   );
 }
 
