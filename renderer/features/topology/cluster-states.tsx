@@ -2,7 +2,7 @@
 import { Check, Minus, Play, ScrollText, Undo2 } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
 import type { HostState } from '../../../electron/contract/state.ts';
-import { useHost, useWorld } from '../../shared/lab-context.tsx';
+import { useCanBreak, useHost, useWorld } from '../../shared/lab-context.tsx';
 import { useTopicScene } from '../../shared/map/use-topic-scene.ts';
 import { openAlert, openLog } from '../../shared/session.ts';
 import { useActions } from '../../shared/use-actions.tsx';
@@ -158,11 +158,12 @@ function Point({ icon, children }: { readonly icon: 'safe' | 'missed'; readonly 
 }
 
 function DownFoot(): ReactElement {
+  const canStart = useCanBreak();
   const first = useHost((host) => host.members[0]?.name ?? null);
   const actions = useActions();
   return (
     <div className={foot}>
-      {first !== null && (
+      {canStart && first !== null && (
         <Button icon={Play} onClick={() => actions.process('start', first)}>
           Start only {first}
         </Button>

@@ -1,6 +1,6 @@
 import { CircleDotDashed, Timer, Undo2, Unlink } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
-import { useWorld } from '../../shared/lab-context.tsx';
+import { useCanBreak, useWorld } from '../../shared/lab-context.tsx';
 import { cutFault, useActions } from '../../shared/use-actions.tsx';
 import { linkCommand, linkFaultKind, type LinkFaultKind } from '../../../electron/contract/link-faults.ts';
 import { healthyLink } from '../../../member/api/link-settings.ts';
@@ -29,6 +29,7 @@ const tones: Readonly<Record<Exclude<LaneState, LinkFaultKind>, ChipTone>> = {
 
 export function LinkInspector({ a, b }: { readonly a: string; readonly b: string }): ReactElement | null {
   const world = useWorld((each) => each);
+  const canBreak = useCanBreak();
   const link =
     world.host === null ? undefined : allLinks(world.host, world.facts).find((each) => each.a === a && each.b === b);
   if (link === undefined) return null;
@@ -39,7 +40,7 @@ export function LinkInspector({ a, b }: { readonly a: string; readonly b: string
         <LaneLine lane={link.there} />
         <LaneLine lane={link.back} />
       </Section>
-      <BreakSection a={a} b={b} hasFault={link.hasFault} />
+      {canBreak && <BreakSection a={a} b={b} hasFault={link.hasFault} />}
     </>
   );
 }

@@ -1,6 +1,6 @@
 import { Activity, Inbox, Plus, Send, type LucideIcon } from 'lucide-react';
 import type { ReactElement } from 'react';
-import { useHost, useIsLab, useIsPast } from '../../shared/lab-context.tsx';
+import { useCanBreak, useHost, useIsLab } from '../../shared/lab-context.tsx';
 import { useActions } from '../../shared/use-actions.tsx';
 import { goTo } from '../../shared/session.ts';
 import type { Point } from '../../state/map-geometry.ts';
@@ -170,11 +170,11 @@ function lastDelivery(alerts: readonly { readonly deliveries: readonly { readonl
 /** For a single member: shows two empty places and a button to add members. */
 export function LonelyNote({ at }: { readonly at: Point }): ReactElement {
   const actions = useActions();
-  const isPast = useIsPast();
+  const canAdd = useCanBreak();
   return (
     <div className="absolute -translate-x-1/2 text-center" style={{ left: at.x, top: at.y }}>
       <div className="mb-2 text-xs text-ink-2">No other member can take over.</div>
-      {!isPast && (
+      {canAdd && (
         <Button icon={Plus} onClick={() => actions.addMember()}>
           Add member
         </Button>

@@ -87,3 +87,12 @@ test('with four or more members, the topic is in the middle and says who deliver
   expect(within(map()).getByRole('button', { name: 'kapacitor-3, alive, rank 0 for cpu-alerts' })).toBeTruthy();
   expect(within(map()).queryAllByRole('button', { name: /^Link / })).toEqual([]);
 });
+
+test('M19: a connection with a single, silent member offers neither to add nor to start one', async () => {
+  const { host, pass } = await renderLab('remote');
+  for (const name of ['kapacitor-1', 'kapacitor-2']) host.cluster.set({ part: 'member-gone', name });
+  await pass(200);
+  expect(screen.getByText('No other member can take over.')).toBeTruthy();
+  expect(screen.getByText('without a running member')).toBeTruthy();
+  expect(screen.queryAllByText(/^(Add member|Start only)/)).toEqual([]);
+});

@@ -204,7 +204,7 @@ function AddressSection({ member }: { readonly member: LabMember }): ReactElemen
   );
 }
 
-function Foot({ facts }: { readonly facts: MemberFacts }): ReactElement {
+function Foot({ facts }: { readonly facts: MemberFacts }): ReactElement | null {
   const actions = useActions();
   const [menuAt, setMenuAt] = useState<MenuPoint | null>(null);
   const [from, setFrom] = useState<HTMLElement | null>(null);
@@ -213,6 +213,7 @@ function Foot({ facts }: { readonly facts: MemberFacts }): ReactElement {
   const rank = useHost((host) => ranksOf(host, shownTopic(host, wanted))[facts.name] ?? null);
   const held = useHeldAlert(facts.name);
   const isLab = useIsLab();
+  if (!isLab && held === null) return null;
   const isDown = facts.process === 'crashed' || facts.process === 'stopped' || facts.process === 'failed';
   return (
     <div className="sticky bottom-0 mt-auto flex items-center gap-1.5 border-t border-line-1 bg-raised py-2.5 pr-2 pl-4">
@@ -239,22 +240,22 @@ function Foot({ facts }: { readonly facts: MemberFacts }): ReactElement {
           <Button icon={SquareTerminal} onClick={() => openTerminal(facts.name)}>
             Terminal
           </Button>
+          <Button
+            look="ghost"
+            bare
+            icon={Ellipsis}
+            iconSize={16}
+            aria-label={`More for ${facts.name}`}
+            aria-haspopup="menu"
+            className="ml-auto"
+            onClick={(event) => {
+              const box = event.currentTarget.getBoundingClientRect();
+              setFrom(event.currentTarget);
+              setMenuAt({ x: box.left, y: box.bottom });
+            }}
+          />
         </>
       )}
-      <Button
-        look="ghost"
-        bare
-        icon={Ellipsis}
-        iconSize={16}
-        aria-label={`More for ${facts.name}`}
-        aria-haspopup="menu"
-        className="ml-auto"
-        onClick={(event) => {
-          const box = event.currentTarget.getBoundingClientRect();
-          setFrom(event.currentTarget);
-          setMenuAt({ x: box.left, y: box.bottom });
-        }}
-      />
       <MemberFaultMenu
         facts={facts}
         rank={rank}
