@@ -1,42 +1,12 @@
-/** Checks the accessibility of every screen in both themes with axe, on a lab with data. */
-import { AxeBuilder } from '@axe-core/playwright';
-import type { Page } from '@playwright/test';
+/** Checks every screen of a lab with axe, in both themes. `guards.spec.ts` checks a connection. */
+import { axe, expectNoViolation } from '../fixtures/axe.ts';
+import { kapacitor } from '../fixtures/lab-process.ts';
 import { descendantsLike } from '../fixtures/processes.ts';
+import { runningMembers } from '../fixtures/running-lab.ts';
 import { until } from '../fixtures/until.ts';
 import { expect, test } from '../fixtures/window-test.ts';
 import { FirstStart } from '../pages/first-start.ts';
-
-/** The pages have no frames, so axe needs no second page to combine its results. */
-const axe = (page: Page): AxeBuilder => new AxeBuilder({ page }).setLegacyMode();
-
-/**
- * The dark theme is checked with all rules. Only contrast can differ in the light theme, so nothing else is checked
- * there.
- */
-const themes = [
-  ['dark', axe],
-  ['light', (page: Page) => axe(page).withRules(['color-contrast'])],
-] as const;
-
-/** Lets animations finish before the check, because colours in the middle of a fade may fail the contrast rule. */
-async function expectNoViolation(page: Page, what: string): Promise<void> {
-  for (const [theme, builder] of themes) {
-    await page.emulateMedia({ colorScheme: theme, reducedMotion: 'reduce' });
-    await expect(page.locator('html')).toHaveAttribute('data-theme', theme);
-    await page.evaluate(() =>
-      Promise.all(
-        document
-          .getAnimations()
-          // An editor's cursor never stops blinking, so it is left out.
-          .filter(({ effect }) => effect?.getComputedTiming().endTime !== Infinity)
-          .map((animation) => animation.finished.catch(() => null)),
-      ),
-    );
-    const { violations } = await builder(page).analyze();
-    const found = violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html.slice(0, 160)}`));
-    expect.soft(found, `${what}, ${theme}`).toEqual([]);
-  }
-}
+import { eachView } from '../pages/views.ts';
 
 test.use({ trace: 'off' });
 
@@ -103,6 +73,29 @@ test('topics and handlers, with a new handler', async ({ lab }) => {
   await page.getByRole('button', { name: 'New handler' }).click();
   await expectNoViolation(page, 'a new handler');
   await page.getByRole('button', { name: 'Discard' }).click();
+});
+
+test('tasks, recordings, differences and configuration', async ({ lab }) => {
+  test.setTimeout(240_000);
+  const { page } = lab;
+  for await (const view of eachView(page, ['Tasks', 'Configuration'])) await expectNoViolation(page, view);
+  await page.getByRole('tab', { name: 'File' }).click();
+  await lab.goTo('Tasks');
+  await page.getByRole('tab', { name: /^Recordings/ }).click();
+  await page.getByRole('button', { name: 'Record the stream' }).click();
+  await expect(page.getByRole('dialog', { name: 'Record data' })).toBeVisible();
+  await expectNoViolation(page, 'a new recording');
+  await page.keyboard.press('Escape');
+  const api = (await runningMembers(lab.home))[0]?.api ?? '';
+  await kapacitor(api, 'record', 'stream', '-task', 'cpu_high', '-duration', '2s', '-recording-id', 'for_axe');
+  await page.getByRole('option', { name: /^for.axe, / }).click();
+  await expect(page.getByRole('status', { name: 'Outcome' })).toBeVisible();
+  await expectNoViolation(page, 'a recording');
+  await kapacitor(api, 'delete', 'recordings', 'for_axe');
+  await lab.runFromPalette('new task', 'New task');
+  await expect(page.getByRole('button', { name: 'Discard', exact: true })).toBeVisible();
+  await expectNoViolation(page, 'a new task');
+  await page.getByRole('button', { name: 'Discard', exact: true }).click();
 });
 
 test('scenarios, settings, the player as a card and in presenter mode, the palette, the shortcuts', async ({ lab }) => {

@@ -20,7 +20,7 @@ const off =
   'aria-disabled:bg-transparent aria-disabled:text-ink-3 aria-disabled:hover:bg-transparent aria-disabled:[&_svg]:text-ink-3';
 
 /** Shown only if the call takes long enough to notice. */
-const busy = 'aria-busy:cursor-progress aria-busy:opacity-60 aria-busy:delay-200';
+const busy = 'aria-busy:cursor-progress aria-busy:opacity-80 aria-busy:delay-200';
 
 export interface ButtonProps extends Omit<ButtonHTMLAttributes<HTMLButtonElement>, 'onClick'> {
   /** If this returns a promise, further clicks do nothing until the promise settles. */

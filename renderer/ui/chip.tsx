@@ -93,7 +93,7 @@ export function RoundFigure({
     <span
       className={classes(
         'num inline-grid h-[18px] min-w-[18px] place-items-center rounded-full px-1 text-2xs font-semibold',
-        isDead ? 'bg-dead-soft text-dead' : isHollow ? 'text-ink-3 shadow-line' : 'bg-press text-ink-1',
+        isDead ? 'bg-dead-soft text-dead' : isHollow ? 'text-ink-2 shadow-line' : 'bg-press text-ink-1',
       )}
     >
       {children}

@@ -59,7 +59,13 @@ function Options({
   const shown = Object.keys(values).filter((path) => path.includes(filter));
   if (shown.length === 0) return <EmptyPanel icon={SlidersHorizontal} title="No option matches" />;
   return (
-    <div data-region="canvas" className="min-h-0 flex-1 overflow-y-auto">
+    <div
+      data-region="canvas"
+      role="region"
+      aria-label="Options"
+      tabIndex={0}
+      className="min-h-0 flex-1 overflow-y-auto"
+    >
       <table aria-label={`Options of ${member}`} className="w-full text-xs">
         <tbody>
           {shown.map((path) => (

@@ -1,0 +1,127 @@
+/** A read-only connection offers no change, and production asks for its name. The shared lab is the remote cluster. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Locator, Page } from '@playwright/test';
+import type { AppHost } from '../fixtures/app-host.ts';
+import { expectNoViolation } from '../fixtures/axe.ts';
+import { kapacitor } from '../fixtures/lab-process.ts';
+import { runningMembers } from '../fixtures/running-lab.ts';
+import { expect, test } from '../fixtures/window-test.ts';
+import { connect } from '../pages/connect-wizard.ts';
+import { LabWindow } from '../pages/lab-window.ts';
+import { eachView } from '../pages/views.ts';
+
+test.use({ trace: 'off' });
+
+const id = 'e2e_guarded';
+const scriptFor = (measurement: string): string =>
+  `dbrp "rooms"."autogen"\nstream|from().measurement('${measurement}')`;
+const apisOf = async (home: string): Promise<readonly string[]> => (await runningMembers(home)).map(({ api }) => api);
+
+// The third member lacks the task, so the window has a difference that it could offer to remove.
+test.beforeEach(async ({ lab }) => {
+  const body = JSON.stringify({ id, script: scriptFor('before'), status: 'enabled' });
+  for (const api of (await apisOf(lab.home)).slice(0, 2))
+    expect((await fetch(`${api}/kapacitor/v1/tasks`, { method: 'POST', body })).status).toBe(200);
+});
+
+test.afterEach(async ({ lab }) => {
+  for (const api of await apisOf(lab.home)) await kapacitor(api, 'delete', 'tasks', id);
+});
+
+async function connectTo(lab: LabWindow, { page, home }: AppHost): Promise<LabWindow> {
+  await connect(page, { name: 'prod-eu', addresses: (await apisOf(lab.home)).slice(0, 1), members: 3 });
+  const remote = new LabWindow(page, home);
+  await expect(remote.sidebar.getByRole('link', { name: /, alive$/ })).toHaveCount(3);
+  return remote;
+}
+
+const verbs = [
+  'Actions for|Add|Apply|Bring|Change|Crash|Create|Cut|Define|Delete|Disable|Enable|Freeze|Heal|Import|Isolate|Make',
+  'Mark|More for|New handler|New task|Record|Reload|Remove|Roll back|Roll out \\d+|Save(?! as)|Send|Set|Start|Stop|Use',
+].join('|');
+
+function changingActions(page: Page): Locator {
+  const named = { name: new RegExp(`^(${verbs})\\b`), disabled: false };
+  return page.getByRole('button', named).or(page.getByRole('link', named)).or(page.getByRole('option', named));
+}
+
+test('M19, M24: every screen of a read-only connection offers no change, and passes axe', async ({ lab, fresh }) => {
+  test.setTimeout(240_000);
+  const { page, sidebar } = await connectTo(lab, await fresh());
+  await sidebar
+    .getByRole('link', { name: /, alive$/ })
+    .first()
+    .click();
+  await expect(page.getByRole('button', { name: 'Copy ID' })).toBeVisible();
+  await expect(changingActions(page)).toHaveCount(0);
+  await page
+    .getByRole('button', { name: /^Link / })
+    .first()
+    .press('Enter');
+  await expect(page.getByText('Each direction')).toBeVisible();
+  for await (const view of eachView(page)) {
+    expect.soft(await changingActions(page).allTextContents(), view).toEqual([]);
+    await expectNoViolation(page, view);
+  }
+  await page.getByRole('button', { name: 'Command palette' }).click();
+  await expect(page.getByRole('option', { name: id })).toHaveCount(1);
+  await expect(changingActions(page)).toHaveCount(0);
+});
+
+test('M19, D13: production asks once before a task is redefined, and its tab returns after a restart', async ({
+  lab,
+  fresh,
+}) => {
+  test.setTimeout(240_000);
+  const app = await fresh();
+  const remote = await connectTo(lab, app);
+  const { page, tasks } = remote;
+  await page.getByRole('tab', { name: 'All labs and connections' }).click();
+  await page.getByRole('switch', { name: 'Production' }).click();
+  await expect(page.getByRole('tab', { name: 'prod-eu, production, read-only' })).toBeVisible();
+  await page.getByRole('switch', { name: 'Read-only' }).click();
+  await page.getByRole('tab', { name: 'prod-eu, production', exact: true }).click();
+  await remote.goTo('Tasks');
+  await tasks.choose(id);
+  await expect(changingActions(page)).not.toHaveCount(0);
+  await tasks.write(id, scriptFor('after'));
+
+  const apis = (await apisOf(lab.home)).slice(0, 2);
+  const expectRunning = async (measurement: string): Promise<void> => {
+    for (const api of apis) {
+      const task: unknown = await (await fetch(`${api}/kapacitor/v1/tasks/${id}`)).json();
+      expect(task).toMatchObject({ executing: true, script: expect.stringContaining(measurement) });
+    }
+  };
+  const define = page.getByRole('button', { name: 'Define on 2 members' });
+  const dialog = page.getByRole('alertdialog', { name: 'Confirm a change in production' });
+  await define.click();
+  for (const api of apis)
+    for (const verb of ['define', 'disable', 'enable'])
+      await expect(dialog).toContainText(`:${new URL(api).port} ${verb} ${id}`);
+  await expectNoViolation(page, 'confirmation');
+  await dialog.getByRole('textbox').fill('prod-us');
+  await expect(dialog.getByRole('button', { name: 'Change 2 members' })).toBeDisabled();
+  await dialog.getByRole('button', { name: 'Cancel' }).click();
+  await expectRunning('before');
+  await define.click();
+  await dialog.getByRole('textbox').fill('prod-eu');
+  await dialog.getByRole('button', { name: 'Change 2 members' }).click();
+  await expect(remote.note(`${id} is defined on two members.`)).toBeVisible();
+  await expectRunning('after');
+
+  // The command for an option names the member, and quotes the value (S1).
+  await remote.goTo('Configuration');
+  await page.getByRole('button', { name: 'Change smtp.from' }).click();
+  await page.getByRole('table').getByRole('textbox').fill(`"it's"`);
+  await page.getByRole('button', { name: /^Set on / }).click();
+  await expect(dialog).toContainText(/curl -X POST http:\S+\/config\/smtp\/ -d '\{"set":\{"from":"it'\\''s"\}\}'/);
+  await dialog.getByRole('button', { name: 'Cancel' }).click();
+
+  await expect.poll(() => readFileSync(join(app.home, 'settings.json'), 'utf8')).toContain('"screen":"configuration"');
+  await app.close();
+  const again = await fresh(app.home);
+  await expect(again.page.getByRole('tab', { name: 'prod-eu, production', selected: true })).toBeVisible();
+  await expect(again.page.getByRole('main', { name: 'Configuration' })).toBeVisible();
+});
