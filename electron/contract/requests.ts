@@ -29,6 +29,7 @@ import { inboxPage } from './inbox.ts';
 import { pastChange } from './notices.ts';
 import { incident, shape } from './sample-data.ts';
 import { connectionState } from './state.ts';
+import { mark } from './marks.ts';
 
 const nothing = z.null();
 const call = <I extends z.ZodType, O extends z.ZodType, C extends boolean>(input: I, output: O, changes: C) => ({
@@ -142,6 +143,7 @@ export const requests = {
   'lab.prepareImport': call(z.object({ from: z.string().min(1).max(2_048) }), importTarget, true),
   /** The running lab as the text of a profile. `notes` says where the profile differs from the lab. */
   'lab.profile': call(nothing, z.object({ text: z.string(), notes: z.array(z.string()) }), false),
+  'lab.mark': call(mark, nothing, true),
   'member.add': call(nothing, z.object({ name: memberName }), true),
   /**
    * Removes the member from the cluster, then stops its process. `left` is the subscription that still sends data to

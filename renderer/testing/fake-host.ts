@@ -386,6 +386,8 @@ export class FakeHost {
     'lab.stop': async () => this.nothing(() => this.stopAll()),
     'lab.profile': async () => ({ text: 'profile: 1\n', notes: [] }),
     'lab.prepareImport': async () => ({ members: this.cluster.state.members.map(({ name, api }) => ({ name, api })) }),
+    'lab.mark': async (mark) =>
+      this.nothing(() => this.cluster.set({ part: 'marks', value: [...(this.cluster.state.marks ?? []), mark] })),
     'member.add': async () => {
       const number = Math.max(0, ...this.cluster.state.members.map((member) => Number(member.name.split('-')[1]))) + 1;
       this.cluster.join(number);

@@ -93,3 +93,12 @@ test('does not claim that an unreachable cluster has stopped, and shows where ea
   expect(document.body.textContent).not.toMatch(/none running|0 of 3 running|Start only/);
   expect(inspector().textContent.match(/port failed/g)).toHaveLength(3);
 });
+
+test('M19: a connection with a single, silent member offers neither to add nor to start one', async () => {
+  const { host, pass } = await renderLab('remote');
+  for (const name of ['kapacitor-1', 'kapacitor-2']) host.cluster.set({ part: 'member-gone', name });
+  await pass(200);
+  expect(screen.getByText('No other member can take over.')).toBeTruthy();
+  expect(screen.getByText('How far we get')).toBeTruthy();
+  expect(screen.queryAllByText(/^(Add member|Start only)/)).toEqual([]);
+});
