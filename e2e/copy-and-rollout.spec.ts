@@ -13,6 +13,11 @@ async function scriptOf(api: string): Promise<string> {
   return script;
 }
 
+async function send(api: string | undefined, method: string, path: string, body: object): Promise<void> {
+  const answer = await fetch(`${api}/kapacitor/v1${path}`, { method, body: JSON.stringify(body) });
+  expect(answer.status, await answer.text()).toBe(200);
+}
+
 test('copies a cluster into a new lab, and rolls a change out to each of its members', async () => {
   test.setTimeout(240_000);
   const remote = await startLab(['--data', 'none']);
@@ -35,11 +40,10 @@ test('copies a cluster into a new lab, and rolls a change out to each of its mem
 
     const [member] = await membersOf(home, 'eu-copy');
     const changed = (await scriptOf(member?.api ?? '')).replace('crit = 10.0', 'crit = 5.0');
-    const patched = await fetch(`${member?.api}/kapacitor/v1/tasks/cpu_high`, {
-      method: 'PATCH',
-      body: JSON.stringify({ script: changed }),
-    });
-    expect(patched.status).toBe(200);
+    await send(member?.api, 'PATCH', '/tasks/cpu_high', { script: changed });
+    const template = 'dbrp "telegraf"."autogen"\nstream|from()';
+    await send(member?.api, 'POST', '/templates', { id: 'any', script: template });
+    await send(member?.api, 'POST', '/tasks', { id: 'mem', 'template-id': 'any', status: 'enabled' });
 
     const refused = await lab(['rollout', 'eu-copy', 'prod-eu'], 'prod-us\n');
     expect(refused).toMatchObject({ code: 1, stderr: expect.stringContaining('type prod-eu to confirm') });
@@ -47,6 +51,23 @@ test('copies a cluster into a new lab, and rolls a change out to each of its mem
     expect(rolledOut).toMatchObject({ code: 0, stdout: expect.stringContaining('prod-eu has the changes') });
     expect(rolledOut.stdout).toMatch(/The script compiles\.\s+The cluster already reads telegraf\.autogen\./);
     for (const api of apis) expect(await scriptOf(api)).toBe(changed);
+
+    // The second rollout undoes the first edit, and gives the template a variable that its old task lacks.
+    const original = changed.replace('crit = 5.0', 'crit = 10.0');
+    await send(member?.api, 'PATCH', '/tasks/cpu_high', { script: original });
+    await send(member?.api, 'PATCH', '/tasks/mem', { status: 'disabled' });
+    await send(member?.api, 'PATCH', '/templates/any', { script: `var name string\n${template}.measurement(name)` });
+    const mem = { status: 'enabled', vars: { name: { type: 'string', value: 'mem' } } };
+    await send(member?.api, 'PATCH', '/tasks/mem', mem);
+    const again = await lab(['rollout', 'eu-copy', 'prod-eu', '--pause', '1s'], 'prod-eu\n');
+    expect(again.code, again.stdout).toBe(0);
+    for (const api of apis) {
+      expect(await scriptOf(api)).toBe(original);
+      expect(await (await fetch(`${api}/kapacitor/v1/tasks/mem`)).json()).toMatchObject({
+        ...mem,
+        'template-id': 'any',
+      });
+    }
   } finally {
     await lab(['down', '--lab', 'eu-copy']);
     await remote.stop();

@@ -156,12 +156,14 @@ async function rollOut(
   const { changes } = compared.value;
   output.event({ event: 'changes', lab, connection: name, changes });
   for (const change of changes) {
-    const { kind, id, topic, state, isAlsoChangedThere, checks } = change;
-    const note = isAlsoChangedThere ? `, but it was also changed in ${name}; decide there or in the lab` : '';
+    const { kind, id, topic, state, checks } = change;
+    const note = canRollOut(change) ? '' : ' (blocked)';
     output.text(`${state}  ${kind} ${topic === null ? '' : `${topic}/`}${id}${note}`);
     for (const { text } of checks) output.text(`    ${text}`);
   }
-  const items = changes.filter(canRollOut).map(({ kind, id, topic }) => ({ kind, id, topic }));
+  const items = changes
+    .filter(canRollOut)
+    .map(({ kind, id, topic, fingerprint }) => ({ kind, id, topic, fingerprint }));
   const isWhole = items.length === changes.length;
   if (items.length === 0) output.text(`Nothing to roll out to ${name}.`);
   if (items.length === 0 || isDryRun) return isWhole ? 0 : 1;
@@ -188,6 +190,9 @@ async function rollOut(
   void interrupted.then(() => bridge.request('rollout.control', { order: 'roll-back' }));
   const { status, reason } = await finished;
   output.event({ event: 'rolled-out', status, reason });
-  output.text(status === 'done' ? `${name} has the changes.` : (reason ?? ''));
+  const done = isWhole
+    ? `${name} has the changes.`
+    : `${name} has ${items.length} of ${changes.length} changes. The others are blocked.`;
+  output.text(status === 'done' ? done : (reason ?? ''));
   return status === 'done' && isWhole ? 0 : 1;
 }

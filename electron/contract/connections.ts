@@ -117,9 +117,9 @@ const taskVersion = z.object({
 
 /** The result of a check that is made before anything is changed in the cluster. */
 export const rolloutCheck = z.object({
-  of: z.enum(['script', 'database']),
-  /** An error blocks the change. Unknown means that it can't be checked from here. */
-  result: z.enum(['good', 'error', 'unknown']),
+  of: z.enum(['merge', 'script', 'database']),
+  /** An error blocks the change. Unknown means that it can't be checked from here. A note names a side effect. */
+  result: z.enum(['good', 'error', 'unknown', 'note']),
   text: z.string(),
 });
 
@@ -127,18 +127,25 @@ export const rolloutCheck = z.object({
 export const rolloutChange = z.object({
   ...definitionName.shape,
   state: z.enum(['changed', 'new', 'removed']),
-  /** The definition in the cluster now, and after the rollout. Without secrets. */
-  before: z.string(),
-  after: z.string(),
+  /** The definition now and after the rollout, without secrets. Members with the same texts share an entry. */
+  diffs: z.array(z.object({ members: z.array(z.string()), before: z.string(), after: z.string() })),
+  /** Identifies exactly what would happen on each member. A rollout only starts if it still matches. */
+  fingerprint: z.string(),
+  /** The other changes that must be rolled out together with this one. */
+  needs: z.array(definitionName),
   /** For a changed task: both versions, so that they can be tried on the same data. Without secrets. */
   versions: z.object({ before: taskVersion, after: taskVersion }).nullable(),
-  /** The definition was also changed in the cluster, and the two changes conflict. The user must decide. */
+  /** The definition was also changed in the cluster, and the two changes conflict. One of the checks says how. */
   isAlsoChangedThere: z.boolean(),
   checks: z.array(rolloutCheck).readonly(),
 });
 
-export function canRollOut({ isAlsoChangedThere, checks }: RolloutChange): boolean {
-  return !isAlsoChangedThere && checks.every(({ result }) => result !== 'error');
+export function canRollOut({ checks }: Pick<RolloutChange, 'checks'>): boolean {
+  return checks.every(({ result }) => result !== 'error');
+}
+
+export function isSameName(a: DefinitionName, b: DefinitionName): boolean {
+  return a.kind === b.kind && a.id === b.id && a.topic === b.topic;
 }
 
 /** A rate is null if it could not be measured. */
@@ -156,7 +163,8 @@ export const rolloutState = z.object({
   members: z.array(
     z.object({
       name: z.string(),
-      state: z.enum(['waiting', 'changing', 'watched', 'done', 'restored', 'failed']),
+      /** `changed`: it only got shared handlers, so it was not watched. `skipped`: no change applies to it. */
+      state: z.enum(['waiting', 'changing', 'watched', 'done', 'changed', 'skipped', 'restored', 'failed']),
       /** When the member will have been healthy for long enough. Null unless it is being watched. */
       healthyAt: z.number().nullable(),
       /**
@@ -166,7 +174,8 @@ export const rolloutState = z.object({
       figures: z.object({ before: memberFigures.nullable(), now: memberFigures.nullable() }),
     }),
   ),
-  items: z.array(definitionName),
+  /** `skipped` names the members that this change leaves as they are. */
+  items: z.array(definitionName.extend({ skipped: z.array(z.string()) })),
   /** What happened, oldest first. */
   log: z.array(z.object({ at: z.number(), text: z.string() })),
   /** Why the changes were rolled back, or what could not be restored. Null if all is well. */

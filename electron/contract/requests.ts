@@ -311,7 +311,7 @@ export const requests = {
   'rollout.start': call(
     z.object({
       lab: z.string().min(1).max(64),
-      items: z.array(definitionName).min(1),
+      items: z.array(definitionName.extend({ fingerprint: z.string() })).min(1),
       watchMs: z.number().int().min(0).max(3_600_000),
       confirmed: z.string().optional(),
     }),

@@ -3,13 +3,14 @@
  * its progress.
  */
 import type { StateStore } from '../clusters/state-store.ts';
-import { canRollOut, type RolloutChange, type RolloutState } from '../contract/connections.ts';
+import type { RolloutChange, RolloutState } from '../contract/connections.ts';
 import type { RequestInput } from '../contract/requests.ts';
 import type { LabFolder } from '../lab/folder/lab-folder.ts';
 import type { Programs } from '../lab/processes/programs.ts';
 import type { RemoteMembers } from '../remote/remote-comparison.ts';
-import { isSameName, prepareRollout } from '../remote/rollout/prepare.ts';
+import { prepareRollout } from '../remote/rollout/prepare.ts';
 import type { MemberCounts } from '../remote/rollout/figures.ts';
+import { reviewedChanges, shownChange } from '../remote/rollout/review.ts';
 import { Rollout } from '../remote/rollout/rollout.ts';
 import { HostFailure } from './host-failure.ts';
 
@@ -43,22 +44,22 @@ export class Rollouts {
     const { members, changes } = await this.prepare(lab);
     for (const { name, earlier } of members)
       if (earlier !== null && !this.earlier.has(name)) this.earlier.set(name, earlier);
-    return changes.map(({ wanted: _wanted, ...change }) => change);
+    return changes.map(shownChange);
   }
 
   async start({ lab, items, watchMs }: RequestInput<'rollout.start'>): Promise<void> {
     if (this.isBusy) throw new HostFailure('wrong-state', 'another rollout is not finished yet');
-    const { members, changes } = await this.prepare(lab);
+    const { members, changes, record } = await this.prepare(lab);
     const away = this.options.store.state.members.filter(({ process }) => process !== 'running');
     if (away.length > 0)
       throw new HostFailure('wrong-state', `${away[0]?.name ?? ''} does not answer, so nothing was changed`);
-    const chosen = changes.filter((change) => items.some((item) => isSameName(item, change)));
-    const blocked = chosen.find((change) => !canRollOut(change));
-    if (blocked !== undefined) throw new HostFailure('refused', this.reasonOf(blocked));
+    const chosen = reviewedChanges(changes, items);
+    if (!chosen.ok) throw new HostFailure('refused', chosen.error);
     this.current = new Rollout({
       lab,
       members: members.map((member) => ({ ...member, earlier: this.earlier.get(member.name) ?? member.earlier })),
-      changes: chosen,
+      changes: chosen.value,
+      record,
       sharesHandlers: this.options.members().isCluster,
       watchMs,
       now: Date.now,
@@ -79,11 +80,6 @@ export class Rollouts {
 
   private get isBusy(): boolean {
     return this.current !== null && /^(running|paused|rolling-back)$/.test(this.current.state.status);
-  }
-
-  private reasonOf({ id, isAlsoChangedThere, checks }: RolloutChange): string {
-    if (isAlsoChangedThere) return `${id} was also changed in ${this.options.name}`;
-    return `${id}: ${checks.find(({ result }) => result === 'error')?.text ?? ''}`;
   }
 
   private async prepare(name: string) {

@@ -81,6 +81,6 @@ export async function copyIntoLab(
     onItem: (item) => items.push(item),
   });
   if (!copied.ok) return copied;
-  await recordCopy(lab.dir, from, definitions);
-  return ok(items);
+  const recorded = await recordCopy(lab.dir, from, definitions, first.api);
+  return recorded.ok ? ok(items) : recorded;
 }

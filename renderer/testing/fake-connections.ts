@@ -14,14 +14,19 @@ const cpuScript = `stream
 
 const version = (script: string) => ({ script, dbrps: [{ db: 'telegraf', rp: 'autogen' }], vars: {} });
 
+const everywhere = (before: string, after: string) => ({
+  diffs: [{ members: ['kapacitor-1', 'kapacitor-2', 'kapacitor-3'], before, after }],
+  fingerprint: '',
+  needs: [],
+});
+
 const sampleChanges: RequestOutput<'rollout.compare'>['changes'] = [
   {
     kind: 'task',
     id: 'cpu_high',
     topic: null,
     state: 'changed',
-    before: cpuScript,
-    after: cpuScript.replace('< 10', '< 5'),
+    ...everywhere(cpuScript, cpuScript.replace('< 10', '< 5')),
     versions: { before: version(cpuScript), after: version(cpuScript.replace('< 10', '< 5')) },
     isAlsoChangedThere: false,
     checks: [
@@ -34,8 +39,7 @@ const sampleChanges: RequestOutput<'rollout.compare'>['changes'] = [
     id: 'queue_depth',
     topic: null,
     state: 'new',
-    before: '',
-    after: cpuScript,
+    ...everywhere('', cpuScript),
     versions: null,
     isAlsoChangedThere: false,
     checks: [
@@ -52,8 +56,7 @@ const sampleChanges: RequestOutput<'rollout.compare'>['changes'] = [
     id: 'payments_latency',
     topic: null,
     state: 'changed',
-    before: cpuScript,
-    after: cpuScript.replace('.crit(', '.critical('),
+    ...everywhere(cpuScript, cpuScript.replace('.crit(', '.critical(')),
     versions: null,
     isAlsoChangedThere: false,
     checks: [
@@ -70,11 +73,25 @@ const sampleChanges: RequestOutput<'rollout.compare'>['changes'] = [
     id: 'ops-chat',
     topic: 'cpu-alerts',
     state: 'changed',
-    before: 'kind: slack\nchannel: #ops',
-    after: 'kind: slack\nchannel: #on-call',
+    diffs: [
+      {
+        members: ['kapacitor-1', 'kapacitor-2'],
+        before: 'kind: slack\nchannel: #ops',
+        after: 'kind: slack\nchannel: #on-call',
+      },
+      { members: ['kapacitor-3'], before: 'kind: slack\nchannel: #night', after: 'kind: slack\nchannel: #on-call' },
+    ],
+    fingerprint: '',
+    needs: [],
     versions: null,
     isAlsoChangedThere: true,
-    checks: [],
+    checks: [
+      {
+        of: 'merge',
+        result: 'error',
+        text: 'The same place was also changed on kapacitor-3. Decide there or in the lab.',
+      },
+    ],
   },
 ];
 

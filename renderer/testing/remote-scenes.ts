@@ -42,9 +42,9 @@ export const rollingOut: Part = (now) => {
       { name: memberName(3), state: 'waiting', healthyAt: null, figures: figures(18_177, null) },
     ],
     items: [
-      { kind: 'task', id: 'cpu_high', topic: null },
-      { kind: 'task', id: 'queue_depth', topic: null },
-      { kind: 'handler', id: 'ops-chat', topic: 'cpu-alerts' },
+      { kind: 'task', id: 'cpu_high', topic: null, skipped: [] },
+      { kind: 'task', id: 'queue_depth', topic: null, skipped: [] },
+      { kind: 'handler', id: 'ops-chat', topic: 'cpu-alerts', skipped: [] },
     ],
     log: [at(84_000, 'kapacitor-1 has the changes.'), at(22_000, 'kapacitor-2 has the changes.')],
     reason: null,

@@ -71,7 +71,7 @@ function textsOf({ definitions, values }: MemberContent): ReadonlyMap<string, st
   ]);
 }
 
-function taskFacts(task: TaskDefinition): readonly string[] {
+export function taskFacts(task: TaskDefinition): readonly string[] {
   const reads = task.dbrps.map(({ db, rp }) => `${db}.${rp}`).sort();
   return [
     `status: ${task.status}`,
@@ -116,13 +116,5 @@ export async function copyItems({ items, own, model, api }: Copy): Promise<Resul
     },
   );
   if (!copied.ok) return copied;
-  // Copying a definition does not enable or disable a task that already exists, so do that here.
-  for (const { id, status } of tasks) {
-    const known = own.definitions.tasks.find((task) => task.id === id);
-    if (known === undefined || known.status === status) continue;
-    const changed = await api.call('PATCH', `/tasks/${encodeURIComponent(id)}`, { json: { status } });
-    const error = changed.ok ? (changed.value.body.ok ? null : changed.value.body.error) : changed.error;
-    if (error !== null) aligned.push({ kind: 'task', id, error });
-  }
   return ok(aligned);
 }

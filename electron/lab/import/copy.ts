@@ -61,7 +61,7 @@ export async function copyDefinitions(definitions: Definitions, options: CopyOpt
   ];
   for (const [item, where] of steps) {
     if (signal.aborted) return err('interrupted');
-    const copies = await Promise.all(where.map(({ api }) => copyItem(item, api, options.replaces)));
+    const copies = await Promise.all(where.map(({ api }) => copyItem(item, api, options)));
     const copied: CopyAt[] = [];
     for (const [i, copy] of copies.entries()) {
       if (!copy.ok) return copy;
@@ -103,7 +103,11 @@ function together(copies: readonly CopyAt[]): Copied {
 const failed = (reason: string): Copied => ({ outcome: 'failed', reason });
 
 /** Connection problems are errors. A refusal by the target is an outcome. */
-async function copyItem(item: Item, api: KapacitorApi, replaces: boolean): Promise<Result<Copied, string>> {
+async function copyItem(
+  item: Item,
+  api: KapacitorApi,
+  { replaces, isLab }: CopyOptions,
+): Promise<Result<Copied, string>> {
   const found = await lookAt(item, api);
   if (!found.ok) return found;
   const { status, body } = found.value;
@@ -111,15 +115,28 @@ async function copyItem(item: Item, api: KapacitorApi, replaces: boolean): Promi
   if (!body.ok) return ok(failed(body.error));
   const old = item.read(body.value);
   if (old === null) return err(`${api.shown} does not answer like a Kapacitor`);
-  if (isSame(old, item.body)) return ok({ outcome: 'unchanged', reason: null });
+  if (isSame(old, item.body)) {
+    const setsStatus = replaces && isLab && old['status'] !== item.body['status'];
+    return setsStatus
+      ? update('PATCH', item, { status: item.body['status'] }, api)
+      : ok({ outcome: 'unchanged', reason: null });
+  }
   if (!replaces) return ok(failed('the target has a different one with this name; use --replace to replace it'));
-  if (item.replaceWith === 'DELETE') return recreate(item, old, api);
-  const changed = await api.call(item.replaceWith, item.path, { json: item.body });
+  return item.replaceWith === 'DELETE' ? recreate(item, old, api) : update(item.replaceWith, item, item.body, api);
+}
+
+async function update(
+  method: 'PATCH' | 'PUT',
+  item: Item,
+  json: Body,
+  api: KapacitorApi,
+): Promise<Result<Copied, string>> {
+  const changed = await api.call(method, item.path, { json });
   if (!changed.ok) return changed;
   return ok(changed.value.body.ok ? { outcome: 'replaced', reason: null } : failed(changed.value.body.error));
 }
 
-function lookAt(item: Item, api: KapacitorApi): Promise<Result<ApiAnswer, string>> {
+export function lookAt(item: Item, api: KapacitorApi): Promise<Result<ApiAnswer, string>> {
   return api.call('GET', item.path, { query: { 'script-format': 'raw' } });
 }
 
@@ -143,6 +160,7 @@ async function create(item: Item, api: KapacitorApi): Promise<Result<Created, st
 async function recreate(item: Item, old: Body, api: KapacitorApi): Promise<Result<Copied, string>> {
   const removed = await api.call('DELETE', item.path);
   if (!removed.ok) return removed;
+  if (!removed.value.body.ok) return ok(failed(removed.value.body.error));
   const made = await create(item, api);
   if (!made.ok) return made;
   if (made.value.isStored)

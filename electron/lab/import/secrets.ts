@@ -14,7 +14,7 @@ export interface CleanDefinitions {
   readonly secrets: readonly string[];
 }
 
-const placeholder = 'removed';
+export const placeholder = 'removed';
 const tellingName = new RegExp(`(?:${secretNames})$`, 'i');
 /** `name=value` in a URL, a program argument or a header. */
 const assignment = new RegExp(String.raw`((?:${secretNames})=)([^\s'"&\\]+)`, 'gi');

@@ -6,7 +6,7 @@ import { z } from 'zod';
 import type { RolloutCheck } from '../../contract/connections.ts';
 import type { Definitions, TaskDefinition } from '../../lab/import/definitions.ts';
 import { withoutSecrets } from '../../lab/import/secrets.ts';
-import type { Change } from './merge.ts';
+import type { Change, Step } from './merge.ts';
 
 /** The program `check-scripts` receives a list of these and compiles each script. */
 interface ScriptToCheck {
@@ -16,7 +16,7 @@ interface ScriptToCheck {
 }
 
 /** Null if the change has no script. An error may quote the script, so its secrets are replaced first. */
-export function scriptOf({ kind, wanted }: Pick<Change, 'kind' | 'wanted'>): ScriptToCheck | null {
+export function scriptOf({ kind, wanted }: Pick<Change & Step, 'kind' | 'wanted'>): ScriptToCheck | null {
   if (wanted === null || !('script' in wanted)) return null;
   const { script } = wanted;
   const { templates, tasks } = withoutSecrets({
@@ -33,7 +33,7 @@ export function scriptOf({ kind, wanted }: Pick<Change, 'kind' | 'wanted'>): Scr
  * `telegraf.autogen`. Null if the members do not report this.
  */
 export function databaseChecks(
-  { wanted }: Pick<Change, 'wanted'>,
+  { wanted }: Pick<Step, 'wanted'>,
   cluster: readonly Definitions[],
   received: ReadonlySet<string> | null,
 ): readonly RolloutCheck[] {

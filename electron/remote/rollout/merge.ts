@@ -1,181 +1,217 @@
 /**
- * Works out what will change in a cluster if the changes made in its copy are applied to it. Compares three versions:
- * the original copy, the lab now, and the cluster now. So secrets, which exist only in the cluster, are preserved.
- * Changes that somebody has made in the cluster in the meantime are not lost either. Pure.
+ * Works out what will change on each member if the changes made in the cluster's copy are applied. Compares three
+ * versions: the original copy, the lab now, and the member now. So each member keeps its secrets, and whatever somebody
+ * has changed there. A change that can't be merged safely gets an error that says why. Pure.
  */
-import { applyPatch, createPatch } from 'diff';
-import { isDeepStrictEqual } from 'node:util';
-import { withoutSecrets } from '../../lab/import/secrets.ts';
-import type { DefinitionName, RolloutChange } from '../../contract/connections.ts';
-import type {
-  Definitions,
-  HandlerDefinition,
-  TaskDefinition,
-  TemplateDefinition,
-} from '../../lab/import/definitions.ts';
+import { err, ok, type Result } from '../../../member/base/result.ts';
+import {
+  canRollOut,
+  isSameName,
+  type DefinitionName,
+  type RolloutChange,
+  type RolloutCheck,
+} from '../../contract/connections.ts';
+import type { Definitions } from '../../lab/import/definitions.ts';
+import { cleaned, isSame, isTask, listOf, named, nameOf, type Definition } from './definition.ts';
+import { hostsWithLogin, missingSecret } from './placeholders.ts';
+import { merged } from './three-way.ts';
 
-export interface Versions {
+interface Member {
+  readonly name: string;
+  readonly before: Definitions;
+}
+
+interface Versions {
   readonly copied: Definitions;
   readonly lab: Definitions;
-  readonly cluster: Definitions;
+  readonly members: readonly Member[];
+  /** The hosts whose URLs had a login when they were copied. */
+  readonly logins: readonly string[];
 }
 
-export interface Change extends DefinitionName {
-  /** The definition that the cluster will have. Null if the user must decide, or if the definition is removed. */
-  readonly wanted: TaskDefinition | TemplateDefinition | HandlerDefinition | null;
-  readonly before: string;
-  readonly after: string;
-  readonly versions: RolloutChange['versions'];
-  readonly state: 'changed' | 'new' | 'removed';
-  /** Somebody has made a conflicting change in the cluster. */
-  readonly isAlsoChangedThere: boolean;
+/** What happens to one definition on one member. Contains secrets. */
+export interface Step {
+  readonly member: string;
+  readonly had: Definition | null;
+  readonly wanted: Definition | null;
 }
 
-export function changesOf({ copied, lab, cluster }: Versions): readonly Change[] {
-  return [
-    ...compared('template', null, copied.templates, lab.templates, cluster.templates, textOfScript, mergedScript),
-    ...compared('task', null, copied.tasks, lab.tasks, cluster.tasks, textOfTask, mergedTask),
-    ...compared('handler', 'topic', copied.handlers, lab.handlers, cluster.handlers, textOfHandler, mergedHandler),
-  ];
+export interface Change extends Omit<RolloutChange, 'diffs' | 'versions' | 'fingerprint'> {
+  readonly inLab: Definition | null;
+  /** Members that stay as they are have no step. After a conflict, `wanted` is the lab's version, only to be shown. */
+  readonly steps: readonly Step[];
 }
 
-type Definition = TaskDefinition | TemplateDefinition | HandlerDefinition;
+const error = (text: string): RolloutCheck => ({ of: 'merge', result: 'error', text });
+const note = (text: string): RolloutCheck => ({ of: 'merge', result: 'note', text });
 
-function compared<D extends Definition>(
-  kind: DefinitionName['kind'],
-  place: 'topic' | null,
-  copied: readonly D[],
-  lab: readonly D[],
-  cluster: readonly D[],
-  textOf: (definition: D) => string,
-  merge: (copied: D, lab: D, cluster: D) => D | null,
-): readonly Change[] {
-  const topicOf = (definition: D): string | null => (place !== null && 'topic' in definition ? definition.topic : null);
-  const same = (a: D) => (b: D) => a.id === b.id && topicOf(a) === topicOf(b);
-  const text = (definition: D | undefined): string =>
-    definition === undefined ? '' : textOf(withoutItsSecrets(kind, definition));
-  const present = lab.flatMap((now): Change[] => {
-    const before = copied.find(same(now));
-    const there = cluster.find(same(now));
-    if (before !== undefined && isDeepStrictEqual(before, now)) return [];
-    if (there !== undefined && isDeepStrictEqual(there, now)) return [];
-    const name = { kind, id: now.id, topic: topicOf(now) };
-    // If the definition was added both in the lab and in the cluster, the user must decide.
-    const wanted = there === undefined ? now : before === undefined ? null : merge(before, now, there);
-    return [
-      {
-        ...name,
-        wanted,
-        before: text(there),
-        after: text(wanted ?? now),
-        versions: there === undefined ? null : versionsOf(kind, there, wanted ?? now),
-        state: there === undefined ? 'new' : 'changed',
-        isAlsoChangedThere: wanted === null,
-      },
-    ];
-  });
-  const gone = copied.flatMap((before): Change[] => {
-    const there = cluster.find(same(before));
-    if (there === undefined || lab.some(same(before))) return [];
-    const name = { kind, id: before.id, topic: topicOf(before) };
-    return [
-      {
-        ...name,
-        wanted: null,
-        before: text(there),
-        after: '',
-        versions: null,
-        state: 'removed',
-        isAlsoChangedThere: false,
-      },
-    ];
-  });
-  return [...present, ...gone];
+export function withChecks(change: Change, more: readonly RolloutCheck[]): Change {
+  return { ...change, checks: [...new Map([...change.checks, ...more].map((one) => [one.text, one])).values()] };
 }
 
-function versionsOf(kind: DefinitionName['kind'], before: Definition, after: Definition): RolloutChange['versions'] {
-  const [old, next] = [withoutItsSecrets(kind, before), withoutItsSecrets(kind, after)];
-  const isTask = (definition: Definition): definition is TaskDefinition => 'dbrps' in definition;
-  if (!isTask(old) || !isTask(next)) return null;
-  const version = ({ script, dbrps, vars }: TaskDefinition) => ({ script, dbrps, vars });
-  return { before: version(old), after: version(next) };
-}
-
-function withoutItsSecrets<D extends Definition>(kind: DefinitionName['kind'], definition: D): D {
-  const list = `${kind}s` as const;
-  const only: Definitions = { templates: [], tasks: [], handlers: [], unreadable: [], [list]: [definition] };
-  // Removing secrets does not change the kind of definition.
-  return (withoutSecrets(only).definitions[list][0] as D | undefined) ?? definition;
-}
-
-/** Applies the lab's changes to the cluster's text. Null if they no longer fit. */
-function mergedText(copied: string, lab: string, cluster: string): string | null {
-  if (copied === lab) return cluster;
-  const patched = applyPatch(cluster, createPatch('', copied, lab));
-  return patched === false ? null : patched;
-}
-
-function mergedScript(copied: TemplateDefinition, lab: TemplateDefinition, cluster: TemplateDefinition) {
-  const script = mergedText(copied.script, lab.script, cluster.script);
-  return script === null ? null : { ...cluster, script };
-}
-
-function mergedTask(copied: TaskDefinition, lab: TaskDefinition, cluster: TaskDefinition): TaskDefinition | null {
-  const script = mergedText(copied.script, lab.script, cluster.script);
-  const vars = mergedFields(copied.vars, lab.vars, cluster.vars);
-  const dbrps = mergedValue(copied.dbrps, lab.dbrps, cluster.dbrps);
-  const status = mergedValue(copied.status, lab.status, cluster.status);
-  if (script === null || vars === null || dbrps === null || status === null) return null;
-  return { ...cluster, script, vars, dbrps, status };
-}
-
-function mergedHandler(
-  copied: HandlerDefinition,
-  lab: HandlerDefinition,
-  cluster: HandlerDefinition,
-): HandlerDefinition | null {
-  const kind = mergedValue(copied.kind, lab.kind, cluster.kind);
-  const match = mergedValue(copied.match, lab.match, cluster.match);
-  const options = mergedFields(copied.options ?? {}, lab.options ?? {}, cluster.options ?? {});
-  if (kind === null || match === null || options === null) return null;
-  return { ...cluster, kind, match, options: Object.keys(options).length === 0 ? null : options };
-}
-
-function mergedValue<T>(copied: T, lab: T, cluster: T): T | null {
-  if (isDeepStrictEqual(copied, lab)) return cluster;
-  return isDeepStrictEqual(copied, cluster) || isDeepStrictEqual(lab, cluster) ? lab : null;
-}
-
-/** Merges field by field, so that secrets, which are missing from the copy, stay in the cluster. */
-function mergedFields<T>(
-  copied: Readonly<Record<string, T>>,
-  lab: Readonly<Record<string, T>>,
-  cluster: Readonly<Record<string, T>>,
-): Record<string, T> | null {
-  const merged: Record<string, T> = {};
-  for (const name of new Set([...Object.keys(copied), ...Object.keys(lab), ...Object.keys(cluster)])) {
-    const isSame = isDeepStrictEqual(copied[name], lab[name]);
-    if (!isSame && !isDeepStrictEqual(copied[name], cluster[name]) && !isDeepStrictEqual(lab[name], cluster[name]))
-      return null;
-    const value = isSame ? cluster[name] : lab[name];
-    if (value !== undefined) merged[name] = value;
-  }
-  return merged;
-}
-
-const textOfScript = ({ script }: TemplateDefinition): string => script;
-
-function textOfTask({ script, vars, dbrps, status }: TaskDefinition): string {
-  const facts = [
-    `status: ${status}`,
-    `reads: ${dbrps.map(({ db, rp }) => `${db}.${rp}`).join(', ')}`,
-    ...Object.entries(vars).map(([name, { value }]) => `var ${name}: ${JSON.stringify(value)}`),
-  ];
-  return `${facts.join('\n')}\n\n${script}`;
-}
-
-function textOfHandler({ kind, match, options }: HandlerDefinition): string {
-  return [`kind: ${kind}`, ...(match === '' ? [] : [`match: ${match}`]), JSON.stringify(options ?? {}, null, 2)].join(
-    '\n',
+export function changesOf(versions: Versions): readonly Change[] {
+  const { members } = versions;
+  const [copied, lab] = [listOf(versions.copied), listOf(versions.lab)];
+  const logins = [...versions.logins, ...hostsWithLogin(members.flatMap(({ before }) => listOf(before)))];
+  const names = [...lab.map(nameOf), ...copied.map(nameOf).filter((name) => named(lab, name) === null)];
+  const changes = names.flatMap(
+    (name) => changeOf(name, named(copied, name), named(lab, name), { ...versions, logins }) ?? [],
   );
+  return changes.map((change) => ({
+    ...withChecks(
+      change,
+      members.flatMap((member) => templateChecks(change, member, changes)),
+    ),
+    steps: change.steps.map(({ member, had, wanted }) => {
+      const template = templateAfter(
+        templateOf(wanted),
+        members.find(({ name }) => name === member),
+        changes,
+      );
+      const hasTemplate = isTask(wanted) && template !== null && 'script' in template;
+      return { member, had, wanted: hasTemplate ? { ...wanted, script: template.script } : wanted };
+    }),
+    needs: partnersOf(change, changes),
+  }));
+}
+
+function changeOf(
+  name: DefinitionName,
+  copied: Definition | null,
+  inLab: Definition | null,
+  versions: Versions,
+): Change | null {
+  if (isSame(copied, inLab)) return null;
+  const { lab, members, logins } = versions;
+  const state = copied === null ? 'new' : inLab === null ? 'removed' : 'changed';
+  const change: Change = { ...name, state, inLab, steps: [], needs: [], checks: [], isAlsoChangedThere: false };
+  const unread = [{ name: 'the lab', before: lab }, ...members].find(({ before }) => isUnreadable(before, name));
+  if (unread !== undefined)
+    return {
+      ...change,
+      state: 'changed',
+      checks: [error(`It can't be read from ${unread.name}. Repair it there first.`)],
+    };
+  const all = members.map((member) => ({ member: member.name, had: named(listOf(member.before), name) }));
+  const holders = all.filter(({ had }) => had !== null);
+  // An edit does not add a definition to the members that lack it.
+  const targets = state === 'changed' && holders.length > 0 ? holders : all;
+  const steps: Step[] = [];
+  const checks: RolloutCheck[] = [];
+  const conflicts = new Map<Problem, string[]>();
+  for (const { member, had } of targets) {
+    const wanted = wantedOf(copied, inLab, had);
+    if (wanted.ok && isSame(had, wanted.value)) continue;
+    steps.push({ member, had, wanted: wanted.ok ? wanted.value : inLab });
+    if (!wanted.ok) conflicts.set(wanted.error, [...(conflicts.get(wanted.error) ?? []), member]);
+    const missing = wanted.ok ? missingSecret(sent(had), sent(wanted.value), logins) : null;
+    if (missing !== null) checks.push(error(missing));
+  }
+  if (steps.length === 0) return null;
+  for (const [problem, where] of conflicts) checks.push(error(problems[problem](where.join(', '))));
+  const lacking = all.filter((one) => !targets.includes(one)).map(({ member }) => member);
+  if (lacking.length > 0) checks.push(note(`It does not exist on ${lacking.join(', ')}, and will not be added there.`));
+  return { ...change, steps, checks, isAlsoChangedThere: [...conflicts.keys()].some((one) => one !== 'secret') };
+}
+
+/** A task with a template is sent without its script. */
+const sent = (one: Definition | null) => (isTask(one) && one['template-id'] !== '' ? { ...one, script: '' } : one);
+
+/** The ID of an unreadable handler is unknown, so it may be any handler that is missing from its topic. */
+function isUnreadable(all: Definitions, name: DefinitionName): boolean {
+  const mayBe = (one: DefinitionName) => isSameName(one.kind === 'handler' ? { ...one, id: name.id } : one, name);
+  return all.unreadable.some(mayBe) && named(listOf(all), name) === null;
+}
+
+const problems = {
+  edit: (where: string) => `The same place was also changed on ${where}. Decide there or in the lab.`,
+  secret: (where: string) => `The change touches a secret on ${where}. Make this change in the cluster.`,
+  taken: (where: string) => `A different one with this name exists on ${where}. Rename it in the lab.`,
+  edited: (where: string) =>
+    `It was deleted in the lab, but changed on ${where}. Delete it there if you still want to.`,
+  deleted: (where: string) =>
+    `It was changed in the lab, but deleted on ${where}. Define it there if you still need it.`,
+};
+type Problem = keyof typeof problems;
+
+function wantedOf(
+  copied: Definition | null,
+  lab: Definition | null,
+  had: Definition | null,
+): Result<Definition | null, Problem> {
+  if (isSame(had, lab)) return ok(had);
+  if (had === null) return copied === null ? ok(lab) : err('deleted');
+  if (copied === null) return isSame(cleaned(had), lab) ? ok(had) : err('taken');
+  if (lab === null) return isSame(cleaned(had), copied) ? ok(null) : err('edited');
+  return merged(copied, lab, had);
+}
+
+const templateOf = (one: Definition | null): string => (isTask(one) ? one['template-id'] : '');
+
+function stepOf(changes: readonly Change[], name: DefinitionName, member: Member | undefined): Step | undefined {
+  return changes.find((one) => isSameName(one, name))?.steps.find((step) => step.member === member?.name);
+}
+
+function templateAfter(id: string, member: Member | undefined, changes: readonly Change[]): Definition | null {
+  const name = { kind: 'template', id, topic: null } as const;
+  const step = stepOf(changes, name, member);
+  return step === undefined ? named(member?.before.templates ?? [], name) : step.wanted;
+}
+
+function templateChecks(change: Change, member: Member, changes: readonly Change[]): readonly RolloutCheck[] {
+  const step = stepOf([change], change, member);
+  if (step === undefined) return [];
+  const { tasks, templates } = member.before;
+  const needed = templateOf(step.wanted);
+  if (needed !== '' && templateAfter(needed, member, changes) === null)
+    return [error(`Its template ${needed} would be missing on ${member.name}. Define the template first.`)];
+  const isTemplate = change.kind === 'template' && step.had !== null;
+  const users = isTemplate ? tasks.filter((task) => templateOf(task) === change.id) : [];
+  // A rollback takes the script from the template, so it could not restore a task that runs another one.
+  const stray = [step.had, ...users]
+    .filter(isTask)
+    .find(
+      (task) => templateOf(task) !== '' && templates.find(({ id }) => id === templateOf(task))?.script !== task.script,
+    );
+  if (stray !== undefined)
+    return [
+      error(
+        `On ${member.name}, ${stray.id} no longer matches its template, so it could not be restored. Define it again there.`,
+      ),
+    ];
+  const others = users
+    .filter((task) => stepOf(changes, nameOf(task), member) === undefined)
+    .map(({ id }) => id)
+    .join(', ');
+  if (others === '') return [];
+  return step.wanted === null
+    ? [error(`These tasks still use it: ${others}. Delete or change them first.`)]
+    : [note(`This also changes the tasks that use it: ${others}.`)];
+}
+
+/** A changed template and its changed tasks were only tried together, so they go out together. */
+function partnersOf(change: Change, changes: readonly Change[]): DefinitionName[] {
+  const uses = (task: Change, { kind, id }: Change): boolean =>
+    kind === 'template' && task.steps.some(({ had, wanted }) => templateOf(had) === id || templateOf(wanted) === id);
+  const group = new Set([change]);
+  for (const one of group) for (const other of changes) if (uses(one, other) || uses(other, one)) group.add(other);
+  return [...group].slice(1).map(({ kind, id, topic }) => ({ kind, id, topic }));
+}
+
+/** Blocks the changes that depend on a blocked one. Call this after all other checks. */
+export function withDependentsBlocked(changes: readonly Change[]): readonly Change[] {
+  const blocked = changes.filter((change) => !canRollOut(change));
+  const next = changes.map((change) => {
+    if (blocked.includes(change)) return change;
+    const partner = blocked.find((one) => change.needs.some((name) => isSameName(name, one)));
+    if (partner !== undefined)
+      return withChecks(change, [error(`It only goes out with the ${partner.kind} ${partner.id}, which is blocked.`)]);
+    // Half a rename would delete the old definition, with its secrets, and put nothing in its place.
+    const heir = blocked.find(({ kind, state }) => kind === change.kind && state === 'new');
+    if (change.state !== 'removed' || heir === undefined) return change;
+    return withChecks(change, [
+      error(`It may have been renamed to ${heir.id}, which is blocked. Fix ${heir.id} first.`),
+    ]);
+  });
+  return next.every((change, index) => change === changes[index]) ? changes : withDependentsBlocked(next);
 }

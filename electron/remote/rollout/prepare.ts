@@ -1,23 +1,25 @@
 /** Reads the three versions that a rollout compares, and prepares its members. */
+import { isDeepStrictEqual } from 'node:util';
 import { err, ok, type Result } from '../../../member/base/result.ts';
-import type { DefinitionName } from '../../contract/connections.ts';
 import { readDefinitions, type Definitions } from '../../lab/import/definitions.ts';
 import { KapacitorApi } from '../../lab/import/kapacitor-api.ts';
-import { readSamples } from '../../lab/data/samples.ts';
-import { ownerUrl } from '../../lab/lab-context.ts';
+import { readSamples, type Samples } from '../../lab/data/samples.ts';
+import { ownerUrl, shownUrl } from '../../lab/lab-context.ts';
 import { readPlan } from '../../lab/folder/lab-files.ts';
 import type { LabFolder } from '../../lab/folder/lab-folder.ts';
 import type { Programs } from '../../lab/processes/programs.ts';
 import type { ReachedMember } from '../remote-comparison.ts';
-import { readCopy } from './copy-record.ts';
+import { readCopy, recordRollout, type CopyRecord } from './copy-record.ts';
+import { cleaned, definitionsOf, isSame, isTask, listOf, named, nameOf } from './definition.ts';
 import { healthOf } from './health.ts';
-import { changesOf } from './merge.ts';
-import type { RolloutMember } from './rollout.ts';
-import { checkChanges, type CheckedChange } from './run-checks.ts';
+import { changesOf, type Change } from './merge.ts';
+import type { RolloutMember, RolloutOptions } from './rollout.ts';
+import { checkChanges } from './run-checks.ts';
 
 interface Prepared {
   readonly members: readonly RolloutMember[];
-  readonly changes: readonly CheckedChange[];
+  readonly changes: readonly Change[];
+  readonly record: RolloutOptions['record'];
 }
 
 const readLimitMs = 30_000;
@@ -40,25 +42,18 @@ export async function prepareRollout(
     const health = healthOf(name, api, Date.now);
     members.push({ name, api, before: before.value, health, earlier: await health.counts() });
   }
-  const [first] = members;
-  if (first === undefined) return err('no member of this cluster answers');
-  const changes = changesOf({ copied: copied.value, lab: now.value, cluster: first.before });
+  if (members.length === 0) return err('no member of this cluster answers');
+  const { copied: list, logins } = copied.value;
+  const changes = changesOf({ copied: definitionsOf(list), lab: now.value, members, logins });
   const checked = await checkChanges(changes, members, programs.checkScripts);
-  return checked.ok ? ok({ members, changes: checked.value }) : checked;
+  if (!checked.ok) return checked;
+  return ok({ members, changes: checked.value, record: (done) => recordRollout(lab.dir, connection, done) });
 }
 
-export function isSameName(a: DefinitionName, b: DefinitionName): boolean {
-  return a.kind === b.kind && a.id === b.id && a.topic === b.topic;
-}
-
-/**
- * Returns the lab's definitions. The app's own samples do not count as changes, so they are left out, unless they were
- * copied from the cluster.
- */
 async function labDefinitions(
   lab: LabFolder,
   resources: string,
-  copied: Definitions,
+  record: CopyRecord,
 ): Promise<Result<Definitions, string>> {
   const plan = await readPlan(lab.dir);
   if (!plan.ok) return plan;
@@ -68,24 +63,22 @@ async function labDefinitions(
     if (api?.ok === true) all = await readDefinitions(api.value, AbortSignal.timeout(readLimitMs));
     if (all?.ok === true) break;
   }
-  if (all?.ok !== true) return err(`start ${lab.name} first, because the changes are read from its members`);
-  const samples = await readSamples(resources, '');
-  const { tasks, handlers } = all.value;
-  return ok({
-    ...all.value,
-    tasks: tasks.filter(({ id }) => hasId(copied.tasks, id) || !hasId(samples.tasks, id)),
-    handlers: handlers.filter((one) => copied.handlers.some(isSame(one)) || !samples.handlers.some(isSame(one))),
+  if (plan.value === null || all?.ok !== true)
+    return err(`start ${lab.name} first, because the changes are read from its members`);
+  const samples = await readSamples(resources, shownUrl(plan.value, plan.value.inboxPort));
+  return ok(withoutLabsOwn(all.value, record, samples));
+}
+
+/** Leaves out what the user has not changed and the cluster has not sent: samples, and the lab's side of a name clash. */
+export function withoutLabsOwn(lab: Definitions, { copied, unrelated }: CopyRecord, samples: Samples): Definitions {
+  const kept = listOf(lab).flatMap((one) => {
+    const name = nameOf(one);
+    const before = named(copied, name);
+    const handler = samples.handlers.find(({ id, topic }) => id === name.id && topic === name.topic);
+    // Each start of the lab resets its sample handler, even if a copy has replaced it.
+    if (before !== null) return 'options' in one && isDeepStrictEqual(one.options, handler?.options) ? [before] : [one];
+    const isSample = handler !== undefined || (isTask(one) && samples.tasks.some(({ id }) => id === one.id));
+    return isSample || isSame(named(unrelated, name), cleaned(one)) ? [] : [one];
   });
+  return { ...definitionsOf(kept), unreadable: lab.unreadable };
 }
-
-const hasId = (list: readonly { readonly id: string }[], id: string): boolean => list.some((one) => one.id === id);
-
-interface HandlerName {
-  readonly id: string;
-  readonly topic: string;
-}
-
-const isSame =
-  (a: HandlerName) =>
-  (b: HandlerName): boolean =>
-    a.id === b.id && a.topic === b.topic;

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { ok } from '../../../member/base/result.ts';
 import type { RolloutState } from '../../contract/connections.ts';
-import { readDefinitions, type Definitions } from '../../lab/import/definitions.ts';
+import { readDefinitions, type Definitions, type TaskDefinition } from '../../lab/import/definitions.ts';
 import { KapacitorApi } from '../../lab/import/kapacitor-api.ts';
 import { fakeKapacitor, type FakeKapacitor } from '../../lab/import/testing/fake-kapacitor.ts';
 import { healthOf } from './health.ts';
@@ -33,7 +34,11 @@ async function definitionsOf(member: FakeKapacitor): Promise<{ api: KapacitorApi
 }
 
 /** `atSecond` is called at every second of the rollout's own clock. The clusters were compared a minute earlier. */
-async function rolledOut(atSecond: (second: number, rollout: Rollout) => void, watchMs = 5_000): Promise<RolloutState> {
+async function rolledOut(
+  atSecond: (second: number, rollout: Rollout) => void,
+  watchMs = 5_000,
+  edit = (one: TaskDefinition): TaskDefinition[] => [{ ...one, script: better }],
+): Promise<RolloutState> {
   let now = -60_000;
   const members = await Promise.all(
     cluster.map(async (member, index): Promise<RolloutMember> => {
@@ -45,12 +50,13 @@ async function rolledOut(atSecond: (second: number, rollout: Rollout) => void, w
   );
   const copied = members[0]?.before;
   if (copied === undefined) throw new Error('there is no member');
-  const lab: Definitions = { ...copied, tasks: copied.tasks.map((one) => ({ ...one, script: better })) };
+  const lab: Definitions = { ...copied, tasks: copied.tasks.flatMap(edit) };
   now = 0;
   const rollout: Rollout = new Rollout({
     lab: 'eu-copy',
     members,
-    changes: changesOf({ copied, lab, cluster: copied }),
+    changes: changesOf({ copied, lab, members, logins: [] }),
+    record: async () => ok(undefined),
     sharesHandlers: true,
     watchMs,
     now: () => now,
@@ -114,6 +120,49 @@ describe('a rollout', () => {
     expect(state.reason).toContain('Still changed: kapacitor-2');
     expect(state.members.map((member) => member.state)).toEqual(['restored', 'failed', 'waiting']);
     expect([scripts()[0], scripts()[2]]).toEqual([script, script]);
+  });
+
+  it('keeps each member’s own variables, and does not add an edited task where it is missing', async () => {
+    const vars = { region: { type: 'string', value: 'us' } };
+    cluster[1]?.definitions.set('/tasks/cpu', { ...task(script), vars });
+    cluster[2]?.definitions.clear();
+    const state = await rolledOut(() => undefined);
+    expect(state).toMatchObject({ status: 'done', items: [{ skipped: ['kapacitor-3'] }] });
+    expect(scripts()).toEqual([better, better, undefined]);
+    expect(cluster[1]?.definitions.get('/tasks/cpu')).toMatchObject({ vars });
+  });
+
+  it('disables a task, and enables it again in a rollback', async () => {
+    const statuses = () => cluster.map(({ definitions }) => definitions.get('/tasks/cpu')?.['status']);
+    await rolledOut(
+      (_, rollout) => {
+        expect(statuses()).toEqual(['disabled', 'enabled', 'enabled']);
+        rollout.rollBack();
+      },
+      5_000,
+      (one) => [{ ...one, status: 'disabled' }],
+    );
+    expect(statuses()).toEqual(['enabled', 'enabled', 'enabled']);
+  });
+
+  const addMem = (one: TaskDefinition) => [one, { ...one, id: 'mem' }];
+
+  it('takes a new task back only from the members that lacked it', async () => {
+    cluster[1]?.definitions.set('/tasks/mem', { ...task(script), id: 'mem' });
+    await rolledOut((second, rollout) => second === 7 && rollout.rollBack(), 5_000, addMem);
+    expect(cluster.map(({ definitions }) => definitions.has('/tasks/mem'))).toEqual([false, true, false]);
+  });
+
+  it('names a member that refuses to delete a new task', async () => {
+    for (const member of cluster) member.onRequest = (method) => (method === 'DELETE' ? 'not allowed' : null);
+    const state = await rolledOut((_, rollout) => rollout.rollBack(), 5_000, addMem);
+    expect(state).toMatchObject({ status: 'stuck', reason: expect.stringContaining('Still changed: kapacitor-1') });
+  });
+
+  it('does not overwrite what somebody changes on a member that is still waiting', async () => {
+    const state = await rolledOut(() => cluster[1]?.definitions.set('/tasks/cpu', task('stream')));
+    expect(state).toMatchObject({ status: 'rolled-back', reason: expect.stringContaining('stopped at kapacitor-2') });
+    expect(scripts()).toEqual([script, 'stream', script]);
   });
 
   it('waits while it is paused, and rolls back when asked', async () => {

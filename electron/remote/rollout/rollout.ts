@@ -3,14 +3,14 @@
  * changed. If a member does not stay healthy, or if the user asks for it, all changed members are restored in reverse
  * order. Handlers belong to the whole cluster, so they are changed last and all at once.
  */
-import { err, ok, type Result } from '../../../member/base/result.ts';
-import type { DefinitionName, RolloutState } from '../../contract/connections.ts';
-import { copyDefinitions, type CopiedItem } from '../../lab/import/copy.ts';
+import { err, type Result } from '../../../member/base/result.ts';
+import type { RolloutState } from '../../contract/connections.ts';
 import type { Definitions } from '../../lab/import/definitions.ts';
 import type { KapacitorApi } from '../../lab/import/kapacitor-api.ts';
 import { figuresBetween, type MemberCounts } from './figures.ts';
 import type { Health } from './health.ts';
-import type { Change } from './merge.ts';
+import type { Change, Step } from './merge.ts';
+import { checkUnchanged, undoSteps, writeSteps } from './write-steps.ts';
 
 export interface RolloutMember {
   readonly name: string;
@@ -34,13 +34,14 @@ export interface RolloutOptions {
   readonly watchMs: number;
   readonly now: () => number;
   readonly wait: (ms: number) => Promise<void>;
+  /** Remembers that the cluster has these changes, for the next comparison. */
+  readonly record: (changes: readonly Change[]) => Promise<Result<void, string>>;
   readonly onState: (state: RolloutState) => void;
 }
 
 const lookEveryMs = 1_000;
 /** A member with many tasks returns a lot of statistics, so they are read less often than its health. */
 const countEveryMs = 5_000;
-const applyLimitMs = 60_000;
 
 type MemberState = RolloutState['members'][number];
 
@@ -63,7 +64,12 @@ export class Rollout {
         healthyAt: null,
         figures: { before: null, now: null },
       })),
-      items: changes.map(({ kind, id, topic }) => ({ kind, id, topic })),
+      items: changes.map(({ kind, id, topic, steps }) => ({
+        kind,
+        id,
+        topic,
+        skipped: members.map(({ name }) => name).filter((name) => !steps.some(({ member }) => member === name)),
+      })),
       log: [],
       reason: null,
     };
@@ -85,36 +91,55 @@ export class Rollout {
   }
 
   async run(): Promise<void> {
-    const { members } = this.options;
-    const [shared, own] = [this.changes(true), this.changes(false)];
+    const { members, changes, record } = this.options;
+    const shared = this.sharedSteps();
     const done: RolloutMember[] = [];
     await Promise.all(members.map((member) => this.measure(member, 'before', member.earlier)));
     for (const member of members) {
+      const own = this.stepsOf(member);
+      if (own.length === 0 && shared.length === 0) this.mark(member.name, 'skipped');
       const failure = own.length === 0 ? null : await this.changeMember(member, own, done);
       if (failure !== null) return this.restore(done, false, failure);
     }
     const [first] = members;
     if (first !== undefined && shared.length > 0) {
-      const applied = await this.apply(first.api, shared);
+      const obstacle = await this.awaitTurn(first, shared);
+      if (obstacle !== null) return this.restore(done, false, obstacle);
+      const applied = await writeSteps(first.api, shared);
       if (!applied.ok) return this.restore(done, true, `The handlers were not changed: ${applied.error}`);
       this.tell(`The cluster has ${shared.length === 1 ? 'the handler' : `${shared.length} handlers`}.`);
     }
+    if (this.backReason !== null) return this.restore(done, true, this.backReason);
+    for (const { name, state } of this.state.members) if (state === 'waiting') this.mark(name, 'changed');
+    const recorded = await record(changes).catch((error: unknown) => err(String(error)));
+    if (!recorded.ok)
+      this.tell(
+        `The lab could not record this rollout, so copy the cluster again before the next one: ${recorded.error}`,
+      );
     this.show({ status: 'done' });
+  }
+
+  /** Waits while the rollout is paused. Returns why these steps must not be sent, or null. */
+  private async awaitTurn({ name, api }: RolloutMember, steps: readonly Step[]): Promise<string | null> {
+    while (this.isPaused && this.backReason === null) await this.options.wait(lookEveryMs);
+    if (this.backReason !== null) return this.backReason;
+    const unchanged = await checkUnchanged(api, steps);
+    return unchanged.ok ? null : `The rollout stopped at ${name}: ${unchanged.error}.`;
   }
 
   /** Returns why everything must be rolled back, or null. */
   private async changeMember(
     member: RolloutMember,
-    own: readonly Change[],
+    own: readonly Step[],
     done: RolloutMember[],
   ): Promise<string | null> {
-    while (this.isPaused && this.backReason === null) await this.options.wait(lookEveryMs);
-    if (this.backReason !== null) return this.backReason;
+    const obstacle = await this.awaitTurn(member, own);
+    if (obstacle !== null) return obstacle;
     this.mark(member.name, 'changing');
     const errorsBefore = await member.health.errors();
     // From here on the member may have some of the changes.
     done.push(member);
-    const applied = await this.apply(member.api, own);
+    const applied = await writeSteps(member.api, own);
     if (!applied.ok) return `${member.name} did not accept the changes: ${applied.error}`;
     this.tell(`${member.name} has the changes.`);
     return this.watch(member, errorsBefore);
@@ -145,15 +170,6 @@ export class Rollout {
       this.showMember(name, ({ figures }) => ({ figures: { ...figures, [when]: figuresBetween(first, last) } }));
   }
 
-  private async apply(api: KapacitorApi, changes: readonly Change[]): Promise<Result<void, string>> {
-    for (const change of changes.filter(({ state }) => state === 'removed')) {
-      const removed = await api.call('DELETE', pathOf(change));
-      if (!removed.ok) return removed;
-      if (!removed.value.body.ok && removed.value.status !== 404) return removed.value.body;
-    }
-    return define(api, definitionsOf(changes));
-  }
-
   /**
    * Restores the old definitions of every changed member. If a member can't be restored, the user is told which one,
    * and its old definitions are kept.
@@ -163,10 +179,10 @@ export class Rollout {
     this.tell(reason);
     const stuck: string[] = [];
     const [first] = this.options.members;
-    if (hasHandlers && first !== undefined && !(await this.giveBack(first, this.changes(true))).ok)
+    if (hasHandlers && first !== undefined && !(await undoSteps(first.api, this.sharedSteps())).ok)
       stuck.push('the handlers');
     for (const member of done.toReversed()) {
-      const restored = await this.giveBack(member, this.changes(false));
+      const restored = await undoSteps(member.api, this.stepsOf(member));
       this.mark(member.name, restored.ok ? 'restored' : 'failed');
       this.tell(restored.ok ? `${member.name} is as it was.` : `${member.name} was not restored: ${restored.error}`);
       if (!restored.ok) stuck.push(member.name);
@@ -175,20 +191,12 @@ export class Rollout {
     else this.show({ status: 'stuck', reason: `${reason} Still changed: ${stuck.join(', ')}.` });
   }
 
-  private async giveBack({ api, before }: RolloutMember, changes: readonly Change[]): Promise<Result<void, string>> {
-    for (const change of changes.filter(({ state }) => state === 'new')) {
-      const removed = await api.call('DELETE', pathOf(change));
-      if (!removed.ok) return removed;
-    }
-    const had = ({ kind, id, topic }: DefinitionName) => {
-      return changes.some((one) => one.kind === kind && one.id === id && one.topic === topic && one.state !== 'new');
-    };
-    return define(api, {
-      templates: before.templates.filter(({ id }) => had({ kind: 'template', id, topic: null })),
-      tasks: before.tasks.filter(({ id }) => had({ kind: 'task', id, topic: null })),
-      handlers: before.handlers.filter(({ id, topic }) => had({ kind: 'handler', id, topic })),
-      unreadable: [],
-    });
+  private stepsOf({ name }: RolloutMember): readonly Step[] {
+    return this.changes(false).flatMap(({ steps }) => steps.filter(({ member }) => member === name));
+  }
+
+  private sharedSteps(): readonly Step[] {
+    return this.changes(true).flatMap(({ steps }) => steps.slice(0, 1));
   }
 
   /**
@@ -218,32 +226,4 @@ export class Rollout {
     this.state = { ...this.state, ...part };
     this.options.onState(this.state);
   }
-}
-
-function pathOf({ kind, id, topic }: DefinitionName): string {
-  if (kind !== 'handler') return `/${kind}s/${encodeURIComponent(id)}`;
-  return `/alerts/topics/${encodeURIComponent(topic ?? '')}/handlers/${encodeURIComponent(id)}`;
-}
-
-function definitionsOf(changes: readonly Change[]): Definitions {
-  const wanted = changes.flatMap(({ kind, wanted: definition }) => (definition === null ? [] : [{ kind, definition }]));
-  // `kind` determines the type of the definition.
-  const of = <D>(kind: DefinitionName['kind']): D[] =>
-    wanted.filter((one) => one.kind === kind).map(({ definition }) => definition as D);
-  return { templates: of('template'), tasks: of('task'), handlers: of('handler'), unreadable: [] };
-}
-
-async function define(api: KapacitorApi, definitions: Definitions): Promise<Result<void, string>> {
-  const failed: CopiedItem[] = [];
-  const copied = await copyDefinitions(definitions, {
-    targets: [{ name: api.shown, api }],
-    replaces: true,
-    // Treat the target like a lab: tasks keep their status, and topics that are in use can get new handlers.
-    isLab: true,
-    signal: AbortSignal.timeout(applyLimitMs),
-    onItem: (item) => void (item.outcome === 'failed' && failed.push(item)),
-  });
-  if (!copied.ok) return copied;
-  const [first] = failed;
-  return first === undefined ? ok(undefined) : err(`${first.id}: ${first.reason ?? ''}`);
 }

@@ -5,30 +5,32 @@ import { err, ok, type Result } from '../../../member/base/result.ts';
 import { rolloutCheck, type RolloutCheck } from '../../contract/connections.ts';
 import { childEnvironment } from '../../lab/processes/child-environment.ts';
 import { databaseChecks, receivedPlaces, scriptOf } from './checks.ts';
-import type { Change } from './merge.ts';
+import { withChecks, withDependentsBlocked, type Change } from './merge.ts';
 import type { RolloutMember } from './rollout.ts';
-
-export interface CheckedChange extends Change {
-  readonly checks: readonly RolloutCheck[];
-}
 
 /** `program` compiles the scripts, because this process does not contain the engine. */
 export async function checkChanges(
   changes: readonly Change[],
   members: readonly RolloutMember[],
   program: string,
-): Promise<Result<readonly CheckedChange[], string>> {
-  const scripts = changes.map(scriptOf);
+): Promise<Result<readonly Change[], string>> {
+  // Members can end up with different scripts and variables. Each version is compiled once.
+  const versions = changes.flatMap((change) => {
+    const distinct = new Map(change.steps.map(({ wanted }) => [JSON.stringify(wanted), wanted]));
+    return [...distinct.values()].map((wanted) => ({ change, kind: change.kind, wanted }));
+  });
+  const scripts = versions.map(scriptOf);
   const compiled = await compile(program, scripts);
   if (!compiled.ok) return compiled;
   const received = await receivedBy(members);
   const cluster = members.map(({ before }) => before);
-  return ok(
-    changes.map((change, index) => ({
-      ...change,
-      checks: [...(compiled.value[index] ?? []), ...databaseChecks(change, cluster, received)],
-    })),
-  );
+  const checksOf = (change: Change): readonly RolloutCheck[] =>
+    versions.flatMap((version, index) =>
+      version.change === change
+        ? [...(compiled.value[index] ?? []), ...databaseChecks(version, cluster, received)]
+        : [],
+    );
+  return ok(withDependentsBlocked(changes.map((change) => withChecks(change, checksOf(change)))));
 }
 
 const compileLimitMs = 60_000;

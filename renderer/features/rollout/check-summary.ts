@@ -6,7 +6,7 @@ export interface CheckLine {
   readonly text: string;
 }
 
-const passed: Readonly<Record<RolloutCheck['of'], string>> = {
+const passed = {
   script: 'All scripts compile',
   database: 'The cluster reads their databases',
 };
@@ -18,7 +18,7 @@ function problemOf(id: string, { of, result }: RolloutCheck): string {
 
 /** `away` is a member that does not answer, or null. */
 export function checkSummary(changes: readonly RolloutChange[], away: string | null): readonly CheckLine[] {
-  const linesOf = (of: RolloutCheck['of']): readonly CheckLine[] => {
+  const linesOf = (of: keyof typeof passed): readonly CheckLine[] => {
     const found = changes.flatMap(({ id, checks }) =>
       checks.filter((check) => check.of === of).map((check) => ({ id, check })),
     );
@@ -32,7 +32,10 @@ export function checkSummary(changes: readonly RolloutChange[], away: string | n
     ...linesOf('database'),
     away === null ? { isGood: true, text: 'All members answer' } : { isGood: false, text: `${away} does not answer` },
     ...changes
-      .filter(({ isAlsoChangedThere }) => isAlsoChangedThere)
-      .map(({ id }) => ({ isGood: false, text: `${id} was also changed in the cluster` })),
+      .filter(({ checks }) => checks.some(({ of, result }) => of === 'merge' && result === 'error'))
+      .map(({ id, isAlsoChangedThere }) => ({
+        isGood: false,
+        text: isAlsoChangedThere ? `${id} was also changed in the cluster` : `${id} is blocked`,
+      })),
   ];
 }

@@ -14,6 +14,8 @@ const words: Readonly<Record<Member['state'], string>> = {
   changing: 'getting the changes',
   watched: 'being watched',
   done: 'changed and healthy',
+  changed: 'changed',
+  skipped: 'nothing to change',
   restored: 'restored',
   failed: 'still changed',
 };

@@ -128,7 +128,9 @@ function sentence({ status, reason, members, items }: RolloutState, name: string
     case 'paused':
       return `Paused.${isNext}`;
     case 'done':
-      return `All members of ${name} have ${counted(items.length, 'change')}.`;
+      return items.some(({ skipped }) => skipped.length > 0)
+        ? `${name} has ${counted(items.length, 'change')}. Not every change applied to every member.`
+        : `All members of ${name} have ${counted(items.length, 'change')}.`;
     case 'rolling-back':
       return `${reason ?? ''} All changes are being rolled back.`;
     case 'rolled-back':

@@ -15,9 +15,11 @@ const kinds: Readonly<Record<DefinitionName['kind'], LucideIcon>> = {
 
 const marks: Readonly<Record<MemberState, readonly [text: string, icon?: LucideIcon, tone?: string]>> = {
   waiting: ['not changed'],
+  skipped: ['not changed'],
   changing: ['being changed'],
   watched: ['changed', Check, 'text-alive'],
   done: ['changed', Check, 'text-alive'],
+  changed: ['changed', Check, 'text-alive'],
   restored: ['restored', Undo2, 'text-ink-2'],
   failed: ['still changed', X, 'text-dead'],
 };
@@ -55,7 +57,7 @@ export function RolledOut({
         </tr>
       </thead>
       <tbody>
-        {items.map(({ kind, id, topic }) => (
+        {items.map(({ kind, id, topic, skipped }) => (
           <tr key={`${kind} ${topic ?? ''} ${id}`} className="h-(--kl-h-row) border-b border-line-1 last:border-0">
             <th className={cell}>
               <span className="flex items-center gap-2">
@@ -71,7 +73,7 @@ export function RolledOut({
             ) : (
               members.map(({ name, state }) => (
                 <td key={name} className={cell}>
-                  <Mark of={state} />
+                  <Mark of={skipped.includes(name) ? 'skipped' : state} />
                 </td>
               ))
             )}
@@ -85,7 +87,7 @@ export function RolledOut({
 function Mark({ of: state }: { readonly of: MemberState }): ReactElement {
   const [text, icon, tone = ''] = marks[state];
   return (
-    <span className={state === 'waiting' ? 'text-ink-3' : 'flex items-center gap-1.5'}>
+    <span className={state === 'waiting' || state === 'skipped' ? 'text-ink-3' : 'flex items-center gap-1.5'}>
       {icon !== undefined && <Icon of={icon} size={14} className={tone} />}
       {text}
     </span>

@@ -97,7 +97,7 @@ function Changes({ lab, rollout }: { readonly lab: string; readonly rollout: Rol
   if (change === undefined)
     return (
       <EmptyPanel icon={GitCompare} title="Nothing to roll out">
-        The lab has the same tasks and handlers as when it was copied.
+        The lab has no changes that the cluster lacks.
       </EmptyPanel>
     );
   return (
@@ -133,7 +133,7 @@ function Changes({ lab, rollout }: { readonly lab: string; readonly rollout: Rol
       <div className={classes('flex min-w-0 flex-1 flex-col', isSlim && 'shrink-0')}>
         <ChangeHead of={change} />
         <ChangeChecks of={change} />
-        <TextDiffView before={change.before} after={change.after} className="min-h-0 flex-1 bg-sunken py-3" />
+        <Diffs of={change} />
         {change.versions !== null && <LastHour key={keyOf(change)} versions={change.versions} />}
       </div>
       {!isNarrow && <WhatHappens changes={changes} />}
@@ -141,8 +141,22 @@ function Changes({ lab, rollout }: { readonly lab: string; readonly rollout: Rol
   );
 }
 
-function ChangeHead({ of: { id, kind, before, after } }: { readonly of: RolloutChange }): ReactElement {
-  const { added, removed } = textDiff(before, after);
+function Diffs({ of: { diffs } }: { readonly of: RolloutChange }): ReactElement {
+  const count = useHost((host) => host.members.length);
+  return (
+    <div className="min-h-0 flex-1 overflow-y-auto bg-sunken">
+      {diffs.map(({ members, before, after }) => (
+        <div key={members[0]} className="py-3">
+          {members.length < count && <h3 className="px-5 pb-2 text-xs font-[550]">On {members.join(', ')}</h3>}
+          <TextDiffView before={before} after={after} />
+        </div>
+      ))}
+    </div>
+  );
+}
+
+function ChangeHead({ of: { id, kind, diffs } }: { readonly of: RolloutChange }): ReactElement {
+  const { added, removed } = textDiff(diffs[0]?.before ?? '', diffs[0]?.after ?? '');
   return (
     <div className="flex h-11 shrink-0 items-center gap-2.5 border-b border-line-1 pr-3.5 pl-5">
       <h2 className="truncate text-md font-semibold">{id}</h2>
@@ -155,11 +169,12 @@ function ChangeHead({ of: { id, kind, before, after } }: { readonly of: RolloutC
 }
 
 function Fact({ of: change }: { readonly of: RolloutChange }): ReactElement {
-  const { kind, state, isAlsoChangedThere } = change;
-  const fact = isAlsoChangedThere ? 'also changed in the cluster' : canRollOut(change) ? state : 'has an error';
+  const { kind, state, needs, isAlsoChangedThere } = change;
+  const fact = isAlsoChangedThere ? 'also changed in the cluster' : canRollOut(change) ? state : 'blocked';
   return (
     <span className={classes('text-xs', canRollOut(change) ? 'text-ink-2' : 'text-suspect')}>
       {kind}, {fact}
+      {needs.length > 0 && `, only with ${needs.map(({ id }) => id).join(', ')}`}
     </span>
   );
 }

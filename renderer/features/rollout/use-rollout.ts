@@ -47,7 +47,9 @@ export function useRollout(lab: string | null): Rollout {
   );
   useEffect(() => void compare(), [compare]);
   const current = compared?.lab === lab ? compared : null;
-  const chosen = (current?.changes ?? []).filter((change) => canRollOut(change) && !left.has(keyOf(change)));
+  const chosen = (current?.changes ?? []).filter(
+    (change) => canRollOut(change) && ![change, ...change.needs].some((one) => left.has(keyOf(one))),
+  );
   return {
     changes: current?.changes ?? null,
     error: current?.error ?? null,
@@ -55,18 +57,22 @@ export function useRollout(lab: string | null): Rollout {
     compare,
     choose(change, isOn) {
       const next = new Set(left);
-      if (isOn) next.delete(keyOf(change));
-      else next.add(keyOf(change));
+      for (const key of [change, ...change.needs].map(keyOf)) {
+        if (isOn) next.delete(key);
+        else next.add(key);
+      }
       setLeft(next);
     },
     async start() {
       const host = presentHost(feed.store.getState());
       const asked = host.members.flatMap(({ name: member }) =>
-        chosen.map((change) => ({ member, command: defineCommand(change, change.state === 'removed') })),
+        chosen
+          .filter(({ diffs }) => diffs.some(({ members }) => members.includes(member)))
+          .map((change) => ({ member, command: defineCommand(change, change.state === 'removed') })),
       );
       const confirmed = await confirmation(host, asked);
       if (confirmed === null) return;
-      const items = chosen.map(({ kind, id, topic }) => ({ kind, id, topic }));
+      const items = chosen.map(({ kind, id, topic, fingerprint }) => ({ kind, id, topic, fingerprint }));
       const answer = await bridge.request('rollout.start', { lab: lab ?? '', items, watchMs, ...confirmed });
       if (!answer.ok)
         showNote({ title: 'Nothing was rolled out.', original: answer.error.message, icon: CircleX, tone: 'bad' });

@@ -1,0 +1,65 @@
+/** Lets a rollout treat templates, tasks and handlers alike. Null stands for a definition that does not exist. */
+import { isDeepStrictEqual } from 'node:util';
+import { isSameName, type DefinitionName } from '../../contract/connections.ts';
+import { taskFacts } from '../../lab/import/compare.ts';
+import type {
+  Definitions,
+  HandlerDefinition,
+  TaskDefinition,
+  TemplateDefinition,
+} from '../../lab/import/definitions.ts';
+import { handlerItem, taskItem, templateItem, type Item } from '../../lab/import/items.ts';
+import { withoutSecrets } from '../../lab/import/secrets.ts';
+
+export type Definition = TaskDefinition | TemplateDefinition | HandlerDefinition;
+
+export const isTask = (one: Definition | null): one is TaskDefinition => one !== null && 'dbrps' in one;
+const isHandler = (one: Definition): one is HandlerDefinition => 'topic' in one;
+
+export function listOf({ templates, tasks, handlers }: Omit<Definitions, 'unreadable'>): readonly Definition[] {
+  return [...templates, ...tasks, ...handlers];
+}
+
+export function definitionsOf(list: readonly Definition[]): Definitions {
+  return {
+    templates: list.filter((one): one is TemplateDefinition => !isTask(one) && !isHandler(one)),
+    tasks: list.filter(isTask),
+    handlers: list.filter(isHandler),
+    unreadable: [],
+  };
+}
+
+export function nameOf(one: Definition): DefinitionName {
+  if (isHandler(one)) return { kind: 'handler', id: one.id, topic: one.topic };
+  return { kind: isTask(one) ? 'task' : 'template', id: one.id, topic: null };
+}
+
+export function named(list: readonly Definition[], name: DefinitionName): Definition | null {
+  return list.find((one) => one.id === name.id && isSameName(nameOf(one), name)) ?? null;
+}
+
+export function itemOf(one: Definition): Item {
+  if (isHandler(one)) return handlerItem(one, null);
+  return isTask(one) ? taskItem(one, true) : templateItem(one);
+}
+
+/** Ignores what a task gets from its template, because that changes with the template. */
+export function isSame(a: Definition | null, b: Definition | null): boolean {
+  return isDeepStrictEqual(a && itemOf(a).body, b && itemOf(b).body);
+}
+
+/** Removes the secrets. */
+export function cleaned<D extends Definition>(one: D): D {
+  return { ...one, ...listOf(withoutSecrets(definitionsOf([one])).definitions)[0] };
+}
+
+/** The text that the user reviews. It has no secrets. */
+export function textOf(definition: Definition | null): string {
+  if (definition === null) return '';
+  const one = cleaned(definition);
+  if (isHandler(one)) {
+    const match = one.match === '' ? [] : [`match: ${one.match}`];
+    return [`kind: ${one.kind}`, ...match, JSON.stringify(one.options ?? {}, null, 2)].join('\n');
+  }
+  return [...(isTask(one) ? taskFacts(one) : []), one.script].join('\n');
+}

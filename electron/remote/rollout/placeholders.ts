@@ -1,0 +1,39 @@
+/** Finds the gaps that `withoutSecrets` leaves in a lab's definitions, so that they never reach the cluster. Pure. */
+import { placeholder } from '../../lab/import/secrets.ts';
+import type { Definition } from './definition.ts';
+
+/** The placeholder is an ordinary word, so it does not count in a sentence or a comparison. */
+const placeholders = new RegExp(
+  String.raw`^${placeholder}$|(?<![=!]=\s*)'${placeholder}'|(?:=|bearer |https?://[^\s'"]*)\b${placeholder}\b`,
+  'gi',
+);
+const urls = /https?:\/\/([^\s'"\\/]*@)?([^\s'"\\/?#]+)/gi;
+
+function matchesIn(value: unknown, pattern: RegExp): readonly RegExpExecArray[] {
+  if (typeof value === 'string') return [...value.matchAll(pattern)];
+  return typeof value === 'object' && value !== null
+    ? Object.values(value).flatMap((one) => matchesIn(one, pattern))
+    : [];
+}
+
+/** The hosts whose URLs contain `user:password@`. A copy drops that part without leaving a placeholder. */
+export function hostsWithLogin(definitions: readonly Definition[]): readonly string[] {
+  return [
+    ...new Set(matchesIn(definitions, urls).flatMap(([, login, host = '']) => (login === undefined ? [] : [host]))),
+  ];
+}
+
+/** Says which secret `wanted` lacks, or returns null. What the member already had does not count. */
+export function missingSecret(
+  had: Definition | null,
+  wanted: Definition | null,
+  hosts: readonly string[],
+): string | null {
+  const advice = 'Enter it in the lab, or make this change in the cluster.';
+  if (matchesIn(wanted, placeholders).length > matchesIn(had, placeholders).length)
+    return `It has the placeholder "${placeholder}" instead of a secret that was not copied. ${advice}`;
+  const withoutLogin = (one: Definition | null, host: string): number =>
+    matchesIn(one, urls).filter(([, login, name]) => login === undefined && name === host).length;
+  const host = hosts.find((name) => withoutLogin(wanted, name) > withoutLogin(had, name));
+  return host === undefined ? null : `Its URL for ${host} lacks the login, which was not copied. ${advice}`;
+}

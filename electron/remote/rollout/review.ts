@@ -1,0 +1,52 @@
+/** What the user sees of a change, and the check that a rollout starts with exactly that. */
+import { createHmac, randomBytes } from 'node:crypto';
+import { err, ok, type Result } from '../../../member/base/result.ts';
+import { isSameName, type RolloutChange } from '../../contract/connections.ts';
+import type { RequestInput } from '../../contract/requests.ts';
+import type { TaskDefinition } from '../../lab/import/definitions.ts';
+import { cleaned, isTask, textOf } from './definition.ts';
+import type { Change } from './merge.ts';
+
+/** Fingerprints cover secrets. Without a key, somebody could use them to test guessed passwords. */
+const key = randomBytes(32);
+
+function fingerprintOf({ steps, checks }: Change): string {
+  const notes = checks.filter(({ result }) => result === 'note');
+  return createHmac('sha256', key)
+    .update(JSON.stringify([steps, notes]))
+    .digest('hex');
+}
+
+export function shownChange(change: Change): RolloutChange {
+  const { steps, inLab: _inLab, ...shown } = change;
+  const diffs: RolloutChange['diffs'] = [];
+  for (const { member, had, wanted } of steps) {
+    const [before, after] = [textOf(had), textOf(wanted)];
+    const same = diffs.find((diff) => diff.before === before && diff.after === after);
+    if (same === undefined) diffs.push({ members: [member], before, after });
+    else same.members.push(member);
+  }
+  const { had = null, wanted = null } = steps[0] ?? {};
+  const version = ({ script, dbrps, vars }: TaskDefinition) => ({ script, dbrps, vars });
+  const versions =
+    isTask(had) && isTask(wanted) ? { before: version(cleaned(had)), after: version(cleaned(wanted)) } : null;
+  return { ...shown, diffs, versions, fingerprint: fingerprintOf(change) };
+}
+
+/** Picks the reviewed `items` from a fresh comparison. The error says why the rollout must not start. */
+export function reviewedChanges(
+  changes: readonly Change[],
+  items: RequestInput<'rollout.start'>['items'],
+): Result<readonly Change[], string> {
+  for (const item of items) {
+    const change = changes.find((one) => isSameName(one, item));
+    if (change === undefined || fingerprintOf(change) !== item.fingerprint)
+      return err(`${item.id} has changed in the lab or the cluster since you compared them; compare again`);
+    const problem = change.checks.find(({ result }) => result === 'error');
+    if (problem !== undefined) return err(`${item.id}: ${problem.text}`);
+    const missing = change.needs.find((name) => !items.some((one) => isSameName(one, name)));
+    if (missing !== undefined)
+      return err(`${item.id} only goes out with the ${missing.kind} ${missing.id}; choose both`);
+  }
+  return ok(changes.filter((change) => items.some((item) => isSameName(item, change))));
+}

@@ -1,0 +1,114 @@
+/** Applies the lab's edits of one definition to a member's own version, which keeps its secrets. Pure. */
+import { diffArrays } from 'diff';
+import { isDeepStrictEqual } from 'node:util';
+import { err, ok, type Result } from '../../../member/base/result.ts';
+import { cleaned, isTask, type Definition } from './definition.ts';
+
+/** `edit`: the member has changed the same place. `secret`: the lab has changed a place where the member has a secret. */
+export type Conflict = 'edit' | 'secret';
+
+export function merged(copied: Definition, lab: Definition, there: Definition): Result<Definition, Conflict> {
+  const clean = cleaned(there);
+  const fields = (one: Definition) => ('script' in one ? { ...one, script: '' } : one);
+  const result = mergedFields(fields(copied), fields(lab), fields(there), fields(clean));
+  if (!result.ok) return result;
+  const wanted = { ...there, ...result.value };
+  if (!('script' in copied && 'script' in lab && 'script' in there && 'script' in clean)) return ok(wanted);
+  if (isTask(wanted) && wanted['template-id'] !== '') {
+    // A template replaces the task's own script, so edits to that script would be lost.
+    const isEdited = (one: Definition) => isTask(one) && one['template-id'] === '' && one.script !== copied.script;
+    return isEdited(lab) || isEdited(clean) ? err('edit') : ok({ ...wanted, script: there.script });
+  }
+  const script = mergedText(copied.script, lab.script, there.script, clean.script);
+  return script.ok ? ok({ ...wanted, script: script.value }) : script;
+}
+
+type Fields = Readonly<Record<string, unknown>>;
+const isFields = (value: unknown): value is Fields =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/** `clean` is `there` without its secrets. */
+function mergedFields(copied: Fields, lab: Fields, there: Fields, clean: Fields): Result<Fields, Conflict> {
+  const fields: Record<string, unknown> = {};
+  for (const name of Object.keys({ ...there, ...lab })) {
+    const field = mergedValue(copied[name], lab[name], there[name], clean[name]);
+    if (!field.ok) return field;
+    if (field.value !== undefined) fields[name] = field.value;
+  }
+  return ok(fields);
+}
+
+function mergedValue(copied: unknown, lab: unknown, there: unknown, clean: unknown): Result<unknown, Conflict> {
+  if (isDeepStrictEqual(copied, lab) || isDeepStrictEqual(lab, there)) return ok(there);
+  if (isDeepStrictEqual(copied, there)) return ok(lab);
+  if (isFields(copied) && isFields(lab) && isFields(there) && isFields(clean))
+    return mergedFields(copied, lab, there, clean);
+  if (!isDeepStrictEqual(copied, clean)) return err('edit');
+  return lab === undefined || lab === null ? ok(lab) : err('secret');
+}
+
+/** Replaces the copied lines from `start` up to, but not including, `end`. */
+interface Edit {
+  readonly start: number;
+  readonly end: number;
+  readonly lines: readonly string[];
+}
+
+function mergedText(copied: string, lab: string, there: string, clean: string): Result<string, Conflict> {
+  const lines = copied.split('\n');
+  const [theirs, visible] = [editsOf(lines, there), editsOf(lines, clean)];
+  const ours = editsOf(lines, lab).filter((edit) => !theirs.some((other) => isDeepStrictEqual(edit, other)));
+  const secrets = theirs.filter((edit) => !visible.some((other) => collide(edit, other)));
+  if (mayMixUp(lines, secrets, ours)) return err('secret');
+  const edits = [...ours];
+  for (const edit of theirs) {
+    const rival = ours.find((other) => collide(edit, other));
+    if (rival === undefined) edits.push(edit);
+    else if (!secrets.includes(edit)) return err('edit');
+    // The lab may delete a line with a secret, but not rewrite it.
+    else if (rival.lines.length > 0 || rival.start > edit.start || rival.end < edit.end) return err('secret');
+  }
+  for (const edit of edits.toSorted((a, b) => b.start - a.start || b.end - a.end))
+    lines.splice(edit.start, edit.end - edit.start, ...edit.lines);
+  return ok(lines.join('\n'));
+}
+
+function editsOf(copied: string[], text: string): readonly Edit[] {
+  const edits: Edit[] = [];
+  let at = 0;
+  for (const { added, removed, value } of diffArrays(copied, text.split('\n'))) {
+    const start = at;
+    if (!added) at += value.length;
+    if (!added && !removed) continue;
+    const open = edits.at(-1)?.end === start ? edits.pop() : undefined;
+    edits.push({ start: open?.start ?? start, end: at, lines: [...(open?.lines ?? []), ...(added ? value : [])] });
+  }
+  return edits.flatMap((edit) =>
+    isInPlace(edit)
+      ? edit.lines.map((line, i) => ({ start: edit.start + i, end: edit.start + i + 1, lines: [line] }))
+      : [edit],
+  );
+}
+
+const isInPlace = ({ start, end, lines }: Edit): boolean => lines.length === end - start;
+
+/** Neighbouring edits collide too if both add or delete lines, because their order would be a guess. */
+function collide(a: Edit, b: Edit): boolean {
+  return isInPlace(a) || isInPlace(b) ? a.start < b.end && b.start < a.end : a.start <= b.end && b.start <= a.end;
+}
+
+/**
+ * Lines with different secrets can look the same in the lab. If the lab deletes one of them or moves lines around,
+ * nobody can tell which secret belongs where.
+ */
+function mayMixUp(copied: readonly string[], secrets: readonly Edit[], ours: readonly Edit[]): boolean {
+  const twins = secrets.filter((a) =>
+    secrets.some((b) => copied[a.start] === copied[b.start] && a.lines[0] !== b.lines[0]),
+  );
+  if (twins.length === 0) return false;
+  const deleted = new Set(ours.flatMap(({ start, end }) => copied.slice(start, end)));
+  return ours.some(
+    (edit) =>
+      twins.some((twin) => collide(edit, twin)) || edit.lines.some((line) => line.trim() !== '' && deleted.has(line)),
+  );
+}
