@@ -99,6 +99,6 @@ export async function copyIntoLab(
     onItem: (item) => items.push(item),
   });
   if (!copied.ok) return copied;
-  await recordCopy(lab.dir, from, setup);
-  return ok(items);
+  const recorded = await recordCopy(lab.dir, from, setup, first.api);
+  return recorded.ok ? ok(items) : recorded;
 }

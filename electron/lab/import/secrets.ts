@@ -14,7 +14,7 @@ export interface CleanDefinitions {
   readonly secrets: readonly string[];
 }
 
-const placeholder = 'removed';
+export const placeholder = 'removed';
 const tellingName = new RegExp(`(?:${secretNames})$`, 'i');
 /** `name=value` in a URL or a program argument, or a header such as `Authorization: Bearer value`. */
 const assignment = new RegExp(String.raw`((?:${secretNames})=|authorization: *\w+ +)([^\s'"&\\]+)`, 'gi');
