@@ -9,8 +9,8 @@ import { isWireList, isWireObject, type WireValue } from '../../member/base/wire
 import { handlerSections, hideIn, optionAt, type ShownSections } from '../../member/config/config.ts';
 import { failed, together, type Copied, type Target } from '../lab/import/copy.ts';
 import type { KapacitorApi } from '../lab/import/kapacitor-api.ts';
-import { readSections } from '../lab/import/overrides.ts';
-import { cleanText } from '../lab/import/secrets.ts';
+import { namesFile, readSections } from '../lab/import/overrides.ts';
+import { cleanText, placeholder, placeholderFor } from '../lab/import/secrets.ts';
 
 /** A section such as `[smtp]`, or one element of a section such as `[[slack]]`. */
 export interface AlertService {
@@ -26,11 +26,7 @@ export interface AlertService {
   readonly secrets: readonly string[];
 }
 
-const placeholder = 'removed';
-const fileOption = /^ssl-(ca|cert|key)$|-file$/;
 const secretOption = new RegExp(`(?:${secretNames})$`, 'i');
-/** Matches `"token": "…"` in the template for a request body. */
-const secretInJson = new RegExp(String.raw`((?:${secretNames})"\s*:\s*")[^"{]+(?=")`, 'gi');
 
 export async function readServices(api: KapacitorApi): Promise<Result<readonly AlertService[], string>> {
   const answer = await api.call('GET', '/config');
@@ -73,15 +69,14 @@ function cleanOptions(section: string, given: readonly (readonly [string, WireVa
   const secrets: string[] = [];
   for (const [name, value] of given) {
     const field = optionAt(`${section}.${name}`)?.field;
-    if (field === undefined || value === null || fileOption.test(name)) continue;
+    if (field === undefined || value === null || namesFile(name)) continue;
     if (!field.secret && !secretOption.test(name)) {
       options[name] = cleanValue(hideIn(value));
       if (!isDeepStrictEqual(options[name], value)) secrets.push(name);
     } else if (value !== false && value !== '') {
       // The API only says whether a secret is set. An enabled service needs some valid value in its place.
       secrets.push(name);
-      if (field.kind === 'string')
-        options[name] = name.endsWith('url') ? `https://${section}.invalid/${placeholder}` : placeholder;
+      if (field.kind === 'string') options[name] = placeholderFor(section, name);
     }
   }
   return { options, secrets };
@@ -92,7 +87,7 @@ function cleanValue(value: WireValue): WireValue {
   if (isWireObject(value))
     return Object.fromEntries(Object.entries(value).map(([name, one]) => [name, cleanValue(one)]));
   if (typeof value !== 'string') return value;
-  return cleanText(value).replaceAll('[REDACTED]', placeholder).replace(secretInJson, `$1${placeholder}`);
+  return cleanText(value).replaceAll('[REDACTED]', placeholder);
 }
 
 /** Sets the service up on each member. A service that a member already uses is kept. */

@@ -21,6 +21,9 @@ export function readSections(answer: unknown): ShownSections | null {
   );
 }
 
+/** Whether this option of an alert service is the path of a file, which other computers don't have. */
+export const namesFile = (option: string): boolean => /^ssl-(ca|cert|key)$|-file$/.test(option);
+
 /** Overrides an option, or restores the value from the file. Returns the reason for a failure, or null. */
 export async function setOverride(
   api: KapacitorApi,

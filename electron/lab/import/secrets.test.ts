@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { hostsWithLogin, missingSecret } from '../../remote/rollout/placeholders.ts';
 import type { Definitions, TaskDefinition } from './definitions.ts';
 import { withoutSecrets } from './secrets.ts';
 
@@ -19,6 +20,7 @@ test.each([
   [`var password = '''a'b'''`, `var password = '''removed'''`],
   [`var broker = 'tcp://joe:abc@h:1883'`, `var broker = 'tcp://h:1883'`],
   [`.exec('curl', '-H', 'Authorization: Bearer abc')`, `.exec('curl', '-H', 'Authorization: Bearer removed')`],
+  [`.details('{"token": "abc"}')`, `.details('{"token": "removed"}')`],
   [`var slack_token = 'xoxb-1'`, `var slack_token = 'removed'`],
   [`.exec('/bin/notify', '--api-key=abc', '-v')`, `.exec('/bin/notify', '--api-key=removed', '-v')`],
   [`.post('https://joe:secret@h/x?token=abc&a=1')`, `.post('https://h/x?token=removed&a=1')`],
@@ -28,6 +30,9 @@ test.each([
   ],
 ])('removes the secret from a script: %s', (script, clean) => {
   expect(cleanScript(script)).toBe(clean);
+  // Whatever is removed here must also keep the script from being rolled out.
+  const had = { id: 't', type: 'stream', script };
+  expect(missingSecret(null, { ...had, script: clean }, hostsWithLogin([had]))).not.toBeNull();
 });
 
 test.each([

@@ -18,6 +18,8 @@ export const placeholder = 'removed';
 const tellingName = new RegExp(`(?:${secretNames})$`, 'i');
 /** `name=value` in a URL or a program argument, or a header such as `Authorization: Bearer value`. */
 const assignment = new RegExp(String.raw`((?:${secretNames})=|authorization: *\w+ +)([^\s'"&\\]+)`, 'gi');
+/** `"token": "…"` in the template for a request body. */
+const jsonValue = new RegExp(String.raw`((?:${secretNames})"\s*:\s*")(?:\\.|[^"{\\])+(?=")`, 'gi');
 /** In a script: `.token('…')`, `.header('Authorization', '…')`, `var token = '…'`. */
 const scriptValue = new RegExp(
   String.raw`((?:\b[\w-]*(?:${secretNames})(?:'\s*,|\()\s*|\bvar\s+\w*(?:${secretNames})\s*=\s*)'(?:'')?)((?<=''')[^]*?(?=''')|(?:\\'|[^'])+(?='))`,
@@ -58,6 +60,11 @@ export function withoutSecrets(definitions: Definitions): CleanDefinitions {
   return { definitions: { ...definitions, templates, tasks, handlers }, removed: [...new Set(removed)], secrets };
 }
 
+/** A value that members accept in place of an alert service's secret option. */
+export function placeholderFor(section: string, option: string): string {
+  return option.endsWith('url') ? `https://${section}.invalid/${placeholder}` : placeholder;
+}
+
 /** Removes the secrets from the value of one option, and calls `onRemoved` for each. */
 export function valueWithoutSecrets(name: string, value: unknown, onRemoved: () => void): unknown {
   return new Cleaner(onRemoved).value(name, value);
@@ -65,7 +72,10 @@ export function valueWithoutSecrets(name: string, value: unknown, onRemoved: () 
 
 /** For text that leaves the lab. JSON stays valid, because only parts of strings are replaced. */
 export function textWithoutSecrets(text: string): string {
-  return text.replace(url, withoutSecretParts).replace(assignment, `$1${placeholder}`);
+  return text
+    .replace(url, withoutSecretParts)
+    .replace(assignment, `$1${placeholder}`)
+    .replace(jsonValue, `$1${placeholder}`);
 }
 
 class Cleaner {
@@ -110,10 +120,7 @@ function secretFlag(word: unknown): string | null {
 
 /** Removes what looks like a secret from any text, such as a log line. */
 export function cleanText(text: string): string {
-  return text
-    .replace(url, withoutSecretParts)
-    .replace(assignment, `$1${placeholder}`)
-    .replace(bearer, `$1${placeholder}`);
+  return textWithoutSecrets(text).replace(bearer, `$1${placeholder}`);
 }
 
 const bearer = /\b((?:bearer|basic|token)\s+)[\w+/=.~-]{8,}/gi;

@@ -15,7 +15,8 @@ import {
   type ExplainedValues,
   type Field,
 } from '../../../member/config/config.ts';
-import { valueWithoutSecrets } from '../import/secrets.ts';
+import { namesFile } from '../import/overrides.ts';
+import { placeholderFor, valueWithoutSecrets } from '../import/secrets.ts';
 import type { Profile } from './profile-file.ts';
 
 type Options = Profile['members'][number]['options'];
@@ -32,7 +33,7 @@ function portableField(path: string): Field<unknown> | null {
   const option = /^[a-z\d-]+(\.\d+)?(\.[a-z_-]+)?$/.test(path) ? optionAt(path) : undefined;
   if (option === undefined || option.field.secret) return null;
   const isPortable = isAlertService(option.section)
-    ? !/^ssl-|-file$/.test(option.key)
+    ? !namesFile(option.key)
     : harmless.some((pattern) => pattern.test(path));
   return isPortable ? option.field : null;
 }
@@ -85,5 +86,5 @@ function placeholdersBeside(path: string): (readonly [string, string])[] {
   if (!isAlertService(section)) return [];
   return Object.entries<Field<unknown>>(sections[section].fields)
     .filter(([, { secret, kind }]) => secret && kind === 'string')
-    .map(([key]) => [path.replace(/[^.]+$/, key), key.endsWith('url') ? '"https://removed.invalid"' : '"removed"']);
+    .map(([key]) => [path.replace(/[^.]+$/, key), JSON.stringify(placeholderFor(section, key))]);
 }

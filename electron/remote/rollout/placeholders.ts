@@ -4,10 +4,10 @@ import type { Definition } from './definition.ts';
 
 /** The placeholder is an ordinary word, so it does not count in a sentence or a comparison. */
 const placeholders = new RegExp(
-  String.raw`^${placeholder}$|(?<![=!]=\s*)'${placeholder}'|(?:=|bearer |https?://[^\s'"]*)\b${placeholder}\b`,
+  String.raw`^${placeholder}$|(?<![=!]=\s*)'${placeholder}'|(?:=|bearer |authorization: *\w+ +|"\s*:\s*"|https?://[^\s'"]*)\b${placeholder}\b`,
   'gi',
 );
-const urls = /https?:\/\/([^\s'"\\/]*@)?([^\s'"\\/?#]+)/gi;
+const urls = /\w:\/\/([^\s'"\\/]*@)?([^\s'"\\/?#]+)/gi;
 
 function matchesIn(value: unknown, pattern: RegExp): readonly RegExpExecArray[] {
   if (typeof value === 'string') return [...value.matchAll(pattern)];

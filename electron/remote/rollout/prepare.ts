@@ -75,7 +75,7 @@ export function withoutLabsOwn(lab: Definitions, { copied, unrelated }: CopyReco
     const name = nameOf(one);
     const before = named(copied, name);
     const handler = samples.handlers.find(({ id, topic }) => id === name.id && topic === name.topic);
-    // Each start of the lab resets its sample handler, even if a copy has replaced it.
+    // A starting lab may point its sample handler at its own inbox. That is not the user's change.
     if (before !== null) return 'options' in one && isDeepStrictEqual(one.options, handler?.options) ? [before] : [one];
     const isSample = handler !== undefined || (isTask(one) && samples.tasks.some(({ id }) => id === one.id));
     return isSample || isSame(named(unrelated, name), cleaned(one)) ? [] : [one];
