@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ComparedItem, Comparison } from '../../../electron/contract/configuration.ts';
-import { choiceFor, rowsOf, stepsFor } from './rows.ts';
+import { choiceFor, rowsOf, stepsFor, itemCommand } from './rows.ts';
+import { aMember } from '../../../electron/contract/testing/states.ts';
 
 const item = (kind: ComparedItem['kind'], id: string, ...texts: readonly (string | null)[]): ComparedItem => ({
   kind,
@@ -39,4 +40,11 @@ test('steps define templates before tasks, and restart the member at the end', (
     'Define cpu: The task restarts, and its counts start again at zero.',
     'Set smtp.password to a secret value: Restarts k2.',
   ]);
+});
+
+test('the command for a step names its member', () => {
+  const member = aMember(1);
+  expect(itemCommand(member, { kind: 'task', id: 'cpu' })).toBe(
+    `kapacitor -url ${member.api} define cpu -tick cpu.tick`,
+  );
 });

@@ -1,6 +1,7 @@
 /** What the comparison of members shows: groups of rows, the member that differs most, and the steps that align it. */
 import { cellsOf, itemsToAlign, type Cell } from '../../../electron/contract/alignment.ts';
 import type { ComparedItem, Comparison } from '../../../electron/contract/configuration.ts';
+import type { LabMember } from '../../../electron/contract/state.ts';
 import { defineCommand } from '../../shared/api/define-command.ts';
 import { optionSecrets } from '../../shared/secrets.ts';
 
@@ -58,10 +59,11 @@ export interface Step {
 }
 
 /** The equivalent command for one item, if the member does not belong to a lab. */
-export function itemCommand({ kind, id }: Pick<ComparedItem, 'kind' | 'id'>): string {
-  if (kind === 'option') return `curl -X POST "$KAPACITOR_URL/kapacitor/v1/config/${id.split('.')[0] ?? ''}" # ${id}`;
+export function itemCommand(member: LabMember | undefined, { kind, id }: Pick<ComparedItem, 'kind' | 'id'>): string {
+  if (kind === 'option')
+    return `curl -X POST "${member?.api ?? '$KAPACITOR_URL'}/kapacitor/v1/config/${id.split('.')[0] ?? ''}" # ${id}`;
   const slash = kind === 'handler' ? id.lastIndexOf('/') : -1;
-  return defineCommand({ kind, id: id.slice(slash + 1), topic: slash < 0 ? null : id.slice(0, slash) });
+  return defineCommand(member, { kind, id: id.slice(slash + 1), topic: slash < 0 ? null : id.slice(0, slash) });
 }
 
 /**

@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react';
 import { alignCommand, itemName } from '../../../electron/contract/alignment.ts';
-import { useIsLab } from '../../shared/lab-context.tsx';
+import { useHost, useIsLab } from '../../shared/lab-context.tsx';
 import { measured } from '../../state/words.ts';
 import { classes } from '../../ui/class-names.ts';
 import { CopyButton } from '../../ui/copy-button.tsx';
@@ -21,7 +21,10 @@ export function StepList({
   const kept = steps.filter(({ item }) => !align.leftOut.has(itemName(item)));
   const only = kept.length === steps.length ? [] : kept.map(({ item }) => itemName(item));
   const isLab = useIsLab();
-  const command = isLab ? alignCommand(member, like, only) : kept.map(({ item }) => itemCommand(item)).join('\n');
+  const target = useHost((host) => host.members.find(({ name }) => name === member));
+  const command = isLab
+    ? alignCommand(member, like, only)
+    : kept.map(({ item }) => itemCommand(target, item)).join('\n');
   return (
     <section aria-label={`Steps for ${member}`} className="px-5 py-3.5">
       <h2 className="mb-2.5 font-semibold">

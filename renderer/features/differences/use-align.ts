@@ -34,6 +34,10 @@ export function useAlign(compareAgain: () => Promise<void>): Align {
   const [leftOut, setLeftOut] = useState<Align['leftOut']>(new Set());
   const show = (names: readonly string[], result: StepResult): void =>
     setResults((known) => new Map([...known, ...names.map((name) => [name, result] as const)]));
+  const change = (member: string, item: Row['item']) => {
+    const target = feed.store.getState().host?.members.find(({ name }) => name === member);
+    return { member, command: itemCommand(target, item) };
+  };
   return {
     isRunning,
     results,
@@ -43,7 +47,7 @@ export function useAlign(compareAgain: () => Promise<void>): Align {
     async spread({ item }, members, like) {
       const only = [itemName(item)];
       const targets = members.filter((other) => item.texts[other] !== item.texts[like]);
-      const asked = targets.map((member) => ({ member, command: itemCommand(item) }));
+      const asked = targets.map((member) => change(member, item));
       const confirmed = await confirmation(feed.store.getState().host, asked);
       if (confirmed === null) return;
       setRunning(true);
@@ -62,7 +66,7 @@ export function useAlign(compareAgain: () => Promise<void>): Align {
     },
     async run({ member, like }, steps) {
       const wanted = steps.filter(({ item }) => !leftOut.has(itemName(item)));
-      const asked = wanted.map(({ item }) => ({ member, command: itemCommand(item) }));
+      const asked = wanted.map(({ item }) => change(member, item));
       const confirmed = await confirmation(feed.store.getState().host, asked);
       if (confirmed === null) return;
       setRunning(true);

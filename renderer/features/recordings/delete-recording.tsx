@@ -2,7 +2,7 @@ import { Trash2 } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import { useMemberApi } from '../../shared/api/member-api.ts';
 import { useHost } from '../../shared/lab-context.tsx';
-import { kapacitorCommand } from '../../state/commands.ts';
+import { kapacitorCommand, withoutSecret } from '../../state/commands.ts';
 import { Button } from '../../ui/button.tsx';
 import { showNote } from '../../ui/toasts.tsx';
 import { DeleteDialog } from './delete-old.tsx';
@@ -19,7 +19,7 @@ export function DeleteRecording({ recorded }: { readonly recorded: Recorded }): 
   const [isAsking, setAsking] = useState(false);
   const title = titleOf(id);
   const restore = async (writes: unknown): Promise<void> => {
-    const command = `curl --data-binary @${id}.json ${target?.api ?? ''}/kapacitor/v1/recordings/points`;
+    const command = `curl --data-binary @${id}.json ${withoutSecret(target?.api ?? '')}/kapacitor/v1/recordings/points`;
     const restored = await api.change(member, {
       method: 'POST',
       path: '/recordings/points',

@@ -7,6 +7,7 @@ import { LoadingColumns } from '../../shared/loading-columns.tsx';
 import { ScreenHeader } from '../../shared/screen-header.tsx';
 import { useCanChange, useIsLab, useLab } from '../../shared/lab-context.tsx';
 import { setInspector, useInspectorOpen } from '../../shared/use-inspector.ts';
+import { withoutSecret } from '../../state/commands.ts';
 import { Button } from '../../ui/button.tsx';
 import { EmptyPanel, ErrorPanel } from '../../ui/panels.tsx';
 import { showNote } from '../../ui/toasts.tsx';
@@ -126,7 +127,7 @@ function useLastMinutesAsRecording(onRecord: (member: string, id: string) => voi
       method: 'POST',
       path: '/recordings/points',
       json: { id, writes: joined(recent.value.writes) },
-      command: `curl --data-binary @${id}.json ${member.api}/kapacitor/v1/recordings/points`,
+      command: `curl --data-binary @${id}.json ${withoutSecret(member.api)}/kapacitor/v1/recordings/points`,
     });
     if (made.ok) onRecord(member.name, id);
     else showNote({ title: 'Nothing was recorded.', original: made.error.message, tone: 'bad' });

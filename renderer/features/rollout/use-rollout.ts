@@ -65,10 +65,13 @@ export function useRollout(lab: string | null): Rollout {
     },
     async start() {
       const host = presentHost(feed.store.getState());
-      const asked = host.members.flatMap(({ name: member }) =>
+      const asked = host.members.flatMap((member) =>
         chosen
-          .filter(({ diffs }) => diffs.some(({ members }) => members.includes(member)))
-          .map((change) => ({ member, command: defineCommand(change, change.state === 'removed') })),
+          .filter(({ diffs }) => diffs.some(({ members }) => members.includes(member.name)))
+          .map((change) => ({
+            member: member.name,
+            command: defineCommand(member, change, change.state === 'removed'),
+          })),
       );
       const confirmed = await confirmation(host, asked);
       if (confirmed === null) return;

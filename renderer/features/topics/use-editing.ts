@@ -170,11 +170,14 @@ interface Target extends Pick<Editing, 'address'> {
 
 function define({ api, member, address }: Target, saved: HandlerSpec | null, handler: HandlerSpec) {
   const { topic, id, kind, options, match } = handler;
+  // The command line can't rename a handler, so it deletes the old one.
+  const cleanUp =
+    saved === null || saved.id === id ? [] : [kapacitorCommand(address, 'delete', 'topic-handlers', topic, saved.id)];
   return api.change(member, {
     method: saved === null ? 'POST' : 'PUT',
     path: handlersPath(topic, saved?.id),
     json: { id, kind, options, match },
-    command: defineCommand(handler, address),
+    command: [defineCommand(handler, address), ...cleanUp].join(' && '),
   });
 }
 

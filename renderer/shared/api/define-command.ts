@@ -1,11 +1,18 @@
 import type { DefinitionName } from '../../../electron/contract/connections.ts';
+import type { LabMember } from '../../../electron/contract/state.ts';
+import { kapacitorCommand } from '../../state/commands.ts';
 
 /** The terminal command that gives a member this definition, or that deletes it there. */
-export function defineCommand({ kind, id, topic }: DefinitionName, isRemoved = false): string {
+export function defineCommand(
+  member: LabMember | undefined,
+  { kind, id, topic }: DefinitionName,
+  isRemoved = false,
+): string {
+  const command = (...words: readonly string[]): string => kapacitorCommand(member, ...words);
   if (kind === 'handler')
     return isRemoved
-      ? `kapacitor delete topic-handlers ${topic ?? ''} ${id}`
-      : `kapacitor define-topic-handler ${id}.yaml`;
-  if (isRemoved) return `kapacitor delete ${kind}s ${id}`;
-  return `kapacitor define${kind === 'template' ? '-template' : ''} ${id} -tick ${id}.tick`;
+      ? command('delete', 'topic-handlers', topic ?? '', id)
+      : command('define-topic-handler', `${id}.yaml`);
+  if (isRemoved) return command('delete', `${kind}s`, id);
+  return command(kind === 'template' ? 'define-template' : 'define', id, '-tick', `${id}.tick`);
 }
