@@ -78,6 +78,8 @@ test('M19, D13: production asks once before a task is redefined, and its tab ret
   const remote = await connectTo(lab, app);
   const { page, tasks } = remote;
   await page.getByRole('tab', { name: 'All labs and connections' }).click();
+  await expect(page.getByRole('img', { name: 'Points per second on each member' })).toBeVisible();
+  await expectNoViolation(page, 'connections');
   await page.getByRole('switch', { name: 'Production' }).click();
   await expect(page.getByRole('tab', { name: 'prod-eu, production, read-only' })).toBeVisible();
   await page.getByRole('switch', { name: 'Read-only' }).click();

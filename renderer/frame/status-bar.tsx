@@ -216,7 +216,11 @@ function StartFacts(): ReactElement | null {
 
 function Liveness(): ReactElement {
   const isLost = useWorld((world) => world.connection === 'lost');
-  return isLost ? (
+  const isSilent = useWorld(
+    ({ host }) =>
+      host !== null && host.connection !== null && host.members.every(({ process }) => process !== 'running'),
+  );
+  return isLost || isSilent ? (
     <span className="flex items-center gap-[5px] text-dead">
       <Icon of={Unplug} size={12} /> Not connected
     </span>

@@ -1,5 +1,4 @@
 /** Measures how much a member has to do, so that a rollout can show what the changes add or save. */
-import { z } from 'zod';
 import type { MemberFigures } from '../../contract/connections.ts';
 
 /** What a member has counted since it started. */
@@ -8,31 +7,6 @@ export interface MemberCounts {
   readonly points: number;
   readonly alerts: number;
   readonly failingTasks: number;
-}
-
-const count = z.number().default(0);
-const statistics = z.object({
-  kapacitor: z.record(
-    z.string(),
-    z.object({
-      name: z.string(),
-      tags: z.record(z.string(), z.string()),
-      values: z.object({ points_received: count, collected: count }),
-    }),
-  ),
-});
-
-/** Reads the answer of `/debug/vars`. Null if it has an unexpected format. */
-export function countsIn(answer: unknown): Pick<MemberCounts, 'points' | 'alerts'> | null {
-  const read = statistics.safeParse(answer);
-  if (!read.success) return null;
-  let [points, alerts] = [0, 0];
-  for (const { name, tags, values } of Object.values(read.data.kapacitor)) {
-    // Only `main` counts live data. Other task masters replay recordings.
-    if (name === 'ingress' && tags['task_master'] === 'main') points += values.points_received;
-    else if (name === 'topics') alerts += values.collected;
-  }
-  return { points, alerts };
 }
 
 /** With less time between two counts, a single alert would look like a flood. */

@@ -1,7 +1,8 @@
 /** Checks whether a member is still healthy after a change. */
 import { z } from 'zod';
 import type { KapacitorApi } from '../../lab/import/kapacitor-api.ts';
-import { countsIn, type MemberCounts } from './figures.ts';
+import { countsIn } from '../../contract/member-counts.ts';
+import type { MemberCounts } from './figures.ts';
 
 export interface Health {
   /** The tasks that currently report an error. */

@@ -150,7 +150,7 @@ function ClusterRow({
         />
         <span className="min-w-0 flex-1">
           <span className="block overflow-hidden font-[550] text-ellipsis">{name}</span>
-          <span className="block overflow-hidden text-xs text-ellipsis whitespace-nowrap text-ink-3">
+          <span className="block overflow-hidden text-xs text-ellipsis whitespace-nowrap text-ink-2">
             {connection === null ? counted(members, 'member') : hostOf(connection)}
           </span>
           {connection !== null && (

@@ -92,6 +92,7 @@ test('does not claim that an unreachable cluster has stopped, and shows where ea
   await renderLab('remote-down');
   expect(document.body.textContent).not.toMatch(/none running|0 of 3 running|Start only/);
   expect(inspector().textContent.match(/port failed/g)).toHaveLength(3);
+  expect(screen.getByText('Not connected')).toBeTruthy();
 });
 
 test('M19: a connection with a single, silent member offers neither to add nor to start one', async () => {

@@ -1,0 +1,27 @@
+/** The totals in a member's statistics. The original Kapacitor reports them too. */
+import { z } from 'zod';
+
+const count = z.number().default(0);
+const statistics = z.object({
+  kapacitor: z.record(
+    z.string(),
+    z.object({
+      name: z.string(),
+      tags: z.record(z.string(), z.string()),
+      values: z.object({ points_received: count, collected: count }),
+    }),
+  ),
+});
+
+/** Reads the answer of `/debug/vars`. Null if it has an unexpected format. */
+export function countsIn(answer: unknown): { readonly points: number; readonly alerts: number } | null {
+  const read = statistics.safeParse(answer);
+  if (!read.success) return null;
+  let [points, alerts] = [0, 0];
+  for (const { name, tags, values } of Object.values(read.data.kapacitor)) {
+    // Only `main` counts live data. Other task masters replay recordings.
+    if (name === 'ingress' && tags['task_master'] === 'main') points += values.points_received;
+    else if (name === 'topics') alerts += values.collected;
+  }
+  return { points, alerts };
+}
