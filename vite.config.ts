@@ -5,7 +5,9 @@ import { defineConfig } from 'vite';
 
 const renderer = fileURLToPath(new URL('./renderer', import.meta.url));
 
-/** What both hosts send with the page; the preview sends it too, so that a violation shows before a host is there. */
+/**
+ * Both hosts send this policy with the page. The preview sends it too, so that violations show up even without a host.
+ */
 const contentSecurityPolicy = [
   "default-src 'none'",
   "script-src 'self'",
@@ -15,7 +17,7 @@ const contentSecurityPolicy = [
   "font-src 'self' data:",
 ].join('; ');
 
-/** The page is served from any path and by any host, so every address in it is relative. */
+/** Any host may serve the page from any path, so all its URLs are relative. */
 export default defineConfig(({ mode }) => ({
   root: renderer,
   base: './',
@@ -25,7 +27,7 @@ export default defineConfig(({ mode }) => ({
     emptyOutDir: true,
     target: 'chrome114',
     chunkSizeWarningLimit: 2000,
-    // `--mode demo` builds the page over the fake host, for screenshots and for looking at states.
+    // `--mode demo` builds the page against the fake host, for screenshots and for inspecting UI states.
     rolldownOptions: { input: mode === 'demo' ? `${renderer}/testing/demo.html` : `${renderer}/index.html` },
   },
   preview: { headers: { 'Content-Security-Policy': contentSecurityPolicy } },

@@ -1,6 +1,6 @@
 import { defineConfig } from 'vitest/config';
 
-// A busy machine is no failure: only what hangs runs into the limit.
+// A busy machine should not fail tests. Only a test that hangs should hit this timeout.
 const testTimeout = 30_000;
 
 export default defineConfig({
@@ -10,7 +10,7 @@ export default defineConfig({
       { test: { name: 'electron', include: ['electron/**/*.test.ts'], environment: 'node', testTimeout } },
       { test: { name: 'renderer', include: ['renderer/**/*.test.{ts,tsx}'], environment: 'jsdom', testTimeout } },
     ],
-    // Two cores: more workers than that only make the timing of real-process tests worse.
+    // With two cores, extra workers would only make timing less reliable in tests that use real processes.
     maxWorkers: 2,
     reporters: ['default'],
   },

@@ -1,8 +1,8 @@
 // Compares the results of one benchmark run with the performance targets, row by row. The output is Markdown.
 
 /**
- * The performance targets. A figure that does not reach its gate has missed the target. The goal is the value to aim
- * for. If `isAbove`, higher is better. Figures are ratios (member / original) unless `isAbsolute`.
+ * The performance targets. Each has a pass threshold (the gate) and a value to aim for (the goal). If `isAbove` is set,
+ * higher is better. Figures are ratios (member / original) unless `isAbsolute` is set.
  */
 const bar = [
   ...rates({

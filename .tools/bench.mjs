@@ -5,8 +5,8 @@
 //   npm run bench -- --anchor PATH-TO-KAPACITORD --all --doc resources/docs/performance.md
 //
 // With --anchor, the run ends with a table of all performance targets. --doc writes this table into a document, between
-// two marks. --all runs every workload five times. The member and the original take turns on the same two cores. Each
-// time, they start a fresh process with an empty folder. Only ratios from the same run are comparable.
+// two markers. --all runs every workload five times. The member and the original take turns on the same two cores, each
+// time in a fresh process with an empty folder. Only ratios from the same run are comparable.
 import { spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,8 +1,8 @@
-// Builds everything that runs into dist/: one CommonJS file per process entry (esbuild) and the page (Vite).
+// Builds all runnable code into dist/: one CommonJS file per process entry point (esbuild) and the page (Vite).
 //
 //   node .tools/build.mjs [member|lab|renderer …] [--stale]
 //
-// Without names it builds all three. --stale skips outputs that are newer than their sources.
+// If no part is named, all three are built. --stale skips outputs that are newer than their sources.
 import { spawnSync } from 'node:child_process';
 import { build } from 'esbuild';
 import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
@@ -11,10 +11,12 @@ import { fileURLToPath } from 'node:url';
 import { makeBytecode } from './bytecode.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..');
-/** Shown by `version`. A tree without git, such as an archive, has no commit. */
+/** The commit that the `version` command prints. A source tree without git, such as an archive, has none. */
 const commit =
   spawnSync('git', ['rev-parse', '--short', 'HEAD'], { cwd: root, encoding: 'utf8' }).stdout?.trim() || 'unknown';
-/** These are not bundled. gRPC loads definitions at run time only for its own diagnostics, which no member offers. */
+/**
+ * These are not bundled. gRPC loads definitions at run time only for its own diagnostics, which members don't expose.
+ */
 const external = ['electron', 'lmdb', '@lydell/node-pty', 'bufferutil', 'utf-8-validate', '@grpc/proto-loader'];
 
 /**
@@ -31,7 +33,7 @@ const besideTheProgram = {
     })),
 };
 
-/** Each part with its source folders, its outputs, and how it is built. */
+/** The source folders, outputs and build step for each part. */
 const parts = {
   member: {
     sources: ['member', 'package-lock.json'],

@@ -1,6 +1,6 @@
 // Preloaded into a launcher (`node --import`) to observe the script that the launcher compiles. If the script was
-// compiled from source, its bytecode is written to BYTECODE_FILE when the process ends. If it was loaded from bytecode,
-// the exit code says whether V8 accepted that bytecode.
+// compiled from source, its bytecode is written to BYTECODE_FILE when the process exits. If it was loaded from
+// bytecode, the exit code indicates whether V8 accepted that bytecode.
 import { writeFileSync } from 'node:fs';
 import vm from 'node:vm';
 

@@ -1,6 +1,6 @@
-// Creates the bytecode that kapacitord starts from. It starts a member with bytecode-recorder.mjs, makes it do everyday
-// work with resources/samples, and stops it. The result contains everything that V8 has compiled by then. Functions
-// that were never called are still compiled from source.
+// Creates the bytecode that kapacitord starts from. It starts a member with bytecode-recorder.mjs, runs a typical
+// workload using resources/samples, and stops the member. The result contains everything that V8 has compiled by then.
+// Functions that were never called are still compiled from source.
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -15,7 +15,8 @@ const limitMs = 60_000;
 const database = 'db=telegraf&rp=autogen';
 
 /**
- * Covers what the samples hardly use: lambdas of every type, window statistics, and an endpoint for reading results.
+ * This script covers features that the samples rarely use: lambdas of every type, window statistics, and an endpoint
+ * for reading results.
  */
 const everyday = `stream
     |from()

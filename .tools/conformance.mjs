@@ -1,4 +1,4 @@
-// Plays the recordings of the original Kapacitor against the built member (see e2e/recordings/README.md).
+// Replays the recordings of the original Kapacitor against the built member (see e2e/recordings/README.md).
 import { register } from 'tsx/esm/api';
 
 register();

@@ -1,4 +1,4 @@
-// Live development in the browser: rebuilds what has changed, and restarts the host if its own code has.
+// Live development in the browser: rebuilds on every change, and restarts the host when the host's code changes.
 //
 //   npm run dev
 //

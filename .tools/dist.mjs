@@ -31,7 +31,7 @@ function run(command, args) {
   if (status !== 0) process.exit(status ?? 1);
 }
 
-/** The folders of the packages that are needed at run time. */
+/** The folders of the runtime dependencies. */
 function packages() {
   const listed = spawn('npm', ['ls', '--omit=dev', '--all', '--parseable'], { encoding: 'utf8' });
   return listed.stdout

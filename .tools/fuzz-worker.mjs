@@ -5,7 +5,7 @@ import { randomCase } from '../member/pipeline/testing/fuzz/fuzz-case.ts';
 import { nodesOf } from '../member/pipeline/testing/fuzz/fuzz-script.ts';
 import { playFuzzCase } from '../member/pipeline/testing/fuzz/play-fuzz-case.ts';
 
-/** Identifies a failure by its place in the code, and by its message without the numbers. */
+/** Identifies a failure by its source location and its message, ignoring any numbers in the message. */
 function signatureOf(error) {
   const place = /\n\s+at (?:assert|present)?.*?\n?\s+at ([^\n]*)/.exec(error.stack ?? '')?.[1] ?? '';
   return `${String(error.message ?? error)
@@ -25,8 +25,8 @@ const session = new Session();
 session.connect();
 
 /**
- * Frees all memory that can be freed. `gc()` is not enough: collections requested by a program don't age compiled code.
- * So V8's cache would keep the code of every lambda, and the heap would seem to grow.
+ * Frees as much memory as possible. `gc()` is not enough, because explicit collections don't age compiled code. V8
+ * would keep every lambda's code cached, and the heap would appear to grow.
  */
 function collect() {
   session.post('HeapProfiler.collectGarbage');

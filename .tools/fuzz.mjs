@@ -7,7 +7,8 @@
 // --hostile sends harmful scripts, templates, lambdas and API bodies to a real member. It must not
 // crash, block for a second, or use more than 500 MB.
 //
-// A seed always gives the same cases. --case runs and prints a single one. The exit status is 1 if anything is found.
+// The same seed always generates the same cases. --case runs and prints a single one. The exit status is 1 if any
+// problem is found.
 import { build } from 'esbuild';
 import { fork, spawnSync } from 'node:child_process';
 import { join, dirname } from 'node:path';
@@ -76,7 +77,7 @@ async function closeWorker() {
   });
 }
 
-/** Sends a message and waits for the answer. The worker is killed if it takes longer than `budget`. */
+/** Sends a message and waits for the reply. The worker is killed if it exceeds the time limit in `budget`. */
 function ask(message, budget) {
   const asked = openWorker();
   return new Promise((resolve) => {

@@ -6,8 +6,9 @@ import { join } from 'node:path';
 const logLimit = 100_000;
 
 /**
- * Runs `node ...args -config …` and resolves when the member listens. `ask` calls its API with text or JSON, and
- * returns the answer's JSON or null. `ended` resolves with the exit code. `log` has the member's output, up to a limit.
+ * Runs `node ...args -config …` and resolves once the member is listening. `ask` calls its API with text or JSON, and
+ * returns the JSON response or null. `ended` resolves with the exit code. `log` holds the member's output, up to a
+ * limit.
  */
 export async function startMember(folder, args, environment = {}) {
   const config = join(folder, 'kapacitor.conf');

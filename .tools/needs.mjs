@@ -34,7 +34,7 @@ export function findChromium() {
   return null;
 }
 
-/** The install command for the program that `what` mentions, or null if none is known. */
+/** The install command for the program named in the `what` argument, or null if none is known. */
 export function missing(what) {
   const need = Object.keys(installs).find((name) => what.includes(name));
   return need === undefined ? null : installs[need];

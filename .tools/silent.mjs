@@ -1,8 +1,8 @@
-// Runs a command on a computer without a network, and counts the packets that it tries to send beyond loopback.
+// Runs a command without network access, and counts the packets that it tries to send to non-loopback addresses.
 //
 //   node .tools/silent.mjs COMMAND…       exits with 1 if there were any, otherwise with the command's own status
 //
-// Linux only. The command gets its own network, in which packets to anywhere but loopback are counted and then lost.
+// Linux only. The command gets its own network namespace, where non-loopback packets are counted and then dropped.
 import { spawn } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -29,8 +29,8 @@ exit $code`;
 const [, , ...command] = process.argv;
 const folder = mkdtempSync(join(tmpdir(), 'silent-'));
 const report = join(folder, 'link.json');
-// Without root, creating a network also needs a user namespace. Root does without one, because it would lose its access
-// to other users' files.
+// Non-root users need a user namespace to create a network namespace. Root skips it, to keep its access to other users'
+// files.
 const namespaces = process.getuid?.() === 0 ? ['--net'] : ['--net', '--map-root-user'];
 const child = spawn('unshare', [...namespaces, 'sh', '-c', setup, 'silent', ...command], {
   stdio: 'inherit',

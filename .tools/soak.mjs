@@ -28,7 +28,7 @@ const hosts = 100;
 const ticksPerSecond = 20;
 const limitMbPer10Minutes = 1;
 
-// One script for each common use. The tasks use these scripts in turn.
+// One script per common use case. They are assigned to tasks round-robin.
 const cpu = `var cpu = stream|from().measurement('cpu').groupBy('host')`;
 const scripts = (post) => [
   `${cpu}\ncpu|alert().id('{{ .TaskName }}/{{ index .Tags "host" }}').crit(lambda: "usage" > 99.0).stateChangesOnly().post('${post}')`,
@@ -83,8 +83,8 @@ for (const failure of failures) console.error(`soak: ${failure}`);
 process.exitCode = failures.length === 0 ? 0 : 1;
 
 /**
- * Writes `rate` points per second, evenly spread over equal requests. Samples memory and CPU every second, which is
- * several times between two garbage collections.
+ * Writes `rate` points per second in evenly spaced requests of equal size. Samples memory and CPU every second, which
+ * gives several samples between garbage collections.
  */
 async function load() {
   const perTick = Math.round(rate / ticksPerSecond);

@@ -1,10 +1,10 @@
-// Runs everything that must pass. The last line has the totals.
+// Runs all required checks and tests. The last line shows the totals.
 //
 //   npm test                          all suites
 //   node .tools/test.mjs types lint   only the named ones; --list names them
 //
-// If this machine lacks something that a suite needs, the suite counts as skipped, never as passed, and the
-// output has the command that installs it. Nothing is installed automatically.
+// If a suite's prerequisite is missing on this machine, the suite counts as skipped, never as passed, and the install
+// command is printed. Nothing is installed automatically.
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -19,8 +19,8 @@ const counts = { passed: 0, failed: 0, skipped: 0 };
 const failures = [];
 
 /**
- * End-to-end tests run real processes and a browser, so on a busy machine they may exceed any time limit. A test that
- * fails therefore gets a second try. If more than this many tests need one, something is wrong, and the run fails.
+ * End-to-end tests run real processes and a browser, so on a busy machine they may exceed any timeout. A failed test is
+ * therefore retried once. If more than this many tests need a retry, something is wrong, and the run fails.
  */
 const mostRepeated = 2;
 
@@ -152,7 +152,7 @@ async function endToEnd() {
   }
 }
 
-/** All tests of Playwright's report, which nests them in files and groups. */
+/** Flattens Playwright's report, which nests tests in files and groups. */
 function testsOf(suites) {
   return suites.flatMap((suite) => [
     ...testsOf(suite.suites ?? []),
@@ -160,7 +160,7 @@ function testsOf(suites) {
   ]);
 }
 
-/** The reasons that skipped tests give, each with the number of tests. */
+/** The skip reasons, with the number of tests skipped for each. */
 function reasonsToSkip(suites) {
   const reasons = new Map();
   for (const { status, annotations } of testsOf(suites)) {

@@ -1,5 +1,5 @@
-// Checks the style rules that a program can check. Each finding has one line: file, line, what is wrong and what to
-// write instead.
+// Enforces the style rules that can be checked automatically. Prints one line per finding: file, line, what is wrong
+// and what to write instead.
 //
 //   node .tools/tidy.mjs            exits with 1 if anything is found
 //
@@ -51,7 +51,7 @@ const bannedNames = /(^|\/)(utils?|helpers?|common|misc|manager)(\.|\/)/;
 const contract = 'resources/docs/cluster.md';
 const rules = new Set(readFileSync(join(root, contract), 'utf8').match(/(?<=\*\*)D\d+(?=\. )/g));
 
-/** Documents that comments may cite by name, with the anchors of their headings. */
+/** Documents that comments may cite by name, with their heading anchors. */
 const documents = new Map(
   execFileSync('git', ['ls-files', '--cached', '--others', '--exclude-standard', '*.md'], {
     cwd: root,
@@ -120,7 +120,7 @@ function checkLines(file, lines) {
     }
     for (const [pattern, where, instead] of banned) {
       if (!where.test(file) || (test.test(file) && !/TODO|only|any|ts-/.test(pattern.source))) continue;
-      // Comments may mention banned code. Only marks of unfinished work are banned in comments too.
+      // Comments may mention banned code. Only markers for unfinished work are banned in comments too.
       const searched = /TODO|ts-/.test(pattern.source) ? line : line.replace(/\/\/.*$|^\s*\/?\*.*$/, '');
       const found = pattern.exec(searched);
       if (found !== null) {

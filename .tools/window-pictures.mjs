@@ -3,7 +3,7 @@
 //   npx vite build --mode demo && node .tools/window-pictures.mjs [--out .cache/pictures] [--only topology,alerts]
 //   [--sizes 1440x900,1024x700] [--axe]
 //
-// Also reports what moved on a page without a click. `--only tasks-slow` and similar names show how a screen changes
+// Also reports layout shifts not caused by a click. `--only tasks-slow` and similar names show how a screen changes
 // from loading to loaded.
 //
 // Serves .cache/demo with the same content security policy as the real hosts, so violations show here too.
@@ -129,7 +129,7 @@ const shots = {
     async (page) => {
       await page.getByRole('button', { name: 'New task' }).click();
       await page.getByRole('radio', { name: 'Template' }).click();
-      await page.getByRole('textbox', { name: 'Name of the task' }).fill('cpu_idle_low');
+      await page.getByRole('textbox', { name: 'Task name' }).fill('cpu_idle_low');
       await page.waitForTimeout(500);
     },
   ],
@@ -496,8 +496,8 @@ async function tellShifts(page, title) {
 
 async function checkAxe(page, title) {
   const { default: AxeBuilder } = await import('@axe-core/playwright');
-  // While a dialog is open, the page behind it is hidden, so only the dialog is checked. Axe would wait forever for the
-  // iframe that shows a mail, because scripts can't run there.
+  // While a dialog is open, the page behind it is hidden, so only the dialog is checked. Axe would hang on the iframe
+  // that shows an email, because scripts can't run there.
   const builder = new AxeBuilder({ page }).exclude('iframe');
   const hasDialog = (await page.locator('[role=dialog]').count()) > 0;
   const { violations } = await (hasDialog ? builder.include('[role=dialog]') : builder).analyze();

@@ -15,7 +15,7 @@ const slowSeconds = Number(process.env['SLOW_SECONDS'] ?? 15);
 /** The same batch size as Telegraf's. */
 const pointsPerWrite = 100;
 
-/** Counts alerts by event ID, and answers after a delay. */
+/** Counts alerts by event ID, and responds after a delay. */
 class Receiver {
   readonly counts = new Map<string, number>();
   answerMs = 0;
@@ -35,7 +35,7 @@ class Receiver {
 
   async open(): Promise<string> {
     await new Promise<void>((resolve) => this.#server.listen(0, '127.0.0.1', resolve));
-    // A server listening on TCP has an address of this type.
+    // The cast is safe, because the server is listening on TCP.
     const { port } = this.#server.address() as AddressInfo;
     return `http://127.0.0.1:${port}/`;
   }
@@ -45,7 +45,7 @@ class Receiver {
     this.#server.closeAllConnections();
   }
 
-  /** How many events arrived how many times: `{ 1: 20 }` means that twenty events arrived exactly once. */
+  /** A histogram of delivery counts: `{ 1: 20 }` means that twenty events arrived exactly once. */
   deliveryCounts(): Readonly<Record<number, number>> {
     const times: Record<number, number> = {};
     for (const count of this.counts.values()) times[count] = (times[count] ?? 0) + 1;
@@ -59,8 +59,8 @@ let apis: readonly string[] = [];
 
 test.beforeAll(async () => {
   const url = await receiver.open();
-  // The delay that members use outside a lab. On a busy machine processes may pause longer than a lab's short delay,
-  // and then a second delivery is allowed.
+  // Uses the normal, non-lab delay per member. On a busy machine, a process may stall for longer than a lab's short
+  // delay, which would allow a duplicate delivery.
   const delay = ['--set', 'all.alert.delay-per-member=10s'];
   lab = await startLab(['--members', '3', '--data', 'none', '--redundancy', '2', ...delay]);
   apis = lab.ready.members.map(({ api }) => api);

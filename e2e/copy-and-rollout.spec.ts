@@ -1,4 +1,7 @@
-/** `kapacitor-lab copy` and `rollout` do what the window does: copy a cluster, change the copy, bring the change back. */
+/**
+ * `kapacitor-lab copy` and `rollout` support the same workflow as the window: copy a cluster, change the copy, and roll
+ * the change out to the source cluster.
+ */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';

@@ -1,6 +1,6 @@
 /**
- * What the desktop app does outside its page: menu, links, notifications, the tray icon, and the command lines. Runs the
- * shipped main process in the stand-in for Electron.
+ * Tests the desktop app's features outside the page: menu, links, notifications, the tray icon, and the command-line
+ * tools. Runs the shipped main process in the Electron stand-in.
  */
 import { execFileSync } from 'node:child_process';
 import { existsSync, writeFileSync } from 'node:fs';
@@ -89,7 +89,8 @@ test('an alert of a chosen connection appears as a notification, and a click ope
     writeFileSync(join(home, 'connections.json'), JSON.stringify({ version: 1, connections }));
     const { page, notifications } = await start();
     await expect(new FirstStart(page).start).toBeVisible();
-    // Alerts in the first seconds after connecting cause no notification, so the alert may have to be raised again.
+    // Alerts don't trigger notifications for the first few seconds after connecting, so the alert may have to be raised
+    // again.
     await expect
       .poll(
         async () => {

@@ -1,6 +1,6 @@
 /**
- * `npm start` on a fresh machine, where Electron's package does not contain its binary yet. The start program and a
- * copy of the package are in a temporary folder. All downloads come from a mirror on loopback.
+ * `npm start` on a fresh machine, where Electron's package does not contain its binary yet. The launcher and a copy of
+ * the package are in a temporary folder. All downloads come from a mirror on loopback.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import {

@@ -51,7 +51,7 @@ stream
       (await deliveries(lab, topic)).flatMap(({ by }) => by.map(({ handler }) => handler ?? '')).sort();
     await until(async () => (await handlersOf('cpu')).length >= 3, 15_000);
     expect(await handlersOf('cpu')).toEqual(['exec', 'post', 'slack']);
-    // Each member runs the handlers in the script itself, so this alert arrives once from each member.
+    // Every member runs the script's inline handlers, so this alert arrives once from each member.
     await until(async () => (await handlersOf('main:cpu_used:alert2')).length >= 3, 15_000);
     expect([real.asked, existsSync(ran)]).toEqual([[], false]);
 

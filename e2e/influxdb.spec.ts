@@ -30,7 +30,7 @@ async function query(text: string): Promise<readonly Series[]> {
   return result?.series ?? [];
 }
 
-/** How many points of a measurement a member reports as received. */
+/** The number of points that a member reports having received for a measurement. */
 async function received(api: string, measurement: string): Promise<number> {
   const response = await fetch(`${api}/kapacitor/v1/debug/vars`);
   const body: {

@@ -1,4 +1,4 @@
-/** Runs the lab without a window. It must be ready in time, and leave nothing behind however it ends. */
+/** Runs the lab without a window. It must be ready in time, and leave nothing behind no matter how it exits. */
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { createServer } from 'node:net';
@@ -35,7 +35,7 @@ test('up is ready within 10 s with three initialized members that list three ali
       10_000,
       () => `still running: ${processes.filter(isRunning).join()}`,
     );
-    // The lab's last output may arrive after its process has ended.
+    // The lab's last output may arrive after its process has exited.
     await lab.line(({ event }) => event === 'stopped', 5000);
     expect(lab.lines.at(-1)?.event).toBe('stopped');
     await allFree(portsOf(lab));

@@ -1,6 +1,6 @@
 /**
- * Every bundled lesson plays by itself from beginning to end, and then once more on the same lab. The lab's owners wait
- * only one second for each other, which saves a third of the time.
+ * Every bundled lesson plays automatically from start to finish, and then again on the same lab. The lab's owners wait
+ * only one second for each other, which cuts the run time by a third.
  */
 import { readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';

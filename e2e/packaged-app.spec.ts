@@ -1,4 +1,4 @@
-/** The packaged app: in Electron if one is given, and in any case the files that would be packaged. */
+/** Tests the packaged app in Electron, if one is provided. The files that would be packaged are always tested. */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -29,7 +29,7 @@ function makeApp(...words: readonly string[]): void {
   expect(status, stderr).toBe(0);
 }
 
-/** Starts a lab in the app's window and closes the window. No process of the app or the lab may keep running. */
+/** Starts a lab in the app's window and closes the window. All app and lab processes must then exit. */
 async function useAndClose(app: ChildProcess, page: Page, close: () => Promise<void> | void): Promise<void> {
   const pid = app.pid ?? 0;
   await new FirstStart(page).startLab();

@@ -1,4 +1,4 @@
-/** M22: with the network blocked every screen works, and nothing is sent beyond loopback. */
+/** M22: every screen works with the network blocked, and nothing is sent to non-loopback addresses. */
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';

@@ -1,6 +1,7 @@
 /**
- * The browser host: the app without Electron. Serves the page on loopback, prints a link that works once, and opens it
- * in the user's browser unless `--no-open` is given. SIGINT, SIGTERM or the end of `npm start` stops it and its lab.
+ * The browser host: the app without Electron. Serves the page on loopback, prints a one-time link, and opens it in the
+ * user's browser unless `--no-open` is given. The host and its lab stop on SIGINT or SIGTERM, or when `npm start`
+ * exits.
  */
 import { spawn } from 'node:child_process';
 import { mkdir } from 'node:fs/promises';
@@ -18,9 +19,9 @@ function say(text: string): void {
 }
 
 /**
- * Opens the page without putting a secret on a command line, which every user can read. On Linux the page needs no
- * secret, because the kernel identifies the caller. Elsewhere, the browser opens a file that only this user can read
- * and that forwards to the link.
+ * Opens the page without putting a secret on a command line, where any user could read it. On Linux the page needs no
+ * secret, because the kernel identifies the caller. Elsewhere, the browser opens a file, readable only by this user,
+ * that redirects to the link.
  */
 async function openPage({
   origin,
@@ -93,7 +94,7 @@ async function main(): Promise<number> {
     for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
       process.on(signal, () => (++count > 1 ? process.exit(1) : resolve()));
     }
-    // Happens if the start program was killed before it could pass on a signal.
+    // Fires if the launcher was killed before it could forward a signal.
     process.on('disconnect', resolve);
   });
   await host.value.close();

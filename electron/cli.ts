@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-/** `kapacitor-lab`: the lab without a window. Exit codes: 0 done, 1 failed, 2 wrong command line. */
+/** `kapacitor-lab`: the lab without a window. Exit codes: 0 success, 1 failure, 2 invalid command line. */
 import { fileURLToPath } from 'node:url';
 import { errorStack } from '../member/base/error-text.ts';
 import { parseCommand } from './command/arguments.ts';
@@ -17,8 +17,8 @@ import { labHome } from './lab/folder/lab-files.ts';
 import { findPrograms } from './lab/processes/programs.ts';
 
 /**
- * The first signal asks for a clean shutdown. The second one ends this process at once, and the guard then kills the
- * remaining processes.
+ * The first signal requests a clean shutdown. The second terminates this process immediately, and the guard then kills
+ * the remaining processes.
  */
 function interruption(): Promise<void> {
   return new Promise((resolve) => {

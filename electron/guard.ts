@@ -1,8 +1,8 @@
 /**
- * The guard of a lab: a small process that briefly outlives its supervisor. It reads the pids of all children from
- * standard input ("+PID STARTED", "-PID"). When that pipe closes, for whatever reason, it kills all of them, including
- * frozen ones, and exits. STARTED is the process's start time in clock ticks, if the system provides it. This protects
- * an unrelated process that has been given the same pid.
+ * The lab's guard: a small process that briefly outlives its supervisor. It reads the pids of all children from
+ * standard input ("+PID STARTED", "-PID"). When that pipe closes for any reason, the guard kills all the children,
+ * including frozen ones, and exits. STARTED is the process's start time in clock ticks, if the system provides it. It
+ * prevents killing an unrelated process that has reused the pid.
  */
 import { createInterface } from 'node:readline';
 import { processStart } from './lab/processes/process-start.ts';
@@ -35,5 +35,5 @@ lines.on('close', () => {
   process.exit(0);
 });
 
-// Closing or interrupting a terminal ends the supervisor. The guard must survive to clean up.
+// Closing or interrupting the terminal terminates the supervisor. The guard must survive to clean up.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => undefined);

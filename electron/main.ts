@@ -58,7 +58,7 @@ function show(link: string | null): void {
   else running.desktop.openLink(link);
 }
 
-/** The lab must end before the app does, so quitting waits until no member is left. */
+/** The lab must stop before the app exits, so quitting waits until all members have exited. */
 async function close(): Promise<void> {
   running?.desktop.rememberWindow();
   await running?.host.close();
@@ -68,7 +68,8 @@ async function close(): Promise<void> {
 
 registerAppScheme();
 if (app.requestSingleInstanceLock()) {
-  // On Windows, the installer registers neither the links nor the name under which notifications appear.
+  // The Windows installer registers neither the URL scheme nor the app ID used for notifications, so register both
+  // here.
   if (process.platform === 'win32' && app.isPackaged) {
     app.setAsDefaultProtocolClient('kapacitor-lab');
     app.setAppUserModelId('dev.kapacitor-lab');

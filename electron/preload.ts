@@ -10,7 +10,7 @@ import { type SocketLike, socketBridge } from './contract/socket-bridge.ts';
 const channel = 'lab:wire';
 let socket: SocketLike | null = null;
 
-/** Makes IPC look like a socket. `lab:lost` means that the main process has lost the lab's host. */
+/** Makes IPC look like a socket. `lab:lost` means that the main process has lost its connection to the lab's host. */
 function open(): SocketLike {
   const opened: SocketLike = {
     send: (text) => ipcRenderer.send(channel, text),

@@ -1,6 +1,6 @@
 /**
- * What `npm start` runs after the build: the desktop app. If that is not possible, it runs the same app in a browser
- * and prints one line that says why. `--browser` always uses the browser. `--no-open` only prints the link.
+ * `npm start` runs this after the build to launch the desktop app. If it can't, it runs the same app in a browser and
+ * prints a one-line reason. `--browser` always uses the browser. `--no-open` only prints the link.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { dirname, join } from 'node:path';
@@ -11,7 +11,7 @@ import { electronBinary } from './start/electron-binary.ts';
 const here = fileURLToPath(import.meta.url);
 const root = join(dirname(here), '../..');
 const words = process.argv.slice(2).filter((word) => word !== '--browser');
-/** If Electron crashes within this time, it has not shown a window. On some systems its sandbox can't start. */
+/** A crash this early means Electron never opened a window. On some systems its sandbox can't start. */
 const earlyMs = 10_000;
 const crashes: readonly (NodeJS.Signals | null)[] = ['SIGTRAP', 'SIGABRT', 'SIGILL', 'SIGSEGV'];
 let host: ChildProcess | null = null;
@@ -42,7 +42,7 @@ function run(
 
 function runBrowserHost(reason: string | null): void {
   if (reason !== null) process.stdout.write(`The app runs in your browser, because ${reason}.\n`);
-  // The channel carries no messages. It closes when this process is killed, and then the browser host ends.
+  // The channel carries no messages. It closes when this process is killed, which makes the browser host exit.
   run(process.execPath, join(root, 'dist/lab/browser.js'), 'ipc', () => false);
 }
 
@@ -62,8 +62,8 @@ async function main(): Promise<void> {
     : hasDisplay()
       ? await electronBinary(here, process.stdout)
       : err('there is no display');
-  // From here on, this process waits for the host to end first. The host receives Ctrl C from the terminal itself. A
-  // signal sent only to this process is passed on.
+  // From here on, this process waits for the host to exit first. The host receives Ctrl C directly from the terminal. A
+  // signal sent only to this process is forwarded.
   for (const signal of ['SIGTERM', 'SIGHUP'] as const) process.on(signal, () => host?.kill(signal));
   process.on('SIGINT', () => undefined);
   if (electron?.ok === true) runElectron(electron.value);

@@ -1,4 +1,4 @@
-/** The dialog that connects the window to a cluster elsewhere. */
+/** The dialog that connects the window to a remote cluster. */
 import { expect, type Locator, type Page } from '@playwright/test';
 
 export interface ConnectionFacts {
@@ -30,7 +30,7 @@ export async function connect(page: Page, facts: ConnectionFacts): Promise<void>
   }
   if (client !== undefined) {
     await wizard.getByLabel('Client certificate', { exact: true }).setInputFiles(pem(client.cert));
-    await wizard.getByLabel('Key of the client certificate').setInputFiles(pem(client.key));
+    await wizard.getByLabel('Client key').setInputFiles(pem(client.key));
   }
   if (login !== undefined && 'token' in login) {
     await wizard.getByLabel('Login').selectOption('Token');

@@ -17,8 +17,8 @@ export class FirstStart {
   }
 
   /**
-   * Clicks Cancel from inside the page as soon as the button appears. Starting takes so little time that a click from
-   * the test could come too late.
+   * Clicks Cancel from inside the page as soon as the button appears. Startup is so fast that a click from the test
+   * could come too late.
    */
   async startAndCancel(): Promise<void> {
     await this.page.evaluate(() => {

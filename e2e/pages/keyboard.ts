@@ -1,4 +1,4 @@
-/** Uses the window as somebody without a pointer does: goes to an element with Tab, then presses keys. */
+/** Drives the window like a keyboard-only user: tabs to an element, then presses keys. */
 import { expect, type Locator, type Page } from '@playwright/test';
 
 const mostStops = 150;
@@ -14,7 +14,7 @@ export class Keyboard {
     return this.page.keyboard.press(keys);
   }
 
-  /** Presses Tab until the element, or something in it, has the focus. */
+  /** Presses Tab until the element or one of its descendants has focus. */
   async reach(target: Locator): Promise<void> {
     await expect(target).toBeVisible();
     for (let stop = 0; stop < mostStops; stop += 1) {
@@ -39,7 +39,7 @@ export class Keyboard {
     await this.page.keyboard.insertText(text);
   }
 
-  /** Tab reaches only one of a group's options. The arrow keys lead from there to the others. */
+  /** Tab reaches only one option in a group. The arrow keys move to the others. */
   async choose(group: Locator, option: Locator, arrow = 'ArrowRight'): Promise<void> {
     await this.reach(group);
     for (let stop = 0; stop < mostStops; stop += 1) {
@@ -60,7 +60,7 @@ export class Keyboard {
   }
 }
 
-/** Elements that are not there have no focus. */
+/** Returns false if the element doesn't exist. */
 function hasFocus(target: Locator): Promise<boolean> {
   return target.evaluateAll((elements) => elements.some((element) => element.contains(document.activeElement)));
 }

@@ -46,8 +46,8 @@ export class LabWindow {
   }
 
   /**
-   * Makes the window look as it does after a start: Topology with its inspector, the cluster selected, the timeline
-   * below, no active fault.
+   * Resets the window to its initial state: the Topology screen shows its inspector and the timeline, the cluster is
+   * selected, and no fault is active.
    */
   async beCalm(): Promise<void> {
     await this.goTo('Topology');

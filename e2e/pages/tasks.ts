@@ -1,11 +1,11 @@
-/** The tasks of the members: list, script editor and pipeline. */
+/** The members' tasks: list, script editor and pipeline. */
 import { expect, type Locator, type Page } from '@playwright/test';
 
 export class Tasks {
   readonly page: Page;
   readonly list: Locator;
   readonly pipeline: Locator;
-  /** The error message under the faulty line. */
+  /** The error message under the offending line. */
   readonly problem: Locator;
   readonly underlined: Locator;
 

@@ -22,10 +22,10 @@ export class Terminals {
     await this.page.getByRole('tablist', { name: 'Terminals by member' }).getByRole('tab', { name: member }).click();
   }
 
-  /** The visible rows, except the empty ones. */
+  /** The visible, non-empty rows. */
   async rows(member: string): Promise<readonly string[]> {
     const rows = await this.pane(member).locator('.xterm-rows > div').allTextContents();
-    // xterm draws some spaces as no-break spaces.
+    // xterm renders some spaces as non-breaking spaces.
     return rows.map((row) => row.replaceAll('\u00a0', ' ').trimEnd()).filter((row) => row !== '');
   }
 
@@ -49,7 +49,10 @@ export class Terminals {
     return printed.slice(1, -1);
   }
 
-  /** Clears the screen and prints a unique mark first, so that earlier text is never mistaken for the line's output. */
+  /**
+   * Clears the screen and prints a unique marker first, so that earlier text is never mistaken for the command's
+   * output.
+   */
   private async send(member: string, line: string): Promise<string> {
     const mark = `line ${++this.lineCount}`;
     await this.pane(member).locator('.xterm').click();
@@ -58,7 +61,7 @@ export class Terminals {
     return mark;
   }
 
-  /** Types a line below the existing text, for people to read. */
+  /** Types a command without clearing the terminal, so that viewers can still read the earlier output. */
   async say(member: string, line: string): Promise<void> {
     const before = (await this.rows(member)).length;
     await this.pane(member).locator('.xterm').click();

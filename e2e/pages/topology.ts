@@ -50,7 +50,7 @@ export class Topology {
       .click();
   }
 
-  /** What `observer` believes about each member, in the order of the members. */
+  /** What `observer` believes about each member, in member order. */
   async believedBy(observer: string): Promise<readonly string[]> {
     const row = this.beliefs.getByRole('row').filter({ has: this.page.getByRole('rowheader', { name: observer }) });
     return row.getByRole('cell').allTextContents();

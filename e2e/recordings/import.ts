@@ -1,5 +1,5 @@
 /**
- * Reads a folder of unpacked recordings, with one file or folder for each:
+ * Reads a folder of unpacked recordings, with one file or folder per recording:
  *
  *   cases/<group>/<name>/   case.json, expected.json, and the files that the case comes with (task.tick, input.lp, …)
  *   api|cli|config/<name>.json

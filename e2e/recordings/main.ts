@@ -1,6 +1,6 @@
 /**
- * Plays the recordings of the original Kapacitor 1.5.4 against the built member and its command line, and fails if a
- * score has dropped. README.md describes the arguments.
+ * Replays the recordings of the original Kapacitor 1.5.4 against the built member and its CLI, and fails if a score has
+ * dropped. README.md describes the arguments.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -29,10 +29,10 @@ const { values: options, positionals: names } = parseArgs({
   },
 });
 
-/** How many recordings in each group passed before. The numbers must not fall. */
+/** How many recordings in each group passed previously. These counts must never decrease. */
 const ratchetFile = join(root, '.tools/conformance-ratchet.json');
 
-/** The packed recordings plus those in a folder, and the size of each group. */
+/** Returns the packed recordings, merged with any unpacked ones from a given folder, by group. */
 function allRecordings(): ReadonlyMap<string, Group> {
   const groups = new Map(groupNames().map((name) => [name, readGroup(name)]));
   if (options.with === undefined) return groups;

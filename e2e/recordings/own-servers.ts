@@ -1,4 +1,4 @@
-/** Starts members to play against, configured like the original when it was recorded. */
+/** Starts the members that recordings are replayed against, configured as the original was during recording. */
 import { join } from 'node:path';
 import { root } from '../fixtures/lab-process.ts';
 import { startMember, type MemberProcess } from '../fixtures/member-process.ts';

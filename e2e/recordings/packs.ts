@@ -1,5 +1,5 @@
 /**
- * Recordings of the original Kapacitor 1.5.4, packed into one YAML file per group. Scripts, line protocol and answers
+ * Recordings of the original Kapacitor 1.5.4, packed into one YAML file per group. Scripts, line protocol and responses
  * are stored as plain text, so that diffs are readable.
  */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';

@@ -13,14 +13,14 @@ export interface Result {
   readonly group: string;
   readonly name: string;
   readonly outcome: 'passed' | 'failed' | 'skipped';
-  /** How the result differs from the recording, or what this machine lacks to play it. */
+  /** How the result differs from the recording, or which prerequisite is missing on this machine. */
   readonly why: string;
 }
 
 interface Kind {
   readonly player: Player<unknown>;
   /**
-   * How many members to use. Recordings write to databases with the same name, so two recordings need separate members.
+   * How many members to use. Recordings use the same database names, so concurrent recordings need separate members.
    */
   readonly members: number;
   /** How many recordings play on one member at the same time. */

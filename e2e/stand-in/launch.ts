@@ -28,10 +28,10 @@ export interface StandInApp {
   readonly windows: readonly Bounds[];
   /** The entries of the application menu, and of the tray icon. Null if there is none. */
   readonly shown: { readonly menu: readonly string[] | null; readonly tray: readonly string[] | null };
-  /** The page of the window that was opened last. */
+  /** The page in the most recently opened window. */
   newestPage(): Page;
   order(message: ToStandIn): void;
-  /** The exit code, once the app has ended. */
+  /** Resolves with the exit code when the app exits. */
   readonly ended: Promise<number | null>;
 }
 

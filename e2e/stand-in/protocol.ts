@@ -6,7 +6,7 @@ export type FromStandIn =
   | { readonly kind: 'window'; readonly id: number; readonly bounds: Bounds }
   /** An error box, which no test should cause by accident. */
   | { readonly kind: 'dialog'; readonly title: string; readonly content: string }
-  /** A message box. The user closes it at once. */
+  /** A message box, which the user closes immediately. */
   | { readonly kind: 'message'; readonly text: string }
   /** The entries of the application menu or of the tray icon, such as `Lab/Stop lab`. Null if there is no icon. */
   | { readonly kind: 'menu' | 'tray'; readonly entries: readonly string[] | null }
@@ -14,10 +14,10 @@ export type FromStandIn =
   /** A request to another origin, which was blocked. */
   | { readonly kind: 'refused'; readonly url: string }
   | { readonly kind: 'external'; readonly url: string }
-  /** The app used something that the stand-in lacks. */
+  /** The app used something that the stand-in doesn't implement. */
   | { readonly kind: 'unmodelled'; readonly name: string };
 
-/** Without `x` and `y`, the system chooses the position. */
+/** A window's size and position. If `x` and `y` are omitted, the system chooses the position. */
 export interface Bounds {
   readonly x?: number;
   readonly y?: number;

@@ -1,4 +1,6 @@
-/** Using anything that the stand-in lacks throws an error with its name, so that no test passes by accident. */
+/**
+ * Accessing anything that the stand-in doesn't implement throws an error naming it, so that no test passes by accident.
+ */
 export function strict<T extends object>(name: string, object: T): T {
   return new Proxy(object, {
     get(target, key) {

@@ -9,12 +9,12 @@ import { bindingName, pageScript, preloadScript, preloadWorld } from './worlds.t
 export interface WindowSurroundings {
   readonly context: Promise<BrowserContext>;
   readonly tell: (message: FromStandIn) => void;
-  /** Answers requests to the app's own URL scheme. */
+  /** Handles requests to the app's own URL scheme. */
   readonly answer: (url: string, method: string) => Promise<Response>;
   readonly onAllClosed: () => void;
 }
 
-/** The origin that stands for `lab://app` in Chromium. */
+/** The origin that represents `lab://app` in Chromium. */
 export const pageOrigin = 'http://app.lab.localhost';
 const appOrigin = 'lab://app';
 
@@ -44,8 +44,8 @@ export function browserWindowClass(surroundings: WindowSurroundings): unknown {
   class BrowserWindow extends StandInWindow {
     constructor(options: WindowOptions) {
       super(options, surroundings);
-      // The object that a constructor returns is used instead of `this`. The returned one is the same window, but it
-      // throws if the app uses a function that the stand-in lacks.
+      // An object returned from a constructor replaces `this`. Here it wraps the same window, but throws if the app
+      // uses a function that the stand-in doesn't implement.
       return strict('BrowserWindow', this);
     }
 
@@ -73,7 +73,7 @@ export class StandInWindow extends EventEmitter {
   private isGone = false;
   private isLoading = false;
   private isLarge = false;
-  /** Only stored. The page itself always has the same size. */
+  /** Stored but never applied. The page's size is fixed. */
   bounds: Bounds;
 
   constructor(options: WindowOptions, surroundings: WindowSurroundings) {
@@ -133,7 +133,7 @@ export class StandInWindow extends EventEmitter {
     void this.closeByUser();
   }
 
-  /** Closes the window as a user does. */
+  /** Closes the window as a user would. */
   async closeByUser(): Promise<void> {
     this.emit('close');
     await (await this.page).close();
@@ -189,7 +189,7 @@ export class StandInWindow extends EventEmitter {
       await session.send('Page.addScriptToEvaluateOnNewDocument', { source, worldName: preloadWorld });
     }
     await page.route('**/*', (route, request) => this.serve(route, request));
-    // The address comes from this event. The popup itself would only have one after a network request.
+    // Takes the URL from this event, because the popup itself has no URL until after a network request.
     session.on('Page.windowOpen', ({ url }) => this.opening(url));
     page.on('popup', (popup) => void popup.close());
     page.on('close', () => this.gone());
@@ -199,7 +199,7 @@ export class StandInWindow extends EventEmitter {
 
   private async serve(route: Route, request: Request): Promise<void> {
     const isDocument = request.isNavigationRequest() && request.frame().parentFrame() === null;
-    // Without this reason, Chromium would leave the page and show an error.
+    // Without the `aborted` error code, Chromium would navigate away and show an error.
     if (isDocument && !this.mayNavigate(request.url())) return route.abort('aborted');
     if (!request.url().startsWith(`${pageOrigin}/`)) {
       this.surroundings.tell({ kind: 'refused', url: request.url() });
@@ -218,7 +218,7 @@ export class StandInWindow extends EventEmitter {
     });
   }
 
-  /** Asks the app before the page navigates by itself. Loads that the app requests are always allowed. */
+  /** Checks with the app before allowing page-initiated navigation. Loads requested by the app are always allowed. */
   private mayNavigate(url: string): boolean {
     if (this.isLoading) {
       this.isLoading = false;

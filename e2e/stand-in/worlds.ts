@@ -8,7 +8,7 @@ export const preloadWorld = 'stand-in preload';
 /** The preload's world calls this function to reach the main process. The function exists only in that world. */
 export const bindingName = '__standInToMain';
 
-/** Runs in the isolated world before any script of the page. */
+/** Runs in the isolated world before any of the page's scripts. */
 export function preloadScript(source: string): string {
   return `(() => {
   const listeners = new Map();

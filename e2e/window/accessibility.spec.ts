@@ -21,7 +21,7 @@ test('the first-start screen, and a lab that is starting', async ({ fresh }) => 
     15_000,
     () => 'no member is started',
   );
-  // The startup steps disappear once the lab has started, so the start is paused.
+  // Pauses startup, because the startup steps disappear once the lab has started.
   process.kill(member, 'SIGSTOP');
   try {
     await expect(first.steps).toBeVisible();
@@ -144,7 +144,7 @@ test('data with each of its sources, and troubleshooting with its report', async
   await expect(page.getByRole('region', { name: 'Checks' })).toBeVisible();
   await expectNoViolation(page, 'troubleshooting');
   await page.getByRole('button', { name: 'Write report' }).click();
-  await expect(page.getByRole('region', { name: 'Text of the report' })).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Report text' })).toBeVisible();
   await expectNoViolation(page, 'report');
   await page.keyboard.press('Escape');
 });

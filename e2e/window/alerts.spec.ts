@@ -1,4 +1,7 @@
-/** Shows what happened to an alert, both as a picture and in words: its deliveries, who handled it and who stood by. */
+/**
+ * Shows what happened to an alert, both as a diagram and as text: its deliveries, who handled it and who was on
+ * standby.
+ */
 import { expect, test } from '../fixtures/window-test.ts';
 import { taskRuns } from '../fixtures/member-api.ts';
 import { runningMembers } from '../fixtures/running-lab.ts';

@@ -1,4 +1,4 @@
-/** Tests the editor for kapacitor.conf (S10), differences between members (S9), and what-if (D6). */
+/** Tests the kapacitor.conf editor (S10), the comparison of members (S9), and the what-if feature (D6). */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator } from '@playwright/test';
@@ -149,7 +149,7 @@ test('D6: predicts what other settings would do, and measures it on the lab with
   for (const name of [/^A dead member is noticed/, /^The second owner delivers/, /^Gossip bytes/]) {
     await expect(row(name).getByRole('cell').last()).toHaveText(/^[\d.]+ (ms|s|\/s)$/, { timeout: 200_000 });
   }
-  // The members have their old settings again.
+  // The members' previous settings are restored.
   await until(
     async () => (await labCommand(home, 'config', 'kapacitor-1')).includes('delay-per-member = "2s"'),
     60_000,

@@ -1,5 +1,5 @@
 /**
- * Connects the window by address to a cluster that another process runs. The connection is read-only until the user
+ * Connects the window, by address, to a cluster run by another process. The connection is read-only until the user
  * allows changes.
  */
 import { execFileSync } from 'node:child_process';
@@ -16,7 +16,7 @@ const test = base.extend<{
   readonly sshd: SomeSshd;
   readonly receiver: Awaited<ReturnType<typeof standIn>>;
 }>({
-  // Playwright looks at the first parameter to find out which fixtures are needed.
+  // Playwright inspects the first parameter to determine which fixtures are needed.
   remote: async ({ hostKind: _anyHost }, use) => {
     const remote = await startLab();
     await use(remote);
@@ -31,7 +31,7 @@ const test = base.extend<{
     const sshd = await someSshd();
     await use(sshd);
     sshd.stop();
-    // ssh has added the confirmed host to this user's file.
+    // Removes the confirmed host, which ssh added to this user's known_hosts file.
     execFileSync('ssh-keygen', ['-R', `[127.0.0.1]:${sshd.settings.port}`], { stdio: 'ignore' });
   },
 });
@@ -121,7 +121,7 @@ test('tasks, handlers and alert services run in a new lab, and nobody is paged',
   ).toBeVisible();
   await page.getByRole('link', { name: 'Alerts' }).click();
   await page.getByRole('tab', { name: /Inbox/ }).click();
-  const catches = page.getByRole('switch', { name: 'Send all alerts of this lab here instead' });
+  const catches = page.getByRole('switch', { name: 'Send all alerts from this lab here instead' });
   await expect(catches).toBeChecked();
   await expect(catches).toBeDisabled();
   await write([member?.api ?? ''], 'door open=1');

@@ -1,4 +1,4 @@
-/** The sample data, the user's own lines, and their effect on the tasks of a real lab. */
+/** Tests how sample data and user-entered line protocol affect the tasks in a real lab. */
 import { hasInfluxd, startInfluxd } from '../../member/daemon/testing/influxd-process.ts';
 import { expect, test } from '../fixtures/window-test.ts';
 import { labCommand, runningMembers } from '../fixtures/running-lab.ts';
@@ -98,7 +98,7 @@ test('lists the subscriptions of an InfluxDB, marks those that hurt, and drops o
     await expect(row(`kapacitor-${removed.id}`)).toContainText('stale');
     await expect(row('stranger')).toContainText('unreachable');
 
-    // Somebody may still need the unknown subscription `stranger`, so the app does not select it. The user must do so.
+    // The unknown subscription `stranger` may still be in use, so the app leaves it for the user to select.
     await expect(page.getByRole('checkbox', { name: 'Drop stranger' })).not.toBeChecked();
     await page.getByRole('checkbox', { name: 'Drop stranger' }).check();
     await page.getByRole('button', { name: 'Drop 3 subscriptions' }).click();

@@ -1,6 +1,6 @@
 /**
- * Opens every screen of a lab and of a connection. `e2e/silent.spec.ts` runs this test on a computer without a network,
- * so it must not need one.
+ * Opens every screen for both a lab and a connection. `e2e/silent.spec.ts` runs this test without a network, so it must
+ * work offline.
  */
 import { runningMembers } from '../fixtures/running-lab.ts';
 import { expect, test } from '../fixtures/window-test.ts';

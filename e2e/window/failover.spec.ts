@@ -36,7 +36,7 @@ test('the failover scenario: every step completes, and the second owner delivers
     expect.arrayContaining(['held', 'silent, crashed', 'took over', 'handled']),
   );
 
-  // The reloaded page has not seen any of this happen, so it reads the lab's journal.
+  // After a reload, the page has no record of what happened, so it reads the lab's journal.
   await lab.page.reload();
   await lab.goTo('Alerts');
   await list.first().click();

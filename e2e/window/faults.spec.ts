@@ -1,4 +1,4 @@
-/** Undoes a crash, and heals faults of members and links at once. */
+/** Undoes a crash, and heals member and link faults all at once. */
 import { expect, test } from '../fixtures/window-test.ts';
 import { clusterView } from '../fixtures/member-api.ts';
 import { runningMembers } from '../fixtures/running-lab.ts';
@@ -34,7 +34,7 @@ test('a note covers no button of a screen or of the dock', async ({ lab }) => {
             const at = control.getBoundingClientRect();
             const [middleX, middleY] = [at.x + at.width / 2, at.y + at.height / 2];
             const isCovered = middleX > x && middleX < x + width && middleY > y && middleY < y + height;
-            // Controls that have been scrolled out of view are not at this point.
+            // The hit test excludes controls that are scrolled out of view.
             const isThere = document.elementsFromPoint(middleX, middleY).includes(control);
             return isCovered && isThere ? [control.textContent] : [];
           }),

@@ -1,7 +1,7 @@
 /**
- * Makes the film at the top of the README: a failover in a real lab, as shown by the scenario player. This is not a
- * test and not part of the suite. Run `PICTURES=1 npx playwright test --project=pictures film`. It needs `img2webp`
- * (Debian: apt-get install webp) and an otherwise idle computer.
+ * Records the animation at the top of the README: a failover in a real lab, as shown by the scenario player. This is
+ * not a test and not part of the suite. Run `PICTURES=1 npx playwright test --project=pictures film`. It needs
+ * `img2webp` (Debian: apt-get install webp) and an otherwise idle computer.
  */
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -44,7 +44,9 @@ class Film {
     return film;
   }
 
-  /** How many seconds of real time are shown in one second of the film, from now on. Waiting is shown faster. */
+  /**
+   * Sets the playback speed from this point on, in real seconds per second of film. Used to fast-forward through waits.
+   */
   setSpeed(speed: number): void {
     this.speeds.push({ from: Date.now(), speed });
   }

@@ -1,4 +1,4 @@
-/** From an empty folder to a running cluster with one click. Closing the window stops everything. */
+/** Tests that one click turns an empty folder into a running cluster, and that closing the window stops everything. */
 import { expect, test } from '../fixtures/window-test.ts';
 import { clusterView } from '../fixtures/member-api.ts';
 import { allFree } from '../fixtures/ports.ts';
@@ -9,7 +9,7 @@ import { FirstStart } from '../pages/first-start.ts';
 import { LabWindow } from '../pages/lab-window.ts';
 
 const limitMs = 15_000;
-/** The processes that belong to the lab. Browser processes are left out, because they may start and end at any time. */
+/** The lab's own processes. Browser processes are excluded, because they may start and exit at any time. */
 const ofTheLab = /kapacitord\.js|guard\.js|influxd/;
 
 test('one button starts three members, each initialized and listing three alive, within 15 s; closing the app leaves no process', async ({

@@ -21,7 +21,7 @@ test('freeze and thaw from the menu change the badge, story line, countdown and 
   await expect(topology.member('kapacitor-2')).toHaveAccessibleName('kapacitor-2, dead', { timeout: 20_000 });
   await topology.expectBelief('kapacitor-1', ['self', 'dead', 'alive']);
   await topology.expectBelief('kapacitor-3', ['alive', 'dead', 'self']);
-  // A frozen member does not answer, so its old views must not be shown as current.
+  // A frozen member does not respond, so its stale views must not be shown as current.
   await topology.expectBelief('kapacitor-2', ['no answer', 'self', 'no answer']);
   await lab.expectStory(/^kapacitor-2 is frozen\. No other member has noticed yet\.$/, 1000);
   await lab.expectStory(/suspects? kapacitor-2\. It will be declared dead in \d.* unless it answers\.$/, 1000);

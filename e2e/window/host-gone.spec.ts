@@ -1,4 +1,7 @@
-/** A lab that runs in another process, or whose host was killed. The window reports this and reconnects to the lab. */
+/**
+ * Tests a lab that runs in another process, or whose host was killed. The window reports the situation and reconnects
+ * to the lab.
+ */
 import { expect, test } from '../fixtures/window-test.ts';
 import { freshHome, removeHome, startHost, type AppHost } from '../fixtures/app-host.ts';
 import { run } from '../fixtures/lab-process.ts';

@@ -1,4 +1,4 @@
-/** The inbox of a lab: it shows what handlers would send, and nothing leaves this computer. */
+/** The lab's inbox shows what handlers would send, and nothing leaves this computer. */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -68,7 +68,7 @@ test('S13: one switch decides for all members, and the inbox can be emptied and 
   await page.getByRole('tab', { name: /^Inbox/ }).click();
   const options = page.getByRole('listbox', { name: 'Deliveries' }).getByRole('option');
   await expect(options.first()).toBeVisible();
-  const toggle = page.getByRole('switch', { name: 'Send all alerts of this lab here instead' });
+  const toggle = page.getByRole('switch', { name: 'Send all alerts from this lab here instead' });
   await expect(toggle).toBeChecked();
   await toggle.click();
   await expect(toggle).not.toBeChecked();

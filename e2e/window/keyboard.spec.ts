@@ -1,4 +1,4 @@
-/** Each kind of work in the window, done with the keyboard alone. */
+/** Tests each of the window's workflows using only the keyboard. */
 import type { Page } from '@playwright/test';
 import { kapacitor } from '../fixtures/lab-process.ts';
 import { labCommand, runningMembers } from '../fixtures/running-lab.ts';
@@ -6,7 +6,9 @@ import { expect, test } from '../fixtures/window-test.ts';
 import { Keyboard } from '../pages/keyboard.ts';
 import { Past } from '../pages/past.ts';
 
-/** Opens a screen with its number key, and goes to one of its views. It reopens with the view that was last shown. */
+/**
+ * Opens a screen with its number key, then selects a view, because a screen reopens with the view that was last shown.
+ */
 async function open(page: Page, keys: Keyboard, screen: number, view: string | RegExp): Promise<void> {
   await keys.press(`ControlOrMeta+${screen}`);
   const views = page.getByRole('tablist', { name: 'Views' });
@@ -20,7 +22,7 @@ test('a script is written, defined on all members, and its alert is found', asyn
   await open(page, keys, 3, 'Scripts');
   await keys.activate(page.getByRole('button', { name: 'New task' }));
   await keys.write(page.getByRole('spinbutton', { name: 'critical threshold' }), '15');
-  await keys.write(page.getByRole('textbox', { name: 'Name of the task' }), id);
+  await keys.write(page.getByRole('textbox', { name: 'Task name' }), id);
   await keys.reach(tasks.editor(id));
   await keys.press('ControlOrMeta+End');
   await page.keyboard.insertText('// typed\n');

@@ -1,8 +1,8 @@
 /**
- * Measures how smoothly the window works while three members get 20,000 points and raise 200 alerts a second. Opens
- * every screen once, each for the same length of time. This is not a test and not part of the suite. Run
- * `MEASUREMENTS=1 npx playwright test --project=measurements`, on an otherwise idle computer. `LOAD_MINUTES` sets the
- * length, which is usually 5.
+ * Measures how smoothly the window runs while three members receive 20,000 points and raise 200 alerts per second.
+ * Opens every screen once, each for the same length of time. This is not a test and not part of the suite. Run
+ * `MEASUREMENTS=1 npx playwright test --project=measurements` on an otherwise idle computer. `LOAD_MINUTES` sets the
+ * duration, which defaults to 5.
  */
 import { readFileSync } from 'node:fs';
 import { constants, setPriority } from 'node:os';
@@ -26,7 +26,7 @@ test('every screen under load', async ({ lab, runningApp }) => {
   const apis = members.map(({ api }) => api);
   const load = everyBatch((lines) => write(apis, lines));
 
-  // On a computer with few cores, the members must not take processor time away from the window.
+  // On a computer with few cores, the members must not take CPU time away from the window.
   for (const { pid } of members) setPriority(pid, constants.priority.PRIORITY_LOW);
 
   await visitAll(lab, 500);
@@ -65,7 +65,7 @@ async function heapMb(session: CDPSession): Promise<number> {
   return usedSize / 1_000_000;
 }
 
-/** Processor time of one process, as Linux counts it: in hundredths of a second. */
+/** A process's CPU time, which Linux counts in hundredths of a second. */
 function cpuSeconds(pid: number): number {
   const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1]?.split(' ') ?? [];
   return (Number(fields[11]) + Number(fields[12])) / 100;

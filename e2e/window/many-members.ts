@@ -1,7 +1,7 @@
 /**
- * Measures a connection to 30 members, of which 5 are dead: how long it takes until the window knows about all of them,
- * and how smoothly it works afterwards. The members are small servers that answer like ours. This is not a test and not
- * part of the suite. Run `MEASUREMENTS=1 npx playwright test --project=measurements many` on an otherwise idle computer.
+ * Measures a connection to 30 members, 5 of which are dead: how long the window takes to discover them all, and how
+ * smoothly it runs afterwards. The members are small servers that mimic our responses. This is not a test and not part
+ * of the suite. Run `MEASUREMENTS=1 npx playwright test --project=measurements many` on an otherwise idle computer.
  */
 import { createServer, type AddressInfo } from 'node:net';
 import { someMember, type SomeMember } from '../../electron/remote/testing/some-member.ts';
@@ -15,7 +15,7 @@ test('30 members, 5 of them dead', async ({ fresh }) => {
   const members: SomeMember[] = [];
   for (let index = 0; index < all - silent; index += 1) members.push(await someMember(`m${index}`, () => members));
   await Promise.all(members.slice(-refusing).map((member) => member.stop()));
-  // These accept connections and never answer.
+  // These servers accept connections but never respond.
   const hanging = await Promise.all(
     Array.from({ length: silent }, async () => {
       const server = createServer(() => undefined);
@@ -24,7 +24,7 @@ test('30 members, 5 of them dead', async ({ fresh }) => {
     }),
   );
   for (const [index, server] of hanging.entries()) {
-    // A server listening on TCP has an address of this type.
+    // The cast is safe, because the server is listening on TCP.
     const api = `127.0.0.1:${(server.address() as AddressInfo).port}`;
     members.push({ id: `silent${index}`, url: `http://${api}`, api, asked: [], stop: () => Promise.resolve() });
   }

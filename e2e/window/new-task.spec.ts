@@ -16,7 +16,7 @@ test('a threshold rule is written as TICKscript, fires, and opens as a form agai
   await lab.goTo('Tasks');
   await page.getByRole('button', { name: 'New task' }).click();
   await expect(page.getByRole('combobox', { name: 'Measurement' })).toHaveValue('cpu');
-  await page.getByRole('textbox', { name: 'Name of the task' }).fill(id);
+  await page.getByRole('textbox', { name: 'Task name' }).fill(id);
   await critical.fill('15');
   await expect(words).toContainText('Critical when');
   const script = page.getByRole('region', { name: 'TICKscript of the rule' });
@@ -66,7 +66,7 @@ test('members accept what the form writes for relative and deadman rules', async
     await page.getByRole('button', { name: 'New task' }).click();
     await expect(page.getByRole('combobox', { name: 'Measurement' })).toHaveValue('cpu');
     await page.getByRole('radio', { name: kind }).click();
-    await page.getByRole('textbox', { name: 'Name of the task' }).fill(id);
+    await page.getByRole('textbox', { name: 'Task name' }).fill(id);
     await page.getByRole('button', { name: 'Define on 3 members' }).click();
     await expect(lab.tasks.task(id)).toHaveAccessibleName(/on kapacitor-1, kapacitor-2, kapacitor-3/);
     const { stdout } = await kapacitor(member?.api ?? '', 'show', id);
@@ -104,7 +104,7 @@ stream
   await page.getByRole('button', { name: 'New task' }).click();
   await page.getByRole('radio', { name: 'Template' }).click();
   await page.getByRole('combobox', { name: 'Template' }).selectOption(template.id);
-  await page.getByRole('textbox', { name: 'Name of the task' }).fill(id);
+  await page.getByRole('textbox', { name: 'Task name' }).fill(id);
   await expect(page.getByRole('status', { name: 'What is missing' })).toHaveText('One value is missing: crit.');
   const define = page.getByRole('button', { name: 'Define on 3 members' });
   await expect(define).toHaveAttribute('aria-disabled', 'true');

@@ -1,6 +1,4 @@
-/**
- * The window shows any moment of the last hour as it was, and saves that hour as a film that opens without the lab.
- */
+/** The window can show any moment from the last hour, and can save that hour as a film that opens without the lab. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
@@ -14,7 +12,7 @@ import { Past } from '../pages/past.ts';
 const filmLimitBytes = 20_000_000;
 const logLines = 100_000;
 
-/** Crashes a member. Returns a moment at which it was dead, and what all members believed then. */
+/** Crashes a member. Returns a timestamp at which it was dead, and what all members believed at that time. */
 async function lastingDeath(lab: LabWindow): Promise<{ readonly at: number; readonly beliefs: readonly string[] }> {
   await labCommand(lab.home, 'fault', 'crash', 'kapacitor-2');
   for (const observer of ['kapacitor-1', 'kapacitor-3'])
@@ -23,8 +21,8 @@ async function lastingDeath(lab: LabWindow): Promise<{ readonly at: number; read
       .toContain('dead');
   const beliefs = await new Past(lab.page).beliefs();
   const at = Date.now();
-  // The member stays dead for two more seconds, because the test can only move the playhead to within half a second of
-  // the returned moment.
+  // Keeps the member dead for two more seconds, because the test can only move the playhead to within half a second of
+  // the returned timestamp.
   await expect.poll(() => Date.now() - at, { timeout: 5_000 }).toBeGreaterThan(2_000);
   await labCommand(lab.home, 'fault', 'heal');
   await expect(lab.memberLink('kapacitor-2')).toHaveAccessibleName('kapacitor-2, alive', { timeout: 40_000 });
@@ -36,7 +34,7 @@ test('a chosen moment shows the map, the views of all members, the journal and t
 }) => {
   test.setTimeout(240_000);
   const { at, beliefs } = await lastingDeath(lab);
-  // The reloaded page has not seen any of this happen.
+  // Reloading discards everything that the page saw live.
   await lab.page.reload();
   await expect(lab.memberLink('kapacitor-2')).toHaveAccessibleName('kapacitor-2, alive', { timeout: 20_000 });
   const past = new Past(lab.page);
@@ -100,7 +98,7 @@ test('the last hour is saved as one small film without secrets, which opens with
   expect(text.includes(secret)).toBe(false);
   test.info().annotations.push({ type: 'film', description: `${film.length} bytes, ${text.length} unpacked` });
 
-  // Opens the film as if on another computer, which has never run a lab.
+  // Opens the film as if on another computer that has never run a lab.
   const elsewhere = await fresh(undefined, [file]);
   await expect(elsewhere.page.getByRole('main', { name: 'Topology, past' })).toBeVisible();
   const past = new Past(elsewhere.page);
@@ -118,7 +116,7 @@ test('the last hour is saved as one small film without secrets, which opens with
   expect(await past.at()).toBe(marked);
   await expect(shown.topology.member('kapacitor-2')).toHaveAttribute('aria-current', 'true');
 
-  // The same film with very many log lines, which must still scroll smoothly.
+  // The same film with a huge number of log lines, which must still scroll smoothly.
   const first = text.indexOf('\n', text.indexOf('"kind":"past"')) + 1;
   const long = join(lab.home, 'long.kapfilm');
   writeFileSync(long, gzipSync(text.slice(0, first) + manyLines(at) + text.slice(first)));

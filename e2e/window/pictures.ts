@@ -35,7 +35,7 @@ async function takeBoth(page: Page, name: string): Promise<void> {
   for (const theme of themes) await take(page, name, theme);
 }
 
-/** Takes a picture in each theme while the condition holds. It may hold only briefly. */
+/** Takes a screenshot in each theme while the condition holds. It may hold only briefly. */
 async function takeWhen(lab: LabWindow, name: string, theme: Theme, prepare: () => Promise<void>): Promise<void> {
   await show(lab.page, theme);
   await prepare();
@@ -147,7 +147,7 @@ async function presented(lab: LabWindow): Promise<void> {
 }
 
 /**
- * Crashes the first owner and raises an alert at once, so that the second owner holds the alert while the first is
+ * Crashes the first owner and immediately raises an alert, so that the second owner holds the alert while the first is
  * suspect.
  */
 async function failover(lab: LabWindow, theme: Theme): Promise<void> {
@@ -191,7 +191,7 @@ async function narrow(lab: LabWindow): Promise<void> {
   await lab.page.setViewportSize({ width: 1440, height: 900 });
 }
 
-/** In a small window, the app may already have closed this panel by itself. */
+/** In a small window, the app may already have closed this panel automatically. */
 async function closeIfOpen(page: Page, name: string): Promise<void> {
   const button = page.getByRole('button', { name });
   if (await button.isVisible()) await button.click();

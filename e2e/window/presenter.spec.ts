@@ -1,6 +1,4 @@
-/**
- * A trainer presents a lesson, with notes on another screen, one key for the next step, and links that are cut by hand.
- */
+/** A trainer presents a lesson: shows notes on another screen, advances with a single key, and cuts links by hand. */
 import type { Page } from '@playwright/test';
 import { expect, test } from '../fixtures/window-test.ts';
 

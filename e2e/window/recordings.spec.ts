@@ -89,7 +89,7 @@ test('two versions of a script are compared on the same recording: lost, moved a
   expect(recorded.status).toBe(201);
   const { stdout } = await kapacitor(member?.api ?? '', 'show', 'cpu_high');
   const script = /TICKscript:\n(.*?)\nDOT:/s.exec(stdout)?.[1] ?? '';
-  // With the longer period, the alert about web-03 comes later. With the lower threshold, 17 % is no longer a warning.
+  // With the longer period, the alert for web-03 fires later. With the lower threshold, 17 % is no longer a warning.
   const edited = script.replace('var warn = 20.0', 'var warn = 15.0').replace('.period(2s)', '.period(6s)');
   expect(edited).not.toBe(script);
 

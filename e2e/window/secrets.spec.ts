@@ -1,6 +1,6 @@
 /**
- * M20: a session with a password, a token and a client key leaves none of them in a file, a log, an export, the journal
- * or the list of processes.
+ * M20: a session that uses a password, a token and a client key leaks none of them into files, logs, exports, the
+ * journal or the process list.
  */
 import { createHmac } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -18,14 +18,14 @@ const client = authority.sign('laptop');
 const sharedSecret = 'known to the members alone';
 const login = { user: 'operator', password: 'a-password-that-nobody-else-has' };
 
-/** A token as an administrator would sign it for a user. */
+/** A user token, signed the way an administrator would sign it. */
 function bearerToken(): string {
   const part = (value: object): string => Buffer.from(JSON.stringify(value)).toString('base64url');
   const text = `${part({ alg: 'HS256', typ: 'JWT' })}.${part({ username: login.user, exp: Math.floor(Date.now() / 1_000) + 3_600 })}`;
   return `${text}.${createHmac('sha256', sharedSecret).update(text).digest('base64url')}`;
 }
 
-/** A proxy in front of the member that lets only clients with a certificate pass. */
+/** A proxy in front of the member that requires a client certificate. */
 async function guarded(member: SecuredMember): Promise<Server> {
   const { ca } = authority;
   const server = createServer({ ...authority.sign('localhost'), ca, requestCert: true }, (near) => {

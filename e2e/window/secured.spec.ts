@@ -1,4 +1,4 @@
-/** Connections to clusters as in production: behind TLS with a private authority and a login. */
+/** Connections to production-like clusters, with authentication and TLS using a private CA. */
 import { testAuthority } from '../../electron/remote/testing/certificates.contract.ts';
 import { originalKapacitord, startSecured, withoutOriginal, type SecuredMember } from '../fixtures/secured-member.ts';
 import { expect, test as base } from '../fixtures/window-test.ts';
@@ -54,7 +54,7 @@ test('originals are put together by hand, and the window says what they can not 
 
   await test.step('nobody is said to agree, and nothing is counted', async () => {
     const story = page.getByRole('status', { name: 'What is happening' });
-    await expect(story).toHaveText(/^Both members of old answer. They don't know each other/);
+    await expect(story).toHaveText(/^Both members of old answer. They are not in a cluster/);
     await expect(page.getByRole('heading', { name: 'Not known here' })).toBeVisible();
     await expect(page.getByRole('heading', { name: 'Last 15 minutes' })).toHaveCount(0);
     await expect(page.getByRole('button', { name: /^Link / })).toHaveCount(0);

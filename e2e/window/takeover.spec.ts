@@ -1,6 +1,6 @@
 /**
- * The first owner is crashed, an alert is raised, and the second owner takes over. The window must show this at once,
- * while the first owner is still gone. Measured on real members. `TAKEOVERS=20` runs more rounds.
+ * The test crashes the first owner and raises an alert, and the second owner takes over. The window must show the
+ * takeover immediately, while the first owner is still down. Measured on real members. `TAKEOVERS=20` runs more rounds.
  */
 import { clusterTopics, observed } from '../fixtures/member-api.ts';
 import { labCommand, runningMembers } from '../fixtures/running-lab.ts';
@@ -27,7 +27,8 @@ test(`${rounds} takeovers in a row: each is announced within ${limitMs} ms, and 
 
     await lab.keepStory();
     await labCommand(lab.home, 'fault', 'crash', first.name);
-    // If the second owner first asks the other owners, it reports no takeover, only that it has handled the event.
+    // If the second owner checks with the other owners first, it doesn't report a takeover, only that it handled the
+    // event.
     const takeover = observed(
       second.api,
       ({ kind, rank }) => kind === 'owner-took-over' || (kind === 'handled' && rank === 1),

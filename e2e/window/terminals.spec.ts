@@ -1,4 +1,4 @@
-/** Each member has a real shell with its own prompt and address, and with the command-line programs. */
+/** Each member has a real shell with its own prompt and address, and access to the command-line tools. */
 import { expect, test } from '../fixtures/window-test.ts';
 import { runningMembers } from '../fixtures/running-lab.ts';
 

@@ -29,7 +29,7 @@ async function everywhere(lab: LabWindow, id: string, options: object | null): P
   console.log(`${id} is the same on all members after ${Math.round(performance.now() - since)} ms`);
 }
 
-/** Cached, because the command line takes longer than the change that is measured. */
+/** Cached, because running the CLI takes longer than the change being measured. */
 const known = new Map<string, ReturnType<typeof runningMembers>>();
 function membersOfLab({ home }: LabWindow): ReturnType<typeof runningMembers> {
   const members = known.get(home) ?? runningMembers(home);
@@ -143,7 +143,7 @@ test('M14: while an owner is down, a change is refused with its ID, and one clic
   await expect(refusal).toContainText(`status of ${owner} is dead`);
   await refusal.getByRole('button', { name: `Start ${name}` }).click();
   await expect(lab.memberLink(name)).toHaveAccessibleName(`${name}, alive`, { timeout: 30_000 });
-  // The other owners may need a moment longer to notice that this one is alive again.
+  // The other owners may need a moment longer to detect that this owner is alive again.
   await expect(async () => {
     if (await refusal.isVisible()) await refusal.getByRole('button', { name: 'Try again' }).click();
     await expect(refusal).toBeHidden({ timeout: 2_000 });

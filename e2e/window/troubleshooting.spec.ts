@@ -1,4 +1,4 @@
-/** The troubleshooting page, and a report that contains none of the lab's secrets. */
+/** Tests the troubleshooting page, and checks that its report contains none of the lab's secrets. */
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '../fixtures/window-test.ts';
@@ -44,7 +44,7 @@ test('shows processes, ports, queues, errors and versions, and saves a report wi
 
   await page.getByRole('button', { name: 'Write report' }).click();
   const dialog = page.getByRole('dialog', { name: 'Report' });
-  const shown = dialog.getByRole('region', { name: 'Text of the report' });
+  const shown = dialog.getByRole('region', { name: 'Report text' });
   await expect(shown).toContainText('Kapacitor Lab report');
   await dialog.getByRole('button', { name: 'Save report' }).click();
   const saved = dialog.getByRole('status', { name: 'Saved report' });

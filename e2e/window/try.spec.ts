@@ -36,7 +36,7 @@ test('shows the points after every node and the alerts of pasted lines, without 
     .getByRole('textbox')
     .fill('room,floor=first celsius=35 1000000000\nroom,floor=first celsius=20 2000000000');
   await lab.tasks.write(id, script);
-  const outcome = panel.getByRole('status', { name: 'Outcome of the trial run' });
+  const outcome = panel.getByRole('status', { name: 'Trial run result' });
   await expect(outcome).toHaveText('2 events would fire: CRITICAL, OK.');
   await panel.getByRole('radio', { name: 'Points' }).click();
   for (const [node, text] of [
@@ -60,7 +60,7 @@ test('shows on the last five minutes what a hot host would cause', async ({ lab 
   const panel = lab.page.getByRole('region', { name: 'Try before define' });
   await panel.getByRole('radio', { name: 'Last 5 min' }).click();
   await panel.getByRole('radio', { name: 'Chart' }).click();
-  await expect(panel.getByRole('status', { name: 'Outcome of the trial run' })).toHaveText(/CRITICAL/, {
+  await expect(panel.getByRole('status', { name: 'Trial run result' })).toHaveText(/CRITICAL/, {
     timeout: 40_000,
   });
   await expect(panel.getByRole('img', { name: 'idle and the events that would fire' })).toContainText('web-03');
@@ -74,7 +74,7 @@ test('stops a script that never ends, and then tries the next one', async ({ lab
   const panel = lab.page.getByRole('region', { name: 'Try before define' });
   await panel.getByRole('radio', { name: 'Pasted lines' }).click();
   await panel.getByRole('textbox').fill('room celsius=35 1000000000\nroom celsius=20 2000000000');
-  const outcome = panel.getByRole('status', { name: 'Outcome of the trial run' });
+  const outcome = panel.getByRole('status', { name: 'Trial run result' });
   await lab.tasks.write(id, 'stream|from()|deadman(0.0, 1u)');
   await expect(outcome).toHaveText(/^Stopped: /);
   await lab.tasks.write(id, script);

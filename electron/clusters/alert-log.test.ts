@@ -22,7 +22,7 @@ const delivered = (member: string | null, after: number, extra: Partial<InboxDel
   path: '/t/cpu-alerts',
   ...extra,
 });
-/** Each method returns the records that its call has changed. */
+/** Each method returns the records that it changed. */
 const log = (isObserved = true, known: readonly AlertRecord[] = []) => {
   const alerts = new AlertLog(
     {

@@ -1,9 +1,9 @@
 /**
- * Finds out what happened to each alert event, from the members' observations and from what the inbox received. It
- * takes observations, deliveries and the time, and returns the changed records when asked. The records are only
- * computed at that point, because each alert causes about ten observations.
+ * Determines what happened to each alert event, from the members' observations and from what the inbox received. It
+ * takes observations, deliveries and the current time, and returns the changed records on demand. Records are computed
+ * lazily, because each alert produces about ten observations.
  *
- * A delivery often arrives before the observations that explain it. So it is held back briefly.
+ * A delivery often arrives before the observations that explain it, so it is held back briefly.
  */
 import type { EventRef, StampedObservation } from '../../member/base/observation.ts';
 import { latencyOf } from '../contract/alert-times.ts';
@@ -22,7 +22,7 @@ export interface InboxDelivery {
 }
 
 export interface AlertLogOptions {
-  /** Returns the displayed name for a member ID. */
+  /** Returns the display name for a member ID. */
   readonly nameOf: (memberId: string) => string;
   /** Whether members report observations at all. Other Kapacitor implementations do not. */
   readonly isObserved: () => boolean;
@@ -61,7 +61,9 @@ export class AlertLog {
   private readonly moments = new Map<string, readonly Entry[]>();
   private readonly touched = new Set<Entry>();
   private held: InboxDelivery[] = [];
-  /** The time since which all members have been running and connected. Null if any of them is not. */
+  /**
+   * When the current period with all members running and connected began. Null if any member is down or disconnected.
+   */
   private wholeSince: number | null = null;
 
   /** `known` contains the records from earlier runs, newest first. */
@@ -233,8 +235,8 @@ function copyOf(record: AlertRecord): AlertRecord {
 }
 
 /**
- * Updates a record from an earlier version's journal. Those versions stored neither owners nor facts, did not mark
- * failed attempts, and called an event lost if it had been handled before a restart.
+ * Migrates a record from an earlier version's journal. Those versions stored neither owners nor facts, did not mark
+ * failed attempts, and treated an event as lost if it had been handled before a restart.
  */
 export function asWrittenToday(record: AlertRecord): AlertRecord {
   const steps = record.steps.map((step) =>
@@ -280,8 +282,8 @@ function broughtNothingNew({ did, note }: AlertStep): boolean {
 }
 
 /**
- * Whether this observation shows that the event needs no further action. A dropped copy shows this, unless the reason
- * is `same-event`, which only means that a second member published the event.
+ * Whether this observation shows that the event needs no further action. A dropped copy counts, unless the reason is
+ * `same-event`, which only means that a second member published the event.
  */
 function settles(observation: EventObservation): boolean {
   return (

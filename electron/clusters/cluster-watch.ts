@@ -18,8 +18,8 @@ const refreshMs = 2_000;
 const soonMs = 50;
 const topicsEveryMs = 1_000;
 /**
- * How long changes to alerts are collected before they are shown. Most alerts are published, handled and delivered
- * within this time, so each is shown once instead of after every step.
+ * How long alert changes are batched before they are shown. Most alerts are published, handled and delivered within
+ * this interval, so each is shown once instead of after every step.
  */
 const alertsEveryMs = 200;
 
@@ -28,26 +28,26 @@ export interface Noticed extends ReadObservation {
 }
 
 export interface MemberAddress {
-  /** The member's name in the state. */
+  /** The name that identifies the member in the state store. */
   readonly name: string;
-  /** Base address of its HTTP API, with credentials if required: `http://user:password@10.0.0.7:9092`. */
+  /** Base URL of the member's HTTP API, with credentials if required: `http://user:password@10.0.0.7:9092`. */
   readonly url: string;
   readonly access?: Access;
 }
 
 export interface ClusterWatchOptions {
-  /** Already contains the members. The watch adds what they report. */
+  /** The state store, which must already list the members. The watcher adds the data that they report. */
   readonly store: StateStore;
   readonly delayPerMemberMs: () => number;
   /** False for a member that is known to be unresponsive, such as a frozen one. No requests are sent to it. */
   readonly canAnswer: (name: string) => boolean;
-  /** Explains why a second delivery was permitted (rule D25), for causes that members can't know. */
+  /** Explains why a second delivery was permitted (rule D25) when the cause is not visible to members. */
   readonly causeOf: (record: AlertRecord) => string | null;
   /** Called with the observations that arrived together. */
   readonly onObservations: (noticed: readonly Noticed[]) => void;
   /** Called with the changed alerts, at most every two seconds. */
   readonly onAlerts: (alerts: readonly AlertRecord[]) => void;
-  /** Called when a member has returned its member list, or with the reason why it has not. */
+  /** Called with the member list that a member returned, or with the reason the request failed. */
   readonly onView?: (name: string, view: Result<ClusterView, string>) => void;
 }
 
@@ -192,8 +192,8 @@ export class ClusterWatch {
   private async readTopics(): Promise<void> {
     this.topicsAt = Date.now();
     const { store, canAnswer } = this.options;
-    // Always asks the same member. If two sides of the cluster see different owners, the list would otherwise jump
-    // between them.
+    // Always queries the same member. Otherwise the list would flip back and forth when two sides of the cluster see
+    // different owners.
     const first = store.state.members.find(({ name }) => this.watched.has(name) && canAnswer(name));
     const answer = await this.watched.get(first?.name ?? '')?.client.topics();
     if (answer?.ok !== true) return;

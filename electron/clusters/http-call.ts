@@ -1,4 +1,4 @@
-/** One HTTP request with a time limit. Failures are returned as values. */
+/** One HTTP request with a timeout. Failures are returned as values. */
 import { type Agent, type IncomingHttpHeaders, request } from 'node:http';
 import { request as secureRequest } from 'node:https';
 import { errorText } from '../../member/base/error-text.ts';
@@ -10,7 +10,7 @@ export interface HttpAnswer {
   readonly headers: IncomingHttpHeaders;
 }
 
-/** Options for the connection and the login that a URL can't express. */
+/** Connection and authentication options that a URL can't express. */
 export interface Access {
   readonly agent?: Agent;
   readonly headers?: Readonly<Record<string, string>>;
@@ -60,13 +60,13 @@ export function httpCall(url: string, call: HttpCall = {}): Promise<Result<HttpA
   });
 }
 
-/** If a name has several addresses, the failure is an AggregateError, which has no message of its own. */
+/** If a host name resolves to several addresses, the failure is an AggregateError, which has no message of its own. */
 function reasonOf(error: Error): string {
   if (!(error instanceof AggregateError)) return error.message;
   return error.errors.map(errorText).join('; ');
 }
 
-/** Returns the answer's JSON, or the server's own error text if it sent one. */
+/** Returns the JSON response, or the server's own error message if it sent one. */
 export async function jsonCall(
   url: string,
   call: HttpCall & { readonly json?: unknown } = {},
@@ -75,7 +75,7 @@ export async function jsonCall(
   return answer.ok ? jsonOf(answer.value) : answer;
 }
 
-/** The JSON from a successful answer, or the server's error text. */
+/** The JSON from a successful response, or the server's error message. */
 export function jsonOf({ status, body }: HttpAnswer): Result<unknown, string> {
   const parsed = parse(body);
   if (status >= 200 && status < 300) return ok(parsed);

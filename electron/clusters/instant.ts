@@ -1,4 +1,7 @@
-/** Times as members write them: RFC3339 with up to nine decimals. Nanoseconds are exact, milliseconds are rounded. */
+/**
+ * Timestamps in the members' format: RFC3339 with up to nine decimal places. Nanoseconds are exact; milliseconds are
+ * rounded.
+ */
 
 const pattern = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)(?:\.(\d{1,9}))?(Z|[+-]\d\d:\d\d)$/;
 
@@ -16,7 +19,7 @@ export function instantMs(text: string): number | undefined {
   return ns === undefined ? undefined : Number(ns / 1_000_000n);
 }
 
-/** `38 ms`, `2.03 s`, `4 min 12 s`. */
+/** Formats a duration, such as `38 ms`, `2.03 s` or `4 min 12 s`. */
 export function spanText(ms: number): string {
   if (ms < 1_000) return `${Math.round(ms)} ms`;
   if (ms < 60_000) return `${Number((ms / 1_000).toFixed(2))} s`;

@@ -1,4 +1,4 @@
-/** Reads an endless HTTP response line by line. After a disconnect, sends the request again. */
+/** Reads a streaming HTTP response line by line. Resends the request after a disconnect. */
 import type { ClientRequest, IncomingMessage } from 'node:http';
 import { StringDecoder } from 'node:string_decoder';
 
@@ -7,7 +7,7 @@ export interface LineStreamOptions {
   /** Called with the lines that arrived together. */
   readonly onLines: (lines: readonly string[]) => void;
   readonly onConnected?: (isConnected: boolean) => void;
-  /** Called if the response status is not 200. Nothing is read then. */
+  /** Called if the response status is not 200, in which case no lines are read. */
   readonly onRefused?: (status: number) => void;
 }
 
@@ -43,8 +43,8 @@ export class LineStream {
 
   private read(response: IncomingMessage): void {
     if (response.statusCode !== 200) {
-      // Other Kapacitor implementations may not have this route. Retrying costs little, and the next process at this
-      // address may have it.
+      // Other Kapacitor implementations may not have this route. Retrying is cheap, and the next process at this
+      // address may support it.
       response.resume();
       this.options.onRefused?.(response.statusCode ?? 0);
       return;
@@ -62,8 +62,8 @@ export class LineStream {
     };
     response.on('data', (chunk: Buffer) => {
       text += decoder.write(chunk);
-      // Servers often send each line as a chunk of its own. Chunks that have arrived together are emitted one right
-      // after the other, and `take` runs after the last one.
+      // Servers often send each line as a separate chunk. Chunks that arrive together are emitted back to back, and
+      // `take` runs after the last one.
       if (!isWaiting) queueMicrotask(take);
       isWaiting = true;
     });

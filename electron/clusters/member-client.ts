@@ -83,11 +83,11 @@ export class MemberClient {
   }
 
   removeMember(id: string): Promise<Result<unknown, string>> {
-    // The member first sends the alerts it has queued, for up to 10 s.
+    // The member first spends up to 10 s flushing its queued alerts.
     return this.call(`/cluster/members/${id}`, { method: 'DELETE', timeoutMs: 20_000 });
   }
 
-  /** Defines the task unless a task with that ID exists, which is then left unchanged. */
+  /** Defines the task if it doesn't exist. An existing task with that ID is left unchanged. */
   async defineMissingTask(task: TaskDefinition): Promise<Result<'defined' | 'kept', string>> {
     const known = await this.request(`/tasks/${task.id}`, {});
     if (known.ok && known.value.status === 200) return ok('kept');
@@ -125,7 +125,7 @@ export class MemberClient {
     });
   }
 
-  /** Any request to the API. The path is below `/kapacitor/v1`. */
+  /** Sends an arbitrary API request. The path is relative to `/kapacitor/v1`. */
   request(path: string, call: HttpCall): Promise<Result<HttpAnswer, string>> {
     return httpCall(`${this.base}${path}`, { ...this.access, ...call });
   }
@@ -135,7 +135,7 @@ export class MemberClient {
     return this.stream(`${this.base}/cluster/observations?after=${after}`, answer);
   }
 
-  /** What the member logs from now on, one event per line. The caller must handle the request's errors. */
+  /** Streams the member's new log output, one event per line. The caller must handle request errors. */
   logs(answer: (response: IncomingMessage) => void): ClientRequest {
     return this.stream(`${this.base}preview/logs`, answer);
   }

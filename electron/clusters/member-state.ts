@@ -1,4 +1,4 @@
-/** Finds and changes members in a cluster's state by name. */
+/** Looks up and updates members by name in a cluster's state. */
 import type { LabMember } from '../contract/state.ts';
 import type { StateStore } from './state-store.ts';
 
@@ -16,7 +16,7 @@ export function updateMember(context: WithStore, name: string, next: (member: La
   if (changed !== undefined && changed !== member) context.store.change({ part: 'member', value: changed });
 }
 
-/** The displayed name for a member ID. Returns the ID itself for unknown members. */
+/** The display name for a member ID. Returns the ID itself for unknown members. */
 export function nameOf({ store }: WithStore): (memberId: string) => string {
   return (memberId) => store.state.members.find(({ id }) => id === memberId)?.name ?? memberId;
 }

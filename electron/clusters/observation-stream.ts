@@ -1,6 +1,6 @@
 /**
- * Reads the observations of one member process as numbered JSON lines. After a disconnect it continues from the last
- * number. A new process starts counting again and gets a new stream.
+ * Reads one member process's observations as numbered JSON lines. After a disconnect, it resumes from the last sequence
+ * number. A new process restarts the numbering and gets a new stream.
  */
 import type { ClientRequest, IncomingMessage } from 'node:http';
 import type { StampedObservation } from '../../member/base/observation.ts';
@@ -13,7 +13,7 @@ export interface ReadObservation {
 }
 
 export interface ObservationStreamOptions {
-  /** Sends the request for all observations after this number. */
+  /** Requests all observations after this sequence number. */
   readonly ask: (after: number, answer: (response: IncomingMessage) => void) => ClientRequest;
   /** Called with all observations that arrived together. A busy member sends many at once. */
   readonly onObservations: (read: readonly ReadObservation[]) => void;
@@ -43,7 +43,7 @@ export class ObservationStream {
   private take(text: string): ReadObservation[] {
     const observation = readObservation(text);
     if (observation === null) return [];
-    // A new process is answering, and it counts from the beginning.
+    // A new process is responding, so the sequence numbers start over.
     if (observation.run !== this.run) {
       this.run = observation.run;
       this.seq = 0;

@@ -1,6 +1,6 @@
 /**
- * The host's state, and the pages that follow it. Each page first gets a snapshot, then numbered changes in batches. A
- * hidden page gets one batch a second.
+ * The host's state, and the pages subscribed to it. Each page first gets a snapshot, then numbered changes in batches.
+ * A hidden page gets one batch a second.
  */
 import { applyChange } from '../contract/apply-change.ts';
 import type { Change, StateNotice } from '../contract/notices.ts';
@@ -70,7 +70,7 @@ export class StateStore {
     };
   }
 
-  /** Resolves with true when the condition holds, or with false after the limit. */
+  /** Resolves with true when the condition holds, or with false on timeout. */
   until(condition: (state: HostState) => boolean, limitMs: number): Promise<boolean> {
     if (condition(this.current)) return Promise.resolve(true);
     return new Promise((resolve) => {
@@ -102,8 +102,8 @@ export class StateStore {
 }
 
 /**
- * When several changes replace the same thing, only the last one is sent, at the position of the first. This keeps the
- * order in which members, alerts and commands appeared.
+ * When several changes replace the same item, only the last one is sent, at the position of the first. This preserves
+ * the order in which members, alerts and commands appeared.
  */
 function merged(changes: readonly Change[]): Change[] {
   const result: Change[] = [];

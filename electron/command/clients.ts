@@ -40,7 +40,7 @@ export async function runClient(command: ClientCommand, surroundings: ClientSurr
   const client = await connectControl(dir);
   if (client === null) {
     if (command.kind === 'logs') return printLogFiles(dir, command, output);
-    // `down` succeeds if no lab is running, because that is what the user wants.
+    // `down` succeeds if no lab is running, because that is already the desired state.
     const isDone = command.kind === 'down';
     output.trouble(`no lab is running in ${dir}${isDone ? '' : `; start it with kapacitor-lab up --dir ${dir}`}`);
     return isDone ? 0 : 1;
@@ -129,8 +129,8 @@ async function logs(
   if (command.isFollowing) {
     await Promise.race([interrupted, client.closed]);
   } else {
-    // Once the host answers the next request, it has begun to send the recent lines. The last of them arrive a little
-    // later.
+    // Waits for one round trip, after which the host has started sending the recent log lines. The last lines arrive a
+    // little later.
     await snapshot(client.bridge);
     await new Promise((resolve) => setTimeout(resolve, 200));
   }
@@ -239,7 +239,7 @@ async function singleCall(client: ControlClient, { kind, words }: ClientCommand,
   return 0;
 }
 
-/** Describes which faults `undo` and `heal` have ended. Other fault commands print nothing on success. */
+/** Describes which faults `undo` or `heal` cleared. Other fault commands print nothing on success. */
 function outcomeText(value: unknown): string | null {
   if (typeof value !== 'object' || value === null) return null;
   if ('undone' in value) return typeof value.undone === 'string' ? value.undone : 'there is no fault to undo';

@@ -37,7 +37,7 @@ interface Opened {
   readonly settings: ConnectionSettings;
 }
 
-/** Asks for a password or token that is not in the key store. */
+/** Prompts for the password or token if it is not in the key store. */
 async function openConnection(name: string, home: string): Promise<Result<Opened, string>> {
   const store = (await desktopSecrets()) ?? memorySecrets();
   const typed = new Map<string, string>();
@@ -79,7 +79,7 @@ export async function runCopy({ connection, lab }: CopyCommand, surroundings: Su
     { checksOutputs: false, onTrouble: (message) => output.trouble(message) },
   );
   const call = async <R extends RequestName>(name: R, input: RequestInput<R>) =>
-    // Each call returns the output that the contract declares for it.
+    // The cast is safe, because each call returns the output type declared in the contract.
     (await served.answer(name, input)) as Result<RequestOutput<R>, { readonly message: string }>;
   const contents = await call('connections.contents', { name: connection });
   if (!contents.ok) return refuse(contents.error.message, output);

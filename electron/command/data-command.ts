@@ -4,7 +4,7 @@ import { shape } from '../contract/sample-data.ts';
 import type { ClientCommand } from './arguments.ts';
 import type { FaultCall } from './fault-command.ts';
 
-/** The error shows the correct syntax. */
+/** If the arguments are invalid, the error shows the correct syntax. */
 export function dataCalls({ words, afterSeconds }: ClientCommand): Result<FaultCall[], string> {
   const [host = '', wanted] = words;
   if (words.length === 1 && (host === 'pause' || host === 'resume'))

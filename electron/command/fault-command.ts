@@ -10,7 +10,7 @@ export type FaultCall = {
   readonly [R in RequestName]: { readonly name: R; readonly input: RequestInput<R> };
 }[RequestName];
 
-/** The error shows the correct syntax. */
+/** If the arguments are invalid, the error shows the correct syntax. */
 export function faultCalls(
   command: ClientCommand,
   state: Pick<HostState, 'links' | 'members'>,

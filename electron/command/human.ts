@@ -1,10 +1,10 @@
-/** Formats the events as text for people instead of JSON. Pure. */
+/** Formats the events as human-readable text instead of JSON. Pure. */
 import { busyPorts } from '../contract/busy-ports.ts';
 import type { HostState } from '../contract/state.ts';
 import { spanText } from '../clusters/instant.ts';
 import { beliefs, type EventLine } from './event-lines.ts';
 
-/** Null for events that are not worth a line on a terminal. */
+/** Null for events that are not worth printing to a terminal. */
 export function humanLine(line: EventLine): string | null {
   const text = (name: string): string => {
     const value = line[name];

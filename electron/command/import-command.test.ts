@@ -86,7 +86,7 @@ describe('import into a member', () => {
       template,
       handler,
       { id: 'cpu', 'template-id': 'tpl', dbrps, status: 'disabled', vars },
-      // This task's script names its databases itself. The member would reject a request that names them again.
+      // This task's script declares its own databases. The member would reject a request that specifies them again.
       { id: 'disk', 'template-id': '', type: 'stream', script: diskScript, status: 'disabled', vars: {} },
     ]);
     expect(ran.text).toContain(`kapacitor -url ${target.url} enable cpu`);

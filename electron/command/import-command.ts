@@ -1,6 +1,5 @@
 /**
- * `kapacitor-lab import`: copies the tasks, templates and handlers of a running Kapacitor into a lab, or into a member
- * that runs elsewhere.
+ * `kapacitor-lab import`: copies tasks, templates and handlers from a running Kapacitor into a lab or a remote member.
  */
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { connectControl } from '../host/control-client.ts';
@@ -19,7 +18,7 @@ type CopiedItem = CopyResult['items'][number];
 
 type Targets = readonly [Target, ...Target[]];
 
-/** Returns the exit code: 0 if the target now has everything. */
+/** Returns the exit code: 0 if the target now has all the definitions. */
 export async function runImport(command: ImportCommand, surroundings: ClientSurroundings): Promise<number> {
   const { output, interrupted } = surroundings;
   const { from, to } = command;

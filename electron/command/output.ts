@@ -4,7 +4,7 @@ import type { EventLine } from './event-lines.ts';
 export interface Output {
   /** Prints one JSON line. Prints nothing in text mode. */
   event(line: EventLine): void;
-  /** Prints text for people. Prints nothing in JSON mode. */
+  /** Prints human-readable text. Prints nothing in JSON mode. */
   text(text: string): void;
   trouble(text: string): void;
 }

@@ -1,4 +1,4 @@
-/** Asks the user on the terminal. In scripts, the answers are the lines of standard input. */
+/** Prompts the user in the terminal. In scripts, answers are read line by line from standard input. */
 import { createInterface } from 'node:readline';
 import { Writable } from 'node:stream';
 

@@ -35,7 +35,7 @@ export async function runReplay(
   });
 }
 
-/** Collects everything that the program needs from the member that stores the recording. */
+/** Fetches everything needed for the replay from the member that stores the recording. */
 async function jobOf(client: ControlClient, command: ReplayCommand): Promise<Result<object, string>> {
   const { recording, task: wanted, compare, isJson } = command;
   const read = async (member: string, path: string): Promise<unknown> => {
@@ -56,7 +56,7 @@ async function jobOf(client: ControlClient, command: ReplayCommand): Promise<Res
     };
     try {
       const edited = compare === null ? null : await readFile(compare, 'utf8');
-      // If the script names its databases itself, they must not be passed again.
+      // If the script declares its own databases, they must not be passed again.
       return ok({ task: wanted, script, edited, dbrps: /^\s*dbrp\s/m.test(script) ? [] : dbrps, vars, data, isJson });
     } catch (error) {
       return err(`${compare ?? ''} could not be read: ${errorText(error)}`);

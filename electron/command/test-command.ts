@@ -1,5 +1,5 @@
 /**
- * `kapacitor-lab test`: runs saved tests of scripts. The member program runs them, because this program does not
+ * `kapacitor-lab test`: runs saved script tests. It delegates to the member program, because this program does not
  * contain the engine.
  */
 import { spawn } from 'node:child_process';

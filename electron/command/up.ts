@@ -20,7 +20,7 @@ export interface UpSurroundings {
   readonly programs: Programs;
   readonly home: string;
   readonly output: Output;
-  /** Resolves at the first SIGINT or SIGTERM. The second signal ends the process at once. */
+  /** Resolves on the first SIGINT or SIGTERM. A second signal terminates the process immediately. */
   readonly interrupted: Promise<void>;
 }
 
@@ -164,7 +164,7 @@ function tellReady({ lab }: OpenedHost, ui: string | null, output: Output): void
   output.event(line);
   output.text(`\n${membersTable(state)}\n\nInbox ${state.lab.inbox ?? ''}, data: ${state.data.title}`);
   if (ui !== null) output.text(`Open ${ui} (once)`);
-  // If a command started this process in the background, tells that command that the lab is ready.
+  // If this process was started in the background, notify the parent command that the lab is ready.
   if (isDetachedChild()) {
     process.send?.({ line, text: `${membersTable(state)}${ui === null ? '' : `\n\nOpen ${ui} (once)`}` });
     process.disconnect();
@@ -221,7 +221,7 @@ export function startDetached(
   });
 }
 
-/** Variables that the lab itself needs but its children must not get. */
+/** Environment variables that the lab needs but its child processes must not inherit. */
 function ownEnvironment(): Record<string, string> {
   const home = process.env['KAPACITOR_LAB_HOME'];
   return home === undefined ? {} : { KAPACITOR_LAB_HOME: home };

@@ -221,7 +221,7 @@ export function isCommand(word: string): word is CommandName {
   return Object.hasOwn(commands, word);
 }
 
-/** The help for one command, or for all. */
+/** The help text for one command, or for all commands. */
 export function helpText(name: CommandName | null): string {
   if (name !== null) return commandHelp(name, commands[name]);
   const rows = Object.entries(commands).map(([command, { words, text }]) => [`  ${command} ${words}`, text]);

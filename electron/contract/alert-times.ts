@@ -1,7 +1,4 @@
-/**
- * The instant from which the times of an alert are measured. The host and the page use the same one, so all figures
- * agree.
- */
+/** The reference point for an alert's timings. The host and the page use the same one, so all figures agree. */
 import type { AlertRecord } from './state.ts';
 
 /** When the cluster first processed the event. The event's data may be much older, for example from a sample file. */

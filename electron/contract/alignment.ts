@@ -1,6 +1,6 @@
 /**
- * Compares what members define: tasks, templates, handlers and options. The version that most members have is the
- * reference. Used by the page and by `kapacitor-lab align`, so that both choose the same steps.
+ * Compares the members' definitions: tasks, templates, handlers and options. The majority version is the reference.
+ * Used by the page and by `kapacitor-lab align`, so that both choose the same steps.
  */
 import type { ComparedItem } from './configuration.ts';
 
@@ -36,7 +36,7 @@ export function itemsToAlign(items: readonly ComparedItem[], member: string, lik
   });
 }
 
-/** For example `task/cpu_high`, as accepted by `--only`. */
+/** An item's name in the format that `--only` accepts, such as `task/cpu_high`. */
 export function itemName({ kind, id }: Pick<ComparedItem, 'kind' | 'id'>): string {
   return `${kind}/${id}`;
 }

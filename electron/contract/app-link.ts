@@ -1,7 +1,7 @@
 /**
  * Links that open a lab or a connection in the desktop app, such as
- * `kapacitor-lab://open/triangle-mon?at=1798000000000&screen=alerts`. Any web page or mail can contain one. So
- * a link only says what to show, and everything in it is checked.
+ * `kapacitor-lab://open/triangle-mon?at=1798000000000&screen=alerts`. Any web page or email can contain one, so a link
+ * only specifies what to show, and every part is validated.
  */
 import { z } from 'zod';
 import { err, ok, type Result } from '../../member/base/result.ts';
@@ -9,7 +9,7 @@ import { err, ok, type Result } from '../../member/base/result.ts';
 export const linkScheme = 'kapacitor-lab:';
 const longestLink = 2_048;
 
-/** Text that is compared with known names. It contains no control characters. */
+/** Schema for a name in a link, which is later matched against known names. Control characters are not allowed. */
 const name = (limit: number) =>
   z
     .string()
@@ -40,7 +40,7 @@ export function appLink({ cluster, ...rest }: Place): string {
   return `${linkScheme}//open/${encodeURIComponent(cluster)}${query === '' ? '' : `?${query}`}`;
 }
 
-/** The error says what is wrong with the link. It does not quote the link, because anybody could have written it. */
+/** The error explains why the link is invalid. It does not quote the link, which is untrusted input. */
 export function readAppLink(text: string): Result<Place, string> {
   const [, cluster, query = ''] = (text.length <= longestLink && form.exec(text)) || [];
   if (cluster === undefined) return err('It must begin with kapacitor-lab://open/ and a name.');

@@ -10,7 +10,7 @@ export type Answer<T> = { readonly ok: true; readonly value: T } | { readonly ok
 export interface LabBridge {
   /** Never rejects. Errors are values. */
   request<R extends RequestName>(name: R, input: RequestInput<R>): Promise<Answer<RequestOutput<R>>>;
-  /** Returns a function that ends the subscription. */
+  /** Returns an unsubscribe function. */
   subscribe<S extends StreamName>(
     stream: S,
     parameter: StreamParameter<S>,
@@ -21,8 +21,8 @@ export interface LabBridge {
 /** A bridge whose connection can be lost. It reconnects automatically. */
 export interface LabLink extends LabBridge {
   /**
-   * Reports whether the host responds: once immediately, and then after each change. Returns a function that stops the
-   * reports.
+   * Reports whether the host is responding: once immediately, and then on every change. Returns an unsubscribe
+   * function.
    */
   watch(listener: (isConnected: boolean) => void): () => void;
 }

@@ -1,10 +1,11 @@
 /**
- * Carries the connections to several clusters over a single connection. Each text begins with the cluster's name and a
- * line break. Messages themselves contain no line breaks. A name alone means that this cluster's connection has ended.
+ * Multiplexes several cluster connections over a single connection. Each string begins with the cluster's name and a
+ * line break. Messages themselves contain no line breaks. A name on its own means that the cluster's connection has
+ * closed.
  */
 export interface ChannelText {
   readonly cluster: string;
-  /** Null means that the connection has ended. */
+  /** Null means that the connection has closed. */
   readonly text: string | null;
 }
 

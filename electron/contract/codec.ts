@@ -2,8 +2,8 @@
  * The text codec that all hosts use. It supports everything that structured clone supports and JSON loses (undefined,
  * -0, NaN, infinities, bigint, Date, Map, Set, bytes, errors). It throws on functions, symbols and cycles.
  *
- * The text is JSON. A special value is an object whose only key is `$`. A plain object that happens to have such a key
- * is written as its list of entries.
+ * Messages are encoded as JSON. Values that JSON can't represent become objects whose only key is `$`. A plain object
+ * that happens to have that key is encoded as a list of entries.
  */
 const tag = '$';
 
@@ -17,7 +17,7 @@ export function encode(value: unknown): string {
   return JSON.stringify(isJson(value, 0) ? value : pack(value, []));
 }
 
-/** Throws CodecError on text that `encode` did not write. */
+/** Throws CodecError if the text was not produced by `encode`. */
 export function decode(text: string): unknown {
   let parsed: Json;
   try {
@@ -25,16 +25,16 @@ export function decode(text: string): unknown {
   } catch (cause) {
     throw new CodecError('not JSON', { cause });
   }
-  // Most texts contain no special value and need no unpacking. JSON never escapes `$`, so this search can't miss one.
+  // Most messages contain no special values and need no unpacking. JSON never escapes `$`, so this search can't miss
+  // one.
   return text.includes(`"${tag}":`) ? unpack(parsed) : parsed;
 }
 
-/** Hosts and pages never send values nested more deeply than this. A deeper value probably contains itself. */
+/** Hosts and pages never send values nested deeper than this. A deeper value probably contains a circular reference. */
 const depthLimit = 50;
 
 /**
- * Whether JSON can represent the value as it is. If so, `encode` does not copy it first. Copying would be slow for a
- * large state.
+ * Whether JSON can represent the value as is. If so, `encode` skips copying it, which would be slow for a large state.
  */
 function isJson(value: unknown, depth: number): boolean {
   if (typeof value === 'number') return Number.isFinite(value) && !Object.is(value, -0);

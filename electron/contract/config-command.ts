@@ -8,8 +8,8 @@ import type { TomlChange } from '../../member/base/toml-text.ts';
 import { shellWord } from './shell-word.ts';
 
 /**
- * Passwords must not appear in a list of commands. So a shell variable replaces each value that is secret or contains a
- * URL with a password. `isSecret` says which options are secret.
+ * Passwords must not appear in a command list, so any value that is secret or contains a URL with a password is
+ * replaced with a shell variable. `isSecret` identifies the secret options.
  */
 export function configCommand(
   member: string,

@@ -7,7 +7,7 @@ import { z } from 'zod';
 export const memberName = z.string().min(1).max(64);
 export const configText = z.string().max(1 << 20);
 
-/** A message about a file. `line` counts from 1. It is null if the message does not concern a particular line. */
+/** A message about a file. `line` is 1-based, or null if the message does not refer to a particular line. */
 const placedMessage = z.object({ line: z.number().int().nullable(), message: z.string() });
 
 export const configCheck = z.object({
@@ -62,7 +62,7 @@ export const alignedItem = z.object({ kind: itemKind, id: z.string(), error: z.s
 /** A setting as written in TOML. Null stands for the default. */
 export const tomlChange = z.object({ path: z.string().min(1), value: z.string().nullable() });
 
-/** How the lab behaved with certain settings. */
+/** How the lab behaved with a given set of settings. */
 export const measurement = z.object({
   at: z.number(),
   members: z.number().int(),

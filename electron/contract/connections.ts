@@ -1,4 +1,4 @@
-/** Connections to clusters that run elsewhere: the saved settings, and the results of a probe. Contains no secrets. */
+/** Connections to remote clusters: saved settings and probe results. Contains no secrets. */
 import { z } from 'zod';
 
 /** Also used as the name of the connection's tab, so it must differ from the names of all labs. */
@@ -18,7 +18,7 @@ export const tunnelSettings = z.strictObject({
     .string()
     .regex(/^[^\s-]\S*$/, 'must be a user name')
     .nullable(),
-  /** If null, ssh uses its agent and the keys that it finds by itself. */
+  /** If null, ssh uses its agent and its default keys. */
   keyFile: z.string().min(1).nullable(),
   /** Fingerprint of the host key that the user has confirmed. Only needed until ssh knows the host. */
   hostKey: z.string().startsWith('SHA256:').nullable(),
@@ -43,7 +43,7 @@ export const connectionSettings = z.strictObject({
   tunnel: tunnelSettings.nullable(),
   isReadOnly: z.boolean(),
   isProduction: z.boolean(),
-  /** The desktop app shows a notification for each new alert. Files from earlier versions don't have this. */
+  /** Whether the desktop app shows a notification for each new alert. Files from earlier versions lack this field. */
   notifies: z.boolean().default(false),
 });
 
@@ -55,7 +55,7 @@ export const connectionSecrets = z.strictObject({
   tunnelPassword: z.string().max(4_096).nullable().optional(),
 });
 
-/** What must work, in this order, before a member's API can be used. */
+/** The steps that must succeed, in order, before a member's API can be used. */
 export const probeStepNames = ['tunnel', 'name', 'route', 'port', 'tls', 'login', 'kapacitor'] as const;
 
 export const probeStep = z.object({
@@ -93,7 +93,7 @@ export const clusterContents = z.object({
       ...copyName.shape,
       /** For example `stream, telegraf` or `slack`. */
       detail: z.string(),
-      /** Why it can't be copied. Null if it can. */
+      /** Why the definition can't be copied. Null if it can. */
       problem: z.string().nullable(),
     }),
   ),
@@ -118,7 +118,7 @@ const taskVersion = z.object({
   vars: z.record(z.string(), z.unknown()),
 });
 
-/** The result of a check that is made before anything is changed in the cluster. */
+/** The result of a check that runs before anything in the cluster is changed. */
 export const rolloutCheck = z.object({
   of: z.enum(['merge', 'script', 'database']),
   /** An error blocks the change. Unknown means that it can't be checked from here. A note names a side effect. */
@@ -126,7 +126,7 @@ export const rolloutCheck = z.object({
   text: z.string(),
 });
 
-/** What differs between a lab and the cluster that it was copied from. */
+/** A difference between a lab and the cluster that it was copied from. */
 export const rolloutChange = z.object({
   ...definitionName.shape,
   state: z.enum(['changed', 'new', 'removed']),
@@ -136,7 +136,7 @@ export const rolloutChange = z.object({
   fingerprint: z.string(),
   /** The other changes that must be rolled out together with this one. */
   needs: z.array(definitionName),
-  /** For a changed task: both versions, so that they can be tried on the same data. Without secrets. */
+  /** Both versions of a changed task, with secrets removed, so that they can be tested on the same data. */
   versions: z.object({ before: taskVersion, after: taskVersion }).nullable(),
   /** The definition was also changed in the cluster, and the two changes conflict. One of the checks says how. */
   isAlsoChangedThere: z.boolean(),
@@ -168,7 +168,7 @@ export const rolloutState = z.object({
       name: z.string(),
       /** `changed`: it only got shared handlers, so it was not watched. `skipped`: no change applies to it. */
       state: z.enum(['waiting', 'changing', 'watched', 'done', 'changed', 'skipped', 'restored', 'failed']),
-      /** When the member will have been healthy for long enough. Null unless it is being watched. */
+      /** When the member's health check period ends. Null unless the member is being watched. */
       healthyAt: z.number().nullable(),
       /**
        * `before`: without the changes. `now`: with them. Null if the member does not report its figures, or has not

@@ -1,11 +1,11 @@
 /**
- * What only the desktop window has: a menu with the page's own actions, and links and notifications that open a place in
- * the page. The preload script provides `Desktop` as `window.desktop`. In a browser there is none.
+ * Desktop-only features: a menu with the page's own actions, and links and notifications that navigate to a place in
+ * the page. The preload script provides `Desktop` as `window.desktop`. It is not available in a browser.
  */
 import { z } from 'zod';
 import type { Place } from './app-link.ts';
 
-/** An entry of the command palette, as the menu shows it. */
+/** A command palette entry, as shown in the menu. */
 const desktopAction = z.object({
   id: z.string().max(512),
   group: z.string().max(64),

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { differenceOf, withDifference, type Json } from './difference.ts';
 
-/** A small generator with a seed, so that a failure can be repeated. */
+/** A small seeded random generator, so that failures are reproducible. */
 function drawer(seed: number): (below: number) => number {
   let state = seed;
   return (below) => {

@@ -1,8 +1,8 @@
 /**
  * The difference between two plain JSON values, small enough to be recorded ten times a second. Successive states share
- * the parts that have not changed, so finding the difference costs little.
+ * their unchanged parts, so diffing is cheap.
  *
- * Law: `withDifference(before, differenceOf(before, after))` equals `after`.
+ * Invariant: `withDifference(before, differenceOf(before, after))` equals `after`.
  */
 export type Json = null | boolean | number | string | readonly Json[] | JsonObject;
 interface JsonObject {
@@ -11,9 +11,9 @@ interface JsonObject {
 
 /** Where an item of a new list comes from. */
 type Item =
-  /** `count` items of the old list, starting at index `from`. */
+  /** A run of `count` items copied from the old list, starting at index `from`. */
   | readonly [from: number, count: number]
-  /** The old list's item at this index, changed. */
+  /** The old list's item at this index, with changes applied. */
   | { readonly at: number; readonly by: Difference }
   | { readonly new: Json };
 
@@ -22,7 +22,7 @@ export type Difference =
   | { readonly keys: { readonly [key: string]: Difference } }
   | { readonly items: readonly Item[] };
 
-/** Null if both are equal. */
+/** Null if the two values are equal. */
 export function differenceOf(before: Json, after: Json): Difference | null {
   if (before === after) return null;
   if (isList(before) && isList(after)) return listDifference(before, after);

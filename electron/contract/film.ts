@@ -35,9 +35,9 @@ export type FilmEntry = { readonly at: number } & (
   | { readonly kind: 'change'; readonly change: Difference }
   | { readonly kind: 'observation'; readonly member: string; readonly observation: Readonly<Record<string, unknown>> }
   | { readonly kind: 'log'; readonly line: LogLine }
-  /** Start of the recorded past. After a reconnection, the past is sent again. */
+  /** Start of the recorded history. The history is resent after a reconnect. */
   | { readonly kind: 'past' }
-  /** End of the recorded past. Everything after this is live. */
+  /** End of the recorded history. Everything after this is live. */
   | { readonly kind: 'now' }
 );
 

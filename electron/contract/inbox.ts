@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { level } from './state.ts';
 
 export const inboxDelivery = z.object({
-  /** 1, 2, 3 … in order of arrival. The numbers continue after the lab restarts. */
+  /** 1, 2, 3 … in order of arrival. Numbering continues across lab restarts. */
   seq: z.number(),
   at: z.number(),
   topic: z.string(),
@@ -32,7 +32,7 @@ export const inboxDelivery = z.object({
   url: z.string().nullable(),
   headers: z.array(z.tuple([z.string(), z.string()])),
   body: z.string(),
-  /** The body was longer and has been truncated. */
+  /** True if the body was truncated. */
   isCut: z.boolean(),
   /** The HTTP status that the inbox returned. */
   status: z.number(),
@@ -40,7 +40,10 @@ export const inboxDelivery = z.object({
 });
 
 export const inboxPage = z.object({
-  /** The lowest number still shown. Earlier deliveries have been discarded, or hidden by emptying the inbox. */
+  /**
+   * The sequence number of the oldest visible delivery. Earlier deliveries have been discarded, or hidden by emptying
+   * the inbox.
+   */
   first: z.number(),
   deliveries: z.array(inboxDelivery),
 });

@@ -23,7 +23,7 @@ export function linkFaultKind(settings: LinkSettings | null): LinkFaultKind | nu
   return settings === null ? null : (linkFaultKinds.find((kind) => isOn[kind](settings)) ?? null);
 }
 
-/** The command that sets the same fault from a terminal. If `settings` is null, the command heals the link. */
+/** The command that applies the same fault from a terminal. If `settings` is null, the command heals the link. */
 export function linkCommand(from: string, to: string, settings: LinkSettings | null, isOneWay = false): string {
   const kind = linkFaultKind(settings);
   const value = settings === null || kind === null ? '' : values[kind](settings);

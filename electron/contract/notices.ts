@@ -93,8 +93,8 @@ export const streams = {
   log: { parameter: z.string(), notice: z.array(logLine) },
   observations: { parameter: z.null(), notice: z.array(observationNotice) },
   /**
-   * The last hour of the lab, then live changes, as text in the format of film.ts. The window's own link sends the film
-   * that was opened with the app, then an empty string.
+   * The lab's history for the last hour, then live changes, as text in the film.ts format. On the window's own link,
+   * this stream instead carries the film file that the user opened, terminated by an empty string.
    */
   film: { parameter: z.null(), notice: z.string() },
 } as const;

@@ -45,7 +45,7 @@ const leftSubscription = z.object({
   destination: z.string(),
 });
 
-/** A path and query below `/kapacitor/v1`, such as `/tasks?limit=-1`. */
+/** A path and query relative to `/kapacitor/v1`, such as `/tasks?limit=-1`. */
 const apiPath = z
   .string()
   .max(65_536)
@@ -59,7 +59,7 @@ const recentWrite = z.object({ db: z.string(), rp: z.string(), lines: z.string()
 
 const testAlert = z.object({ time: z.string(), level: z.string(), id: z.string(), message: z.string().nullable() });
 
-/** The result of one test of a script. `error` says why the test could not run. */
+/** The result of one script test. `error` says why the test could not run. */
 export const testResult = z.object({
   name: z.string(),
   passed: z.boolean(),
@@ -85,7 +85,7 @@ const subscription = z.object({
   member: z.string().nullable(),
   /** Why the subscription is in this state, as a sentence. */
   reason: z.string(),
-  /** The lab can prove that nobody needs this subscription. */
+  /** True if the lab can prove that this subscription is no longer needed. */
   isSafeToDrop: z.boolean(),
   /** Points sent and failed writes since InfluxDB started. Null if InfluxDB does not report them. */
   sent: z.object({ points: z.number(), failures: z.number() }).nullable(),
@@ -111,9 +111,9 @@ const troubleFacts = z.object({
   versions: z.array(z.object({ name: z.string(), version: z.string() })),
 });
 
-/** May contain a user name and password. */
+/** An InfluxDB address, which may contain a user name and password. */
 const influxAddress = z.string().min(1).max(2_048);
-/** Calls that start long operations return at once. Progress arrives as notices. */
+/** Calls that start long-running operations return immediately. Progress arrives as notices. */
 export const requests = {
   /** Plans the lab and checks its ports. Only the displayed plan is changed. */
   'lab.plan': call(
@@ -138,10 +138,11 @@ export const requests = {
    */
   'lab.past': call(nothing, z.array(pastChange), false),
   /**
-   * Prepares the lab for definitions copied from `from`. From then on, the lab sends all its alerts to its own inbox.
+   * Prepares the lab to import definitions from the given source (`from`). Afterwards, the lab sends all its alerts to
+   * its own inbox.
    */
   'lab.prepareImport': call(z.object({ from: z.string().min(1).max(2_048) }), importTarget, true),
-  /** The running lab as the text of a profile. `notes` says where the profile differs from the lab. */
+  /** Exports the running lab as profile text. `notes` lists where the profile differs from the lab. */
   'lab.profile': call(nothing, z.object({ text: z.string(), notes: z.array(z.string()) }), false),
   'lab.mark': call(mark, nothing, true),
   'member.add': call(nothing, z.object({ name: memberName }), true),
@@ -175,8 +176,8 @@ export const requests = {
    */
   'data.incident': call(z.object({ host: z.string(), incident: incident.nullable() }), nothing, true),
   /**
-   * Changes the shape of a host's sample data after `afterSeconds`. `all` means every host. Spikes and gaps end by
-   * themselves.
+   * Changes the shape of a host's sample data after `afterSeconds`. `all` means every host. Spikes and gaps end
+   * automatically.
    */
   'data.shape': call(
     z.object({ host: z.string(), shape, afterSeconds: z.number().int().min(0).max(3_600) }),
@@ -208,8 +209,8 @@ export const requests = {
     true,
   ),
   /**
-   * What the members have received in the last `seconds`, oldest first. A lab keeps the last 15 minutes. For a cluster
-   * that runs elsewhere, the points come from its InfluxDB.
+   * What the members have received in the last `seconds`, oldest first. A lab keeps the last 15 minutes. For a remote
+   * cluster, the points come from its InfluxDB.
    */
   'data.recent': call(
     z.object({ seconds: z.number().int().min(1).max(3_600) }),
@@ -226,8 +227,8 @@ export const requests = {
     true,
   ),
   /**
-   * The subscriptions of an InfluxDB 1.x server, with what each one does. If `url` is null, asks the InfluxDB that the
-   * lab uses. `at` is the server's address without credentials.
+   * Lists an InfluxDB 1.x server's subscriptions and what each one does. If `url` is null, queries the lab's InfluxDB.
+   * `at` is the server's address without credentials.
    */
   'data.subscriptions': call(
     z.object({ url: influxAddress.nullable() }),
@@ -275,8 +276,8 @@ export const requests = {
   /** Compares the tasks, templates, handlers and options of all members. */
   'align.compare': call(nothing, comparison, false),
   /**
-   * Changes a member to match another one. `only` limits this to some items, such as `task/cpu_high`. Changed options
-   * require a restart of the member, so they are applied last.
+   * Changes a member to match another one. The `only` list restricts the change to specific items, such as
+   * `task/cpu_high`. Option changes require a restart, so they are applied last.
    */
   'align.run': call(
     z.object({
@@ -296,9 +297,9 @@ export const requests = {
   'measure.run': call(z.object({ settings: z.array(tomlChange), keep: z.boolean() }), measurement, true),
   /** Earlier measurements of this lab, oldest first. */
   'measure.past': call(nothing, z.array(measurement), false),
-  /** The deliveries that arrived in the lab's inbox after the one with this number, oldest first. */
+  /** The deliveries in the lab's inbox after this sequence number, oldest first. */
   'inbox.read': call(z.object({ after: z.number().int().min(0) }), inboxPage, false),
-  /** Whether alerts that would leave this computer go to the inbox instead. Takes effect at once. */
+  /** Whether alerts that would leave this computer go to the inbox instead. Takes effect immediately. */
   'inbox.catch': call(z.object({ isOn: z.boolean() }), nothing, true),
   /** Hides all deliveries so far. If `isEmpty` is false, shows them again. */
   'inbox.empty': call(z.object({ isEmpty: z.boolean() }), nothing, true),
@@ -329,7 +330,7 @@ export const requests = {
   'trouble.report': call(nothing, z.object({ text: z.string() }), false),
   /** Saves the most recently returned report in the lab's folder. */
   'trouble.save': call(nothing, z.object({ file: z.string() }), false),
-  /** Writes the files of a test into the lab's `tests` folder. Existing files with the same names are replaced. */
+  /** Writes a test's files to the lab's `tests` folder. Existing files with the same names are overwritten. */
   'tests.save': call(
     z.object({
       files: z.array(z.object({ name: z.string().regex(/^\w[\w.-]{0,199}$/), text: z.string() })).min(1),
@@ -371,7 +372,9 @@ export const requests = {
     z.object({ url: z.string(), user: z.string().nullable(), password: z.string().nullable() }),
     false,
   ),
-  /** Adds a connection, or replaces the one named `before`. Missing secrets keep their stored values. */
+  /**
+   * Adds a connection, or replaces the one whose name is passed as `before`. Omitted secrets keep their stored values.
+   */
   'connections.save': call(
     z.object({ settings: connectionSettings, secrets: connectionSecrets, before: connectionName.nullable() }),
     /** `memory`: the system has no key store, so the user has to type the secrets again after a restart. */
@@ -379,7 +382,7 @@ export const requests = {
     false,
   ),
   'connections.remove': call(z.object({ name: connectionName }), nothing, false),
-  /** A file that can be shared with others. Contains no secrets. */
+  /** Exports connections as a shareable file that contains no secrets. */
   'connections.export': call(z.object({ names: z.array(connectionName) }), z.object({ text: z.string() }), false),
   /** Reads the connections in an exported file, without saving them. To save one, call `connections.save`. */
   'connections.read': call(
@@ -390,8 +393,8 @@ export const requests = {
   /** What could be copied from this connection into a lab. Only GET requests are sent. */
   'connections.contents': call(z.object({ name: connectionName }), clusterContents, false),
   /**
-   * Starts the lab, makes it send all its alerts to its own inbox, and copies these definitions into it. If `into` is
-   * null, creates a new lab.
+   * Starts the lab, redirects all its alerts to its own inbox, and copies these definitions into it. If `into` is null,
+   * creates a new lab.
    */
   'connections.copy': call(
     z.object({ name: connectionName, into: z.string().min(1).max(64).nullable(), items: z.array(copyName) }),
@@ -402,7 +405,7 @@ export const requests = {
    * Reserves a name for a new lab. The lab is planned on its start screen. Nothing is written to disk until it starts.
    */
   'clusters.create': call(nothing, z.object({ name: z.string() }), false),
-  /** Creates a lab from a profile's file, without starting it. Returns the name of the lab. */
+  /** Creates a lab from a profile file, without starting it. Returns the lab's name. */
   'clusters.openProfile': call(
     z.object({ name: z.string().max(255), text: z.string().max(8 << 20) }),
     z.object({ name: z.string() }),
@@ -425,7 +428,7 @@ export type RequestName = keyof typeof requests;
 export type RequestInput<R extends RequestName> = z.infer<(typeof requests)[R]['input']>;
 export type RequestOutput<R extends RequestName> = z.infer<(typeof requests)[R]['output']>;
 
-/** Calls that concern the whole window. All others concern one cluster. */
+/** Calls that apply to the whole window. All others apply to a single cluster. */
 type WindowCallName = Extract<RequestName, `${'clusters' | 'connections' | 'settings'}.${string}`>;
 
 export type HostCalls = { readonly [R in RequestName]: (input: RequestInput<R>) => Promise<RequestOutput<R>> };

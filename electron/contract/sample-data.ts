@@ -1,5 +1,5 @@
 /**
- * Realistic CPU data for six hosts as line protocol. The same second always gives the same bytes, so every member and
+ * Realistic CPU data for six hosts as line protocol. A given second always produces the same bytes, so every member and
  * every test run sees the same data. The host writes this data. The page draws both the data already written and the
  * data for the next minute. Pure.
  */
@@ -8,21 +8,22 @@ import { z } from 'zod';
 export const hosts: readonly string[] = ['web-01', 'web-02', 'web-03', 'web-04', 'web-05', 'web-06'];
 
 /**
- * `hot`: the idle CPU is below every threshold of the sample tasks. `gap`: sends nothing. `flapping`: alternates
- * between hot and calm every six seconds.
+ * `hot`: idle CPU is below all the sample tasks' thresholds. `gap`: sends nothing. `flapping`: alternates between hot
+ * and calm every six seconds.
  */
 export const incident = z.enum(['hot', 'gap', 'flapping']);
 export type Incident = z.infer<typeof incident>;
 
 /**
- * A time span in seconds since 1970. It ends just before `until`. If `until` is null, it lasts until somebody ends it.
+ * A time span in seconds since 1970. `until` is exclusive. If `until` is null, the span lasts until it is explicitly
+ * ended.
  */
 export const span = z.object({ from: z.number().int(), until: z.number().int().nullable() });
 export const incidentSpan = z.object({ ...span.shape, incident });
 export type Span = z.infer<typeof span>;
 export type IncidentSpan = z.infer<typeof incidentSpan>;
 
-/** What a user can choose for a host. A spike and a gap end by themselves. */
+/** The shapes that a user can choose for a host. Spikes and gaps end automatically. */
 export const shape = z.enum(['steady', 'spike', 'gap', 'flapping']);
 export type Shape = z.infer<typeof shape>;
 
@@ -34,7 +35,7 @@ const shapeIncidents: Readonly<Record<Shape, { readonly incident: Incident; read
     flapping: { incident: 'flapping', seconds: null },
   };
 
-/** How long a flapping host stays hot, and then calm. */
+/** How long each hot or calm phase lasts for a flapping host. */
 export const flapSeconds = 6;
 
 /** How long finished incidents are remembered, so that the page can draw them. */
@@ -56,7 +57,7 @@ export function withShape(spans: readonly IncidentSpan[], chosen: Shape, from: n
   return [...cutAt(spans, from), { incident: begun.incident, from, until }];
 }
 
-/** Starts an incident that lasts until somebody ends it. Null ends the current incident. */
+/** Starts an incident that lasts until it is explicitly ended. Null ends the current incident. */
 export function withIncident(spans: readonly IncidentSpan[], next: Incident | null, from: number): IncidentSpan[] {
   return next === null ? cutAt(spans, from) : [...cutAt(spans, from), { incident: next, from, until: null }];
 }
@@ -82,7 +83,7 @@ export function countPoints(incidents: ReadonlyMap<string, Incident>): number {
   return pointsPerSecond - silent * (cores.length + 1);
 }
 
-/** The idle CPU of a host in per cent, averaged over its cores. Null if the host sends nothing. */
+/** A host's idle CPU percentage, averaged over its cores. Null if the host sends nothing. */
 export function idleAt(host: string, second: number, spans: readonly IncidentSpan[]): number | null {
   const idles = coreIdles(hosts.indexOf(host), second, incidentAt(spans, second));
   return idles === null ? null : mean(idles);
@@ -94,7 +95,7 @@ function coreIdles(index: number, second: number, incident: Incident | null): re
   return cores.map((_, core) => (isHot ? hotIdle(index, core, second) : calmIdle(index, core, second)));
 }
 
-/** The fields of a point, in per cent. */
+/** A point's fields, as percentages. */
 export function cpuFields(idle: number) {
   const busy = 100 - idle;
   return {
@@ -120,12 +121,12 @@ function hostLines(host: string, index: number, second: number, incident: Incide
   return line('cpu-total', total) + perCore.map((idle, core) => line(cores[core] ?? 'cpu', idle)).join('');
 }
 
-/** 2 to 7% idle. */
+/** Idle CPU for a hot host: 2 to 7%. */
 function hotIdle(host: number, core: number, second: number): number {
   return 2 + 5 * noise(host, core, second);
 }
 
-/** 62 to 94% idle: a slow wave per host, plus noise per core. */
+/** Idle CPU for a calm host: 62 to 94%, following a slow wave per host, plus noise per core. */
 function calmIdle(host: number, core: number, second: number): number {
   return 80 + 8 * Math.sin((second + 97 * host) / (41 + 7 * host)) + 12 * (noise(host, core, second) - 0.5);
 }

@@ -10,7 +10,7 @@ import { incidentSpan, span } from './sample-data.ts';
 import { mark } from './marks.ts';
 
 export const memberStatus = z.enum(['alive', 'suspect', 'dead', 'left']);
-/** `unreachable`: a member that runs elsewhere and does not respond, so the state of its process is unknown. */
+/** `unreachable`: a remote member that is not responding, so its process state is unknown. */
 export const processState = z.enum(['starting', 'running', 'frozen', 'stopped', 'crashed', 'failed', 'unreachable']);
 export const level = z.enum(['OK', 'INFO', 'WARNING', 'CRITICAL']);
 
@@ -20,7 +20,7 @@ export const memberView = z.object({
   member: z.string(),
   status: memberStatus,
   incarnation: z.number(),
-  /** When this belief began, in milliseconds of the observer's wall clock. */
+  /** When the observer formed this belief, in milliseconds on its own wall clock. */
   since: z.number(),
   /** If the member is suspect: when the observer will declare it dead, in wall-clock milliseconds. Otherwise null. */
   deadAt: z.number().nullable(),
@@ -29,7 +29,7 @@ export const memberView = z.object({
 export const labMember = z.object({
   /** Unique in the lab, such as `kapacitor-1`. Members are placed on the map in this list's order. */
   name: z.string(),
-  /** The member ID. Null until the first start has created it. */
+  /** The member ID. Null until the member first starts. */
   id: z.string().nullable(),
   pid: z.number().nullable(),
   process: processState,
@@ -44,7 +44,9 @@ export const labMember = z.object({
   clusterState: z.enum(['uninitialized', 'initialized']).nullable(),
   clusterId: z.string().nullable(),
   views: z.array(memberView),
-  /** When this member last responded, in wall-clock ms. Its views date from then. Null before the first response. */
+  /**
+   * When this member last responded, in wall-clock ms. Its views are as of that time. Null before the first response.
+   */
   seenAt: z.number().nullable(),
 });
 
@@ -142,9 +144,9 @@ export const labPlan = z.object({
   redundancy: z.number(),
   delayPerMemberMs: z.number(),
   data: z.enum(['generator', 'none', 'url', 'spawn']),
-  /** The members run the program that comes with the lab. Other programs cannot redirect their alerts. */
+  /** True if the members run the bundled program. Other programs cannot redirect their alerts. */
   isBundled: z.boolean(),
-  /** All alerts go to the inbox, whatever their handlers would do. */
+  /** All alerts go to the inbox, regardless of their handlers. */
   keepsAlerts: z.boolean(),
   /** Alerts that would leave this computer go to the inbox instead. */
   catchesAlerts: z.boolean(),
@@ -158,14 +160,14 @@ export const dataSource = z.object({
   /** The InfluxDB that sends data to the members, if `kind` is `url` or `spawn`. Otherwise null. */
   url: z.string().nullable(),
   pointsPerSecond: z.number(),
-  /** The hosts in the sample data, each with its current incident and its incidents of the last 15 minutes. */
+  /** The hosts in the sample data, each with its current incident and its incidents from the last 15 minutes. */
   hosts: z.array(z.object({ host: z.string(), incident: z.string().nullable(), spans: z.array(incidentSpan) })),
-  /** When sample data was written. The last span has no end unless the generator is paused. */
+  /** When sample data was written. The last span is open-ended unless the generator is paused. */
   writing: z.array(span),
   lastPointAt: z.number().nullable(),
 });
 
-/** A process of the lab: a member, `influxd`, or the `host` itself. */
+/** One of the lab's processes: a member, `influxd`, or the `host` itself. */
 export const labProcess = z.object({
   name: z.string(),
   pid: z.number().nullable(),
@@ -217,7 +219,7 @@ export const scenarioRun = z.object({
 export const scenarioResult = z.object({
   at: z.number(),
   outcome: z.enum(['done', 'failed', 'left']),
-  /** Number of the last step that was played, counted from 1. */
+  /** The 1-based number of the last step played. */
   step: z.number(),
   tookMs: z.number(),
   error: z.string().nullable(),
@@ -237,18 +239,18 @@ export const lab = z.object({
   status: z.enum(['planned', 'starting', 'running', 'stopping', 'stopped', 'failed']),
   plan: labPlan,
   steps: z.array(planStep),
-  /** Which step of the startup failed, and why. While the lab is running, this reports problems with its folder. */
+  /** Which startup step failed, and why. While the lab is running, this reports problems with its folder. */
   error: z.object({ step: z.string(), message: z.string(), log: z.array(z.string()) }).nullable(),
   inbox: z.string().nullable(),
   deliveries: z.number(),
 });
 
-/** A connection to a cluster that runs elsewhere. */
+/** A connection to a remote cluster. */
 export const connectionState = z.object({
   settings: connectionSettings,
   /**
-   * For each member: the report of its last probe, and when the next one is due. `nextTryAt` is null while the member
-   * responds.
+   * For each member: its last probe report, and when the next probe is due. `nextTryAt` is null while the member is
+   * responding.
    */
   reach: z.array(
     z.object({ member: z.string(), url: z.string(), report: probeReport.nullable(), nextTryAt: z.number().nullable() }),
@@ -267,7 +269,7 @@ export const connectionState = z.object({
 export const hostState = z.object({
   host: z.enum(['electron', 'browser']),
   version: z.string(),
-  /** For a connection, only the name is set. It has no folder, ports or inbox. */
+  /** For a remote connection, only the name is set, because a connection has no folder, ports or inbox. */
   lab,
   /** Null for a lab. */
   connection: connectionState.nullable(),
@@ -292,14 +294,14 @@ export const clusterSummary = z.object({
   dir: z.string(),
   status: lab.shape.status,
   members: z.number(),
-  /** When it was last started, in wall-clock milliseconds. Null before the first start. */
+  /** When the cluster was last started, in wall-clock milliseconds. Null before the first start. */
   usedAt: z.number().nullable(),
   /** Null for a lab. */
   connection: connectionSettings.nullable(),
 });
 
 export const clusterList = z.object({
-  /** The cluster to show on a page that has not shown one yet. */
+  /** The cluster that a page shows initially. */
   first: z.string(),
   clusters: z.array(clusterSummary),
   /** The saved film that the user has opened with the app. Null if there is none. */

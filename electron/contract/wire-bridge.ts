@@ -2,8 +2,8 @@
  * The page's side of a connection. It implements `LabBridge` on top of any link that carries text both ways. Electron's
  * IPC, the browser host's WebSocket and a lab's control socket all carry the same messages.
  *
- * When the link closes, pending requests end with the code `unreachable`. Subscriptions stay and are sent again when
- * the link reopens, so a subscriber to `state` gets a new snapshot.
+ * When the link closes, pending requests fail with the code `unreachable`. Subscriptions are kept and resent when the
+ * link reopens, so a subscriber to `state` gets a new snapshot.
  */
 import type { Answer, LabBridge } from './bridge.ts';
 import type { HostError } from './requests.ts';
@@ -22,7 +22,7 @@ export type HostMessage =
 
 export interface WireBridge {
   readonly bridge: LabBridge;
-  /** Call this with each text from the host. */
+  /** Call this with each string received from the host. */
   receive(text: string): void;
   /** Call this when the link is open and can send. */
   opened(): void;

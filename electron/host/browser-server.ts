@@ -1,10 +1,9 @@
 /**
- * Serves the page to a browser on this computer, and its connection to the lab over a WebSocket. The page's files
- * contain no secrets, so every caller gets them. The WebSocket needs a secret that only the page holds. The secret is
- * not a cookie, because cookies are sent to every port on this computer. The page gets the secret in exchange for the
- * token in a link, which works only once. On Linux the kernel can also confirm that the caller is the lab's owner. The
- * Host header of every request must name exactly this host. Requests for the secret and the WebSocket must also come
- * from this origin.
+ * Serves the page to a local browser, and connects it to the lab over a WebSocket. The page's files contain no secrets,
+ * so they are served to any caller. The WebSocket requires a secret that only the page holds. The secret is not a
+ * cookie, because cookies are sent to every port on this computer. The page gets the secret in exchange for the
+ * one-time token in a link. On Linux the kernel can also confirm that the caller is the lab's owner. Every request's
+ * Host header must match this host exactly. Requests for the secret and the WebSocket must also come from this origin.
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { mkdir, readFile } from 'node:fs/promises';
@@ -73,7 +72,7 @@ export interface BrowserServerOptions {
   /** The folder with the built page. */
   readonly folder: string;
   readonly wire: WireServer;
-  /** Where sessions are stored, so that an open page can reconnect after a restart of its host. */
+  /** Where sessions are stored, so that an open page can reconnect after its host restarts. */
   readonly home: string;
   /** 0 means any free port. If missing, the lab's usual ports are tried first. */
   readonly port?: number | undefined;
@@ -120,7 +119,7 @@ export class BrowserServer {
     return err(`the browser host cannot listen on 127.0.0.1: ${reason}`);
   }
 
-  /** Returns a link that opens the page once. Browsers never send the part after the # to a server. */
+  /** Returns a one-time link to the page. Browsers never send the part after the # to a server. */
   newLink(): string {
     const token = freshSecret();
     this.links.add(token);
@@ -158,7 +157,7 @@ export class BrowserServer {
     response.end(request.method === 'HEAD' ? undefined : content);
   }
 
-  /** The request body contains what the page has: the token from a link, the secret from its last visit, or nothing. */
+  /** The request body holds the page's credential, if any: the token from a link, or the secret from its last visit. */
   private async openSession(request: IncomingMessage, response: ServerResponse): Promise<void> {
     if (request.headers.origin !== this.origin) return say(response, 403, "Only the lab's own page may ask for this.");
     const given = await readShort(request);
@@ -229,7 +228,7 @@ function listen(server: Server, port: number): Promise<Result<number, string>> {
   });
 }
 
-/** Reads no more characters than a secret has. Anything longer can't be a secret. */
+/** Reads only up to the length of a secret. Anything longer can't be one. */
 async function readShort(request: IncomingMessage): Promise<string> {
   let text = '';
   for await (const chunk of request) {

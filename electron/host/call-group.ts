@@ -1,4 +1,4 @@
 import type { HostCalls, RequestName } from '../contract/requests.ts';
 
-/** The calls whose names begin with the same word and a dot. One host file implements each group. */
+/** The calls whose names share the same prefix before the dot. Each group is implemented in one host file. */
 export type CallGroup<Word extends string> = Pick<HostCalls, Extract<RequestName, `${Word}.${string}`>>;

@@ -1,8 +1,8 @@
-/** Serves a single page from several hosts. Each text starts with the name of its cluster (`contract/channels.ts`). */
+/** Serves a single page from several hosts. Each string starts with its cluster's name (`contract/channels.ts`). */
 import { channelText, readChannelText } from '../contract/channels.ts';
 import type { WireConnection, WireServer } from './wire-server.ts';
 
-/** A page has only a few tabs. More channels than this indicate a mistake or an attack. */
+/** A page has only a few tabs, so exceeding this limit indicates a bug or an attack. */
 const channelLimit = 100;
 
 /** `serverOf` returns undefined if there is no such cluster. */

@@ -32,7 +32,7 @@ export interface ConnectionDoorOptions {
   readonly checksOutputs: boolean;
   readonly onTrouble: (message: string) => void;
   readonly network?: ProbeNetwork;
-  /** Null if no lab can have this name. */
+  /** Null if this is not a valid lab name. */
   readonly labOf: (name: string) => LabFolder | null;
   readonly programs: RolloutPrograms;
 }
@@ -212,7 +212,7 @@ export class ConnectionDoor implements WireServer {
     return answer.value;
   }
 
-  /** Keeps a record of every change, whichever part of the host has sent it. */
+  /** Records every change, no matter which part of the host sent it. */
   private async record(change: SentChange & { readonly member: string; readonly command?: string }): Promise<void> {
     const { settings, changesFile } = this.options;
     const line = JSON.stringify({ at: new Date().toISOString(), cluster: settings.name, ...change });
@@ -221,7 +221,7 @@ export class ConnectionDoor implements WireServer {
 }
 
 /**
- * The parts of a lab's state that also apply to a connection. Everything else is empty, so the screens do not offer it.
+ * Builds the host state for a connection. Lab-only fields are left empty, so the screens don't offer those features.
  */
 export function connectionHost(
   settings: ConnectionSettings,

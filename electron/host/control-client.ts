@@ -1,6 +1,6 @@
 /**
  * Connects to a lab's supervisor through its control socket. Used by command-line programs, and by windows that show a
- * lab of another process.
+ * lab run by another process.
  */
 import { createConnection, type Socket } from 'node:net';
 import type { Answer, LabBridge } from '../contract/bridge.ts';
@@ -64,7 +64,7 @@ export async function supervisorOf(dir: string): Promise<number | null> {
   return file !== null && (file.pid === process.pid || (await isSupervised(file))) ? file.pid : null;
 }
 
-/** Lets a page of this process show a lab that another process runs. Null if no process supervises that lab. */
+/** Attaches one of this process's pages to a lab run by another process. Null if no process supervises that lab. */
 export async function attach(
   dir: string,
   send: (text: string) => void,

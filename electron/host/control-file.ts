@@ -17,7 +17,7 @@ const controlFile = z.object({
 export type ControlFile = z.infer<typeof controlFile>;
 
 export async function readControlFile(dir: string): Promise<ControlFile | null> {
-  // In another user's folder, the file could lead to a process that only pretends to be the lab.
+  // In another user's folder, the file could point to a process that is impersonating the lab.
   return (await foreignFolder(dir)) === null ? parsed(await textOf(labFiles.control(dir))) : null;
 }
 
@@ -61,8 +61,8 @@ export async function claimControlFile(
 }
 
 /**
- * Replaces the control file with `part` if its text is still `found`. Only the process that creates the link named
- * after `found` may do this.
+ * Replaces the control file with the temporary file (`part`), provided it still has the expected contents (`found`). A
+ * hard link named after those contents acts as a lock: only the process that creates it may replace the file.
  */
 async function replace(
   file: string,
@@ -73,12 +73,13 @@ async function replace(
   const gate = `${file}.${createHash('sha256').update(found).digest('hex').slice(0, 16)}.next`;
   if (!(await isLinked(part, gate))) {
     const other = parsed(await textOf(gate));
-    // The process that created this link is either still working or was killed before it could remove it.
+    // The lock file's owner is either still working, or was killed before it could remove the lock.
     if (other !== null && !(await isThere(other))) await rm(gate, { force: true });
     return false;
   }
   try {
-    // Another process may have finished and removed the link. In that case the control file no longer contains `found`.
+    // Another process may have just replaced the control file and released the lock, so check that the file still has
+    // the expected contents (`found`).
     if ((await textOf(file)) !== found) return false;
     await rename(part, file);
     await removeSocket(parsed(found));

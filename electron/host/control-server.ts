@@ -1,7 +1,7 @@
 /**
- * The control socket of a lab. Command-line programs and other windows use it to control the lab that this process
- * runs. The client sends one line with the token, then the contract's messages, one per line. Besides the contract's
- * calls, the socket accepts `control.quit`, `control.link` and `control.scenario`.
+ * The lab's control socket. Command-line programs and other windows use it to control the lab that this process runs.
+ * The client sends one line with the token, then the contract's messages, one per line. Besides the contract's calls,
+ * the socket accepts `control.quit`, `control.link` and `control.scenario`.
  */
 import { chmodSync, mkdirSync } from 'node:fs';
 import { createServer, type Server, type Socket } from 'node:net';
@@ -16,11 +16,11 @@ import { readLines } from './socket-lines.ts';
 import { wireServer, type WireConnection, type WireServer } from './wire-server.ts';
 
 export interface ControlActions {
-  /** Stops the lab and ends the host. The socket closes once both are done. */
+  /** Stops the lab and shuts down the host. The socket closes once both are done. */
   quit(): void;
   /** Creates a new link to the page. Null if this host does not serve the page. */
   link(): string | null;
-  /** Plays a scenario to its end: a bundled one by name, or the text of a file. */
+  /** Plays a scenario to completion, given either a bundled scenario's name or a file's contents. */
   scenario(input: { readonly name: string; readonly text: string | null }): Promise<Result<void, string>>;
 }
 

@@ -1,4 +1,4 @@
-/** The lab's data: what the generator writes, what the user sends, and the subscriptions of an InfluxDB. */
+/** The lab's data: what the generator writes, what the user sends, and InfluxDB subscriptions. */
 import { ok, type Result } from '../../member/base/result.ts';
 import type { RecentWrite, RequestInput, RequestOutput } from '../contract/requests.ts';
 import { dropSubscriptions, readSubscriptions } from '../lab/data/influx-subscriptions.ts';
@@ -36,8 +36,8 @@ export function dataCalls(lab: Lab): CallGroup<'data'> {
 }
 
 /**
- * If the lab uses the user's own InfluxDB, the host does not see what that server sends to the members. So it reads the
- * recent data from InfluxDB.
+ * If the lab uses the user's own InfluxDB, the host can't see what that server sends to the members, so it queries
+ * InfluxDB for recent data.
  */
 async function recentWrites({ data, plan }: Lab, seconds: number): Promise<Result<RecentWrite[], LabError>> {
   const own = data?.recent.since(Date.now() - seconds * 1_000) ?? [];

@@ -1,4 +1,4 @@
-/** The host of one lab: all calls and streams in the contract that concern a cluster. */
+/** The host for one lab: implements all of the contract's cluster-level calls and streams. */
 import type { ClusterCalls } from '../contract/requests.ts';
 import type { Lab } from '../lab/lab.ts';
 import type { ScenarioPlayer } from '../lab/scenarios/scenario-player.ts';
@@ -27,7 +27,7 @@ export interface HostOptions extends ServeOptions {
 }
 
 export interface Host extends Served {
-  /** Ends the lab and everything that was opened for pages. */
+  /** Stops the lab and closes everything that was opened for pages. */
   close(): Promise<void>;
 }
 
@@ -49,7 +49,7 @@ export function createHost(options: HostOptions): Host {
     ...terminalCalls(lab, terminals),
     ...testCalls(lab),
   };
-  // Close the terminals when the lab stops. Their members are gone, and the lab's guard would end the shells anyway.
+  // Close the terminals when the lab stops. Their members are gone, and the lab's guard would kill the shells anyway.
   lab.store.watch(({ lab: { status } }) => {
     if (status === 'stopping') terminals.closeAll();
   });

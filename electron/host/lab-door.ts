@@ -1,6 +1,6 @@
 /**
- * Gives the pages of this process access to one lab. If another process runs the lab, such as `kapacitor-lab up`, pages
- * are connected to that process. When it ends, this process offers to start the lab.
+ * Gives this process's pages access to one lab. If another process runs the lab, such as `kapacitor-lab up`, pages are
+ * connected to that process. When it exits, this process offers to start the lab.
  */
 import { ok, type Result } from '../../member/base/result.ts';
 import type { LabFolder } from '../lab/folder/lab-folder.ts';
@@ -31,7 +31,7 @@ export class LabDoor implements WireServer {
     this.timer = setInterval(() => void this.followOther(), lookEveryMs);
   }
 
-  /** Creates the door to a lab that this process has already opened. */
+  /** Creates a `LabDoor` for a lab that this process has already opened. */
   static of(opened: OpenedHost, options: LabDoorOptions): LabDoor {
     const door = new LabDoor(opened.lab.plan, options);
     door.opened = opened;
@@ -39,7 +39,7 @@ export class LabDoor implements WireServer {
     return door;
   }
 
-  /** Changes if the lab is planned again before its first start. */
+  /** The lab's folder. It changes if the lab is replanned before its first start. */
   get folder(): LabFolder {
     return this.opened?.lab.plan ?? this.place;
   }

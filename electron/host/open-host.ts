@@ -35,7 +35,7 @@ export interface OpenedHost {
 
 export async function openHost(setup: HostSetup): Promise<Result<OpenedHost, string>> {
   const scenarios = await bundledScenarios(setup.programs.resources);
-  // The parts refer to each other. These references are not used until all the parts exist.
+  // The lab and its host refer to each other. This reference is filled in later, and is not used until both exist.
   const made: { opened: OpenedHost | null } = { opened: null };
   const lab = await Lab.open({
     options: setup.options,

@@ -34,10 +34,7 @@ export interface PageHostOptions {
   readonly kind: HostState['host'];
   readonly programs: Programs;
   readonly newLink: () => string | null;
-  /**
-   * Where the secrets of connections are stored. By default, this is the desktop's secret service or this process's
-   * memory.
-   */
+  /** Where connection secrets are stored. Defaults to the desktop's secret service or this process's memory. */
   readonly secrets?: SecretStore;
   readonly onTrouble: (message: string) => void;
   /** A saved film to show immediately. */
@@ -74,7 +71,7 @@ export class PageHost implements WireServer {
     this.wire = channelServer((cluster) => (cluster === windowLink ? window : this.serverOf(cluster)));
   }
 
-  /** Opens the lab used last, or plans a new one. */
+  /** Opens the most recently used lab, or plans a new one. */
   static async open(options: PageHostOptions): Promise<Result<PageHost, string>> {
     const home = labHome();
     const book = await openBook(options, home);
@@ -94,7 +91,7 @@ export class PageHost implements WireServer {
     return new PageHost(options, home, await openBook(options, home), first, null);
   }
 
-  /** The labs that stop when this process ends. */
+  /** The labs that stop when this process exits. */
   get runningLabs(): readonly string[] {
     return this.doors.filter(({ own }) => own?.lab.isUp === true).map(({ folder }) => folder.name);
   }

@@ -1,6 +1,6 @@
 /**
- * The rollouts of one connection. Compares a lab with the connected cluster, runs one rollout at a time, and reports
- * its progress.
+ * Manages rollouts for one connection. Compares a lab with the connected cluster, runs one rollout at a time, and
+ * reports its progress.
  */
 import type { StateStore } from '../clusters/state-store.ts';
 import type { RolloutChange, RolloutState } from '../contract/connections.ts';
@@ -21,7 +21,7 @@ interface RolloutsOptions {
   readonly store: StateStore;
   /** The name of the connection. */
   readonly name: string;
-  /** Null if no lab can have this name. */
+  /** Null if this is not a valid lab name. */
   readonly labOf: (name: string) => LabFolder | null;
   readonly programs: RolloutPrograms;
   readonly members: () => RemoteMembers;
@@ -36,8 +36,8 @@ export class Rollouts {
   private work: Promise<void> | null = null;
   private isClosed = false;
   /**
-   * Each member's counts at the first comparison. The longer ago that was, the better the averages for the time before
-   * the change.
+   * Each member's counters at the first comparison, used as a baseline. An older baseline gives more reliable averages
+   * for the period before the change.
    */
   private readonly earlier = new Map<string, MemberCounts>();
 

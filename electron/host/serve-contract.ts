@@ -18,7 +18,7 @@ export type StreamSources = {
 
 export interface Served {
   answer(name: string, input: unknown): Promise<Answer<unknown>>;
-  /** Undefined if there is no such stream or the parameter is wrong. */
+  /** Undefined if there is no such stream or the parameter is invalid. */
   follow(
     stream: string,
     parameter: unknown,
@@ -45,7 +45,8 @@ export function serveContract(
     follow(stream, parameter, listener, isVisible) {
       if (!isStream(stream)) return undefined;
       const parsed = streams[stream].parameter.safeParse(parameter);
-      // Both tables have the same keys, so the parameter that was just validated has the right type for this source.
+      // The cast is safe: `streams` and `sources` have the same keys, so the validated parameter has the right type for
+      // this source.
       const source = sources[stream] as
         ((parameter: unknown, listener: (notice: unknown) => void, isVisible: () => boolean) => () => void) | undefined;
       return parsed.success ? source?.(parsed.data, listener, isVisible) : undefined;

@@ -6,7 +6,7 @@ import { HostFailure } from './host-failure.ts';
 
 const limitBytes = 64 * 1024;
 
-/** The page's settings that survive a restart, in one JSON file that is always replaced as a whole. */
+/** The page's persistent settings, stored in one JSON file that is always rewritten in full. */
 export function settingsCalls(file: string): CallGroup<'settings'> {
   let writing: Promise<void> = Promise.resolve();
   return {
@@ -30,7 +30,7 @@ export function settingsCalls(file: string): CallGroup<'settings'> {
   };
 }
 
-/** If the file is broken, the settings are lost but the page still opens. */
+/** If the file is corrupt, the settings are lost but the page still opens. */
 function settingsIn(text: string): Record<string, unknown> {
   try {
     const json: unknown = JSON.parse(text);

@@ -1,6 +1,6 @@
 /**
- * Real shells in pseudo terminals, for each member. The prompt names the member, `KAPACITOR_URL` points at it, and the
- * command-line programs are on the PATH. A terminal keeps its last output for pages that reconnect.
+ * A real shell in a pseudo-terminal for each member. The prompt shows the member's name, `KAPACITOR_URL` points at the
+ * member, and the command-line programs are on the PATH. A terminal keeps its recent output for pages that reconnect.
  */
 import { randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
@@ -20,7 +20,7 @@ export interface TerminalRequest {
   readonly labFolder: string;
   readonly columns: number;
   readonly rows: number;
-  /** If the lab dies, its guard ends the shells too. */
+  /** If the lab dies, its guard kills the shells too. */
   readonly guard: Pick<GuardLink, 'add' | 'remove'>;
 }
 

@@ -1,4 +1,4 @@
-/** The tests of a lab's scripts, which are files in the lab's folder (script-tests.md). */
+/** A lab's script tests, which are stored as files in the lab's folder (script-tests.md). */
 import { execFile } from 'node:child_process';
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -21,13 +21,13 @@ export function testCalls(lab: Lab): CallGroup<'tests'> {
   };
 }
 
-/** Also runs the tests of the samples, which are in the same folder. */
+/** Also runs the samples' tests, which are in the same folder. */
 function runTests(program: string, folder: string): Promise<TestResult[]> {
   const options = { env: childEnvironment(), maxBuffer: 64 << 20 };
   return new Promise((resolve, reject) => {
     execFile(process.execPath, [program, folder, '--json'], options, (error, stdout, stderr) => {
       const lines = stdout.split('\n').filter((line) => line !== '');
-      // An exit code of 1 only means that a test failed, so the results are returned all the same.
+      // An exit code of 1 only means that a test failed, so the results are still returned.
       if (lines.length > 0) resolve(lines.map((line) => testResult.parse(JSON.parse(line))));
       else reject(new HostFailure('refused', stderr.trim() || (error?.message ?? 'the tests printed nothing')));
     });

@@ -1,6 +1,6 @@
 /**
- * The host's side of a connection: receives a page's messages and sends answers and notices. Electron's IPC, the browser
- * host's sockets and the control socket all use it.
+ * The host's side of a connection: receives a page's messages and sends responses and notices. Electron's IPC, the
+ * browser host's sockets and the control socket all use it.
  */
 import { z } from 'zod';
 import { decode, encode } from '../contract/codec.ts';
@@ -22,7 +22,7 @@ export interface WireConnection {
 
 /** Connects pages to a host, which runs in this process or, for some labs, in another one. */
 export interface WireServer {
-  /** `hangUp` is called if the host behind this server ends by itself. */
+  /** `hangUp` is called if the host behind this server shuts down on its own. */
   connect(send: (text: string) => void, hangUp: () => void): WireConnection;
 }
 

@@ -56,7 +56,7 @@ afterEach(async () => {
   rmSync(dir, { recursive: true, force: true });
 });
 
-/** A page in this process. Every text passes through the codec, as on a real connection. */
+/** An in-process page. All traffic passes through the codec, as on a real connection. */
 function page(served: Served = host): { wire: WireBridge; connection: WireConnection } {
   let connection: WireConnection | null = null;
   const wire = wireBridge((text) => connection?.receive(text));

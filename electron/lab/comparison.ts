@@ -52,8 +52,8 @@ export interface AlignOrder {
 }
 
 /**
- * Changes a member to match another one. `only` limits this to some of the items. Templates come before tasks, because
- * tasks use them. Options come last, because they restart the member.
+ * Changes a member to match another one. The `only` list restricts the change to specific items. Templates come before
+ * tasks, because tasks use them. Options come last, because they require a restart.
  */
 export async function alignMember(
   running: RunningLab,

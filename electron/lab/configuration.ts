@@ -1,4 +1,4 @@
-/** Reads, checks and replaces the kapacitor.conf of a lab's members. */
+/** Reads, validates and replaces each lab member's kapacitor.conf. */
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { tomlChanges, tomlEntries, tomlEntry } from '../../member/base/toml-text.ts';
 import { explainConfig, loadConfig, optionAt, withOverrides } from '../../member/config/config.ts';
@@ -43,7 +43,7 @@ async function overridesOf(plan: Plan, member: PlannedMember): Promise<Parameter
   return readSections(json.ok ? json.value : null) ?? {};
 }
 
-/** Checks the text as the member would. Also refuses changes to options that the lab sets itself. */
+/** Validates the text as the member would. Also rejects changes to options that the lab sets itself. */
 export async function checkConfig(plan: Plan, name: string, text: string): Promise<Result<ConfigCheck, LabError>> {
   const member = memberNamed(plan, name);
   if (!member.ok) return member;
@@ -114,14 +114,14 @@ async function restart(running: RunningLab, name: string, observers: readonly st
   return isBack ? ok(undefined) : err(`the other members do not see ${name} alive`);
 }
 
-/** The members that see this one alive. After a restart, they must see it alive again. */
+/** The members that currently see this member as alive. After it restarts, they must see it as alive again. */
 function observersOf(context: LabContext, name: string): readonly string[] {
   return context.store.state.members
     .filter((member) => member.name !== name && member.process === 'running' && lists(member.views, name))
     .map((member) => member.name);
 }
 
-/** The other members' views may be older than the restart, so the restarted member must see them alive as well. */
+/** The other members' views may predate the restart, so the restarted member must also consider them alive. */
 function isSeen(context: LabContext, name: string, observers: readonly string[], from: number): boolean {
   const member = memberState(context, name);
   return observers.every((observer) => {
@@ -135,7 +135,10 @@ function lists(views: readonly { readonly member: string; readonly status: strin
   return views.some(({ member, status }) => member === name && status === 'alive');
 }
 
-/** The plan shows the cluster's settings. If all members agree on new values, these become the lab's own settings. */
+/**
+ * Keeps the cluster settings shown in the plan up to date. If all members' configurations agree on new values, the lab
+ * adopts those values.
+ */
 async function followFiles(context: LabContext): Promise<void> {
   const { plan } = context;
   const found = new Set<string>();

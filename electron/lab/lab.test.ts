@@ -86,7 +86,8 @@ describe('a lab with fake members', () => {
       'data done',
     ]);
     const id = memberState(lab, 'kapacitor-2')?.id;
-    // Start both waits before the crash, because the suspicion may be over by the time the crash has been handled.
+    // Start both waits before the crash, because the member may no longer be suspect by the time the crash has been
+    // handled.
     const suspect = lab.store.until(
       ({ members }) =>
         members[0]?.views.some(

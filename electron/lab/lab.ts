@@ -1,6 +1,7 @@
 /**
- * One lab, as hosts use it. It can be planned, started, changed, stopped and started again. It owns the state that
- * pages and command-line programs follow. Every action that changes something is recorded with its command line.
+ * The hosts' interface to one lab. A lab can be planned, started, changed, stopped and restarted. It owns the state
+ * that pages and command-line programs subscribe to. Every action that changes something is recorded with its command
+ * line.
  */
 import { ok, type Result } from '../../member/base/result.ts';
 import type { HostState, LabMember, ScenarioResult } from '../contract/state.ts';
@@ -180,7 +181,7 @@ export class Lab {
     if (this.setup.home !== null) await rememberLab(this.setup.home, this.current.dir);
     this.store.change(...restoring(await this.past(), this.store.state));
     let result = await this.startOnce();
-    // Another program may take a port between its check and its use. The next plan then avoids that port.
+    // Another program may grab a port after it is checked but before it is used. The next plan then avoids that port.
     for (let again = 0; again < portRetries && !result.ok && result.error.code === 'port-taken'; again++)
       result = await this.startOnce();
     if (!result.ok) await this.release();
@@ -339,17 +340,19 @@ export class Lab {
     );
   }
 
-  /** The last log lines of one process, oldest first. */
+  /** One process's most recent log lines, oldest first. */
   recentLog(name: string): readonly KeptLine[] {
     return this.running?.context.supervisor.recentLog(name) ?? [];
   }
 
-  /** The data of the running lab, or null. */
+  /** The running lab's data, or null. */
   get data(): LabData | null {
     return this.running?.data ?? null;
   }
 
-  /** Drops subscriptions that send only to this address, unless it is a member's. Returns their number. */
+  /**
+   * Drops subscriptions that send only to this address, unless it belongs to a member. Returns how many were dropped.
+   */
   async unsubscribe(destination: string): Promise<Result<number, LabError>> {
     const influx = influxUrl(this.plan);
     if (influx === null) return failure('wrong-state', 'this lab has no InfluxDB');
@@ -386,7 +389,7 @@ export class Lab {
     });
   }
 
-  /** Sends alerts that would leave this computer to the inbox instead, or lets them go to their targets again. */
+  /** Redirects alerts that would leave this computer to the inbox, or restores delivery to their real targets. */
   async catchAlerts(isOn: boolean): Promise<Result<void, LabError>> {
     return this.act(`kapacitor-lab inbox ${isOn ? 'on' : 'off'}`, async (running) => {
       const { engine, keepsAlerts } = running.context.plan;
@@ -397,7 +400,7 @@ export class Lab {
     });
   }
 
-  /** Deliveries to the inbox after this number, oldest first. */
+  /** Inbox deliveries after this sequence number, oldest first. */
   inboxAfter(seq: number): InboxPage {
     return this.running?.inboxAfter(seq) ?? { first: 0, deliveries: [] };
   }
@@ -410,7 +413,7 @@ export class Lab {
     });
   }
 
-  /** A GET request to a member's HTTP API. The path is below `/kapacitor/v1`. */
+  /** A GET request to a member's HTTP API. The path is relative to `/kapacitor/v1`. */
   async readApi(name: string, path: string): Promise<Result<HttpAnswer, LabError>> {
     const member = this.plan.members.find((one) => one.name === name);
     if (member === undefined) return failure('not-found', `there is no ${name} in this lab`);
@@ -418,7 +421,10 @@ export class Lab {
     return answer.ok ? answer : failure('unreachable', answer.error);
   }
 
-  /** Any other request to a member's HTTP API, recorded as `command`. An error status also counts as an answer. */
+  /**
+   * Any other request to a member's HTTP API, recorded as `command`. An HTTP error status is returned as a normal
+   * response.
+   */
   async changeApi(name: string, path: string, call: HttpCall, command: string): Promise<Result<HttpAnswer, LabError>> {
     const send = async ({ context: { plan } }: RunningLab): Promise<Result<HttpAnswer, LabError>> => {
       const member = plan.members.find((one) => one.name === name);
@@ -467,7 +473,7 @@ export class Lab {
       : ok(await compareMembers(this.running));
   }
 
-  /** If `only` is empty, aligns everything that differs. */
+  /** If no items are listed in `only`, aligns everything that differs. */
   align(order: AlignOrder): Promise<Result<AlignedItem[], LabError>> {
     const { member, like, only } = order;
     return this.act(
@@ -491,7 +497,7 @@ export class Lab {
     return readPast(labFiles.journal(this.plan.dir));
   }
 
-  /** Follows the log of one member, or of all with `*`. Begins with the recent lines, oldest first. */
+  /** Follows one member's log, or all members' logs with `*`. Begins with the recent lines, oldest first. */
   followLog(member: string, listener: (line: LogLine) => void): () => void {
     const wants = (name: string): boolean => member === '*' || member === name;
     const names = [...this.plan.members.map(({ name }) => name), 'influxd'].filter(wants);
@@ -523,7 +529,7 @@ export class Lab {
     return state === 'frozen' ? this.thaw(name) : this.startMember(name);
   }
 
-  /** Returns a success if the process is already in this state, for example after a double click. Otherwise null. */
+  /** Returns success if the process is already in this state, for example after a double click. Otherwise null. */
   private isAlready(name: string, process: LabMember['process']): Promise<Result<void, LabError>> | null {
     return this.isUp && memberState(this, name)?.process === process ? Promise.resolve(ok(undefined)) : null;
   }
@@ -542,17 +548,17 @@ export class Lab {
     return memberState(this, name) === undefined ? 'not-found' : 'wrong-state';
   }
 
-  /** Runs an action on the lab, and records its command line from start to outcome. */
+  /** Runs an action on the lab, and records its command line, its start and its outcome. */
   async act<T>(
     line: string,
     work: (running: RunningLab) => Promise<Result<T, LabError>>,
-    /** The error in a result that counts as successful, such as an HTTP error status. Null if there is none. */
+    /** Extracts an error, such as an HTTP error status, from an otherwise successful result. Null if there is none. */
     faultOf: (value: T) => string | null = () => null,
   ): Promise<Result<T, LabError>> {
     const { running } = this;
     if (running === null || !this.isUp)
       return failure('wrong-state', `the lab is ${this.store.state.lab.status}, not running`);
-    // Commands are identified by their time, so two commands in the same millisecond need different times.
+    // Commands are identified by timestamp, so two commands in the same millisecond need different timestamps.
     const at = Math.max(Date.now(), this.lastCommandAt + 1);
     this.lastCommandAt = at;
     this.store.change({ part: 'command', value: { at, line, outcome: 'running', error: null } });

@@ -21,7 +21,7 @@ import { failure, type LabError } from './lab-error.ts';
 import type { Plan, PlannedMember } from './plan/plan.ts';
 import type { RunningLab } from './running-lab.ts';
 
-/** How soon a crash is noticed depends on chance, so several crashes are measured and the median is used. */
+/** The time to detect a crash varies randomly, so several crashes are measured and the median is used. */
 const runs = 3;
 const agreeLimitMs = 60_000;
 const deadLimitMs = 60_000;
@@ -135,7 +135,7 @@ async function restTraffic(context: LabContext): Promise<Result<Measurement['tra
   return ok({
     packetsPerSecond: perSecond('packets'),
     packetBytesPerSecond: perSecond('packet-bytes'),
-    // Syncs are too rare to be counted in such a short time. So use the average size of all syncs since the members
+    // Syncs are too rare to count over such a short period, so use the average size of all syncs since the members
     // started.
     bytesPerSync: sum(after, 'syncs') === 0 ? 0 : sum(after, 'sync-bytes') / sum(after, 'syncs'),
   });
@@ -148,8 +148,8 @@ async function trafficOf({ plan }: LabContext, member: PlannedMember): Promise<z
 }
 
 /**
- * Crashes the first owner of a topic, sends an alert to that topic, waits for all other members to notice, and restarts
- * the owner.
+ * Crashes the first owner of a topic, sends an alert to that topic, waits for all other members to detect the crash,
+ * and restarts the owner.
  */
 async function crashFirstOwner(running: RunningLab): Promise<Result<Measurement['crashes'][number], LabError>> {
   const { context } = running;

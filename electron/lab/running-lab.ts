@@ -1,6 +1,6 @@
 /**
- * A lab while its processes exist. It is started step by step as planned, then changed, and finally stopped. Each start
- * creates a new `RunningLab`. Whatever outlives it (plan, state, followers) belongs to `Lab`.
+ * Represents a lab for the lifetime of its processes. It is started step by step as planned, then changed, and finally
+ * stopped. Each start creates a new `RunningLab`. Whatever outlives it (plan, state, subscribers) belongs to `Lab`.
  */
 import { existsSync } from 'node:fs';
 import { err, ok, type Result } from '../../member/base/result.ts';
@@ -118,9 +118,7 @@ export class RunningLab {
     );
   }
 
-  /**
-   * Returns true when the lab runs. Otherwise everything has been stopped again, and the state says which step failed.
-   */
+  /** Returns true once the lab is running. On failure, everything is stopped, and the state says which step failed. */
   async bringUp(): Promise<boolean> {
     const { store, plan, journal } = this.context;
     const hasProfile = existsSync(labFiles.pendingProfile(plan.dir));
@@ -151,13 +149,13 @@ export class RunningLab {
     return false;
   }
 
-  /** Cancels the start at the next opportunity in the current step. */
+  /** Cancels startup at the next opportunity in the current step. */
   cancel(): void {
     this.isCancelled = true;
     this.context.supervisor.killAll();
   }
 
-  /** Stops the members in reverse order of their start, then everything else. Nothing keeps running. */
+  /** Stops the members in reverse startup order, then everything else. Nothing is left running. */
   async end(): Promise<void> {
     const { supervisor, guard, journal, plan } = this.context;
     clearInterval(this.folderTimer);
@@ -253,8 +251,8 @@ export class RunningLab {
   }
 
   /**
-   * Restarts the running members one by one, so that the cluster keeps working. While their values differ, the largest
-   * one counts (rule D6).
+   * Restarts the running members one by one, so that the cluster keeps working. While their redundancy settings differ,
+   * the highest one applies (rule D6).
    */
   async setRedundancy(redundancy: number): Promise<Result<void, LabError>> {
     const plan: Plan = { ...this.context.plan, redundancy };
@@ -280,8 +278,8 @@ export class RunningLab {
   }
 
   /**
-   * Changes which alerts go to the inbox, both now and after each restart. The lab tells the members itself, so they
-   * know before they receive the first copied definition.
+   * Changes which alerts go to the inbox, both now and after each restart. The lab notifies the members directly, so
+   * the change applies before they receive the first copied definition.
    */
   async redirectAlerts(part: Partial<Pick<Plan, 'keepsAlerts' | 'catchesAlerts'>>): Promise<Result<void, LabError>> {
     const plan: Plan = { ...this.context.plan, ...part };
@@ -365,7 +363,7 @@ export class RunningLab {
     return formed.ok ? ok(clusterIdOf(this.context.store.state.members) ?? '') : formed;
   }
 
-  /** Runs one step of the start. `process` names the process whose log explains a failure. */
+  /** Runs one startup step. `process` names the process whose log explains a failure. */
   private async step(
     id: string,
     work: () => Promise<Result<string, string>>,
@@ -434,8 +432,8 @@ export class RunningLab {
   }
 
   /**
-   * Reports that the lab's folder was deleted. Members keep running without their files, so nothing else would report
-   * this.
+   * Checks whether the lab's folder was deleted, and reports it. Members keep running without their files, so the
+   * deletion would otherwise go undetected.
    */
   private lookAtFolder(): void {
     const { plan, store } = this.context;

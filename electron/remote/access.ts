@@ -1,4 +1,4 @@
-/** How requests reach a member and log in there: certificates, credentials, and the route through a tunnel. */
+/** How requests reach a member and authenticate: certificates, credentials, and the route through a tunnel. */
 import { Agent as HttpAgent } from 'node:http';
 import { Agent as HttpsAgent } from 'node:https';
 import type { Access } from '../clusters/http-call.ts';
@@ -16,8 +16,8 @@ export function accessTo(
   secrets: ConnectionSecrets,
   detour: Detour,
 ): Required<Access> {
-  // The agent's options take precedence over those of each request, so the detour replaces the address. TLS still
-  // checks the member's own name.
+  // The agent's options take precedence over each request's, so connections go to the address in `detour`. TLS still
+  // verifies the member's own host name.
   const options = { keepAlive: true, maxSockets: 8, ...detour };
   const agent = url.startsWith('https:')
     ? new HttpsAgent({ ...options, ...tlsOptions({ ...settings, clientKey: secrets.clientKey }) })

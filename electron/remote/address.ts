@@ -10,7 +10,7 @@ export interface Address {
 
 const defaultPort = '9092';
 
-/** The error never repeats the text, because it may contain a password. */
+/** The error never echoes the input, because it may contain a password. */
 export function readAddress(text: string): Result<Address, string> {
   const trimmed = text
     .trim()

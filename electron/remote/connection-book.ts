@@ -1,4 +1,4 @@
-/** The saved connections. Their secrets are in the key store, under the name of the connection. */
+/** The saved connections. Their secrets are in the key store, keyed by connection name. */
 import { mkdir, readFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { z } from 'zod';
@@ -14,7 +14,7 @@ export class ConnectionBook {
   private readonly file: string;
   private readonly secrets: SecretStore;
   private connections: readonly ConnectionSettings[];
-  /** What is wrong with the file, or null. A broken file is treated as empty and never overwritten. */
+  /** Why the file is invalid, or null. An invalid file is treated as empty and never overwritten. */
   readonly trouble: string | null;
 
   private constructor(file: string, secrets: SecretStore, read: Result<readonly ConnectionSettings[], string>) {
@@ -51,8 +51,8 @@ export class ConnectionBook {
   }
 
   /**
-   * Adds a connection, or replaces the one named `before`. If the name changes, the secrets are kept under the new
-   * name.
+   * Adds a connection, or replaces the one whose name is passed as `before`. If the name changes, the secrets are kept
+   * under the new name.
    */
   async save(
     settings: ConnectionSettings,
@@ -79,8 +79,8 @@ export class ConnectionBook {
   }
 
   /**
-   * Returns the text of a file that can be shared. It never contains secrets, and notifications are off, because each
-   * user decides about them.
+   * Returns the contents of a shareable file. It never contains secrets, and notifications are off, because they are a
+   * per-user preference.
    */
   export(names: readonly string[]): string {
     const chosen = this.connections.filter(({ name }) => names.includes(name));

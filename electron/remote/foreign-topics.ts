@@ -1,6 +1,6 @@
 /**
- * The topics of members without cluster routes, such as original Kapacitors. Each of them has its own topics, which
- * have no owners. So the list merges the topics of all members, and shows the worst level of each topic.
+ * Topics on members without cluster routes, such as original Kapacitors. Each such member has its own topics, which
+ * have no owners. The list therefore merges all members' topics, and shows the worst level for each.
  */
 import { z } from 'zod';
 import { levelOf } from '../clusters/alert-log.ts';
@@ -14,7 +14,7 @@ const levels: readonly LevelName[] = ['OK', 'INFO', 'WARNING', 'CRITICAL'];
 export class ForeignTopics {
   private readonly levelsOf = new Map<string, ReadonlyMap<string, LevelName>>();
 
-  /** Reads the topics of one member. If it does not answer, its last list is kept. */
+  /** Reads one member's topics. If the member does not respond, its last list is kept. */
   async read(name: string, client: MemberClient): Promise<void> {
     const answer = await client.request('/alerts/topics', { timeoutMs: 2_000 });
     const json = answer.ok ? jsonOf(answer.value) : answer;

@@ -1,6 +1,6 @@
 /** Short names for members that are known by their addresses. */
 
-/** `kapacitor-1` for `kapacitor-1.eu.example.com`, unless another member has that name already. */
+/** Shortens `kapacitor-1.eu.example.com` to `kapacitor-1`, unless another member already has that name. */
 export function nameFor(url: string, taken: readonly string[]): string {
   const { hostname, host } = new URL(url);
   const isAddress = /^[\d.]+$|^\[/.test(hostname);

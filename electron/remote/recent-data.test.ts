@@ -9,7 +9,7 @@ let server: Server;
 let options: Record<string, unknown>;
 let statements: string[];
 
-/** Answers like a member, and like an InfluxDB on the same host. */
+/** Acts as both a member and an InfluxDB server on the same host. */
 beforeEach(async () => {
   statements = [];
   server = createServer((request, response) => {

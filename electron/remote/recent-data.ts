@@ -1,14 +1,11 @@
-/**
- * The points that InfluxDB has recently sent to the members of a cluster that runs elsewhere. The database is only
- * read.
- */
+/** The points that InfluxDB has recently sent to a remote cluster's members. Database access is read-only. */
 import { err, type Result } from '../../member/base/result.ts';
 import type { RecentWrite } from '../contract/requests.ts';
 import { recentInInflux } from '../lab/data/influx-recent.ts';
 import { readSections } from '../lab/import/overrides.ts';
 import type { KapacitorApi } from '../lab/import/kapacitor-api.ts';
 
-/** The member says where its InfluxDB is, but not how to log in there. */
+/** The member reports its InfluxDB address, but not the credentials. */
 export async function recentElsewhere(api: KapacitorApi, seconds: number): Promise<Result<RecentWrite[], string>> {
   const answer = await api.call('GET', '/config');
   if (!answer.ok) return answer;

@@ -1,7 +1,7 @@
 /**
- * A cluster that runs elsewhere, reached through its members' addresses. One address is enough if that member can list
- * the others. If a member does not respond, its last values are kept, a probe finds the reason, and the member is
- * retried less and less often. Sends only GET requests.
+ * A remote cluster, reached through its members' addresses. One address is enough if that member can list the others.
+ * If a member does not respond, its last values are kept, a probe determines the cause, and the member is retried with
+ * backoff. Sends only GET requests.
  */
 import type { ClusterView } from '../../member/api/cluster-routes.ts';
 import type { Result } from '../../member/base/result.ts';
@@ -28,8 +28,8 @@ import { vendorList } from './vendor-list.ts';
 const foreignEveryMs = 5_000;
 const [firstRetryMs, lastRetryMs] = [1_000, 30_000];
 /**
- * Used to show how long owners will wait. The actual delay is in the members' configuration, which is not read for
- * this.
+ * An assumed value, used to show how long owners will wait. The actual delay is in the members' configuration, which is
+ * not read here.
  */
 const usualDelayPerMemberMs = 10_000;
 
@@ -107,13 +107,15 @@ export class RemoteCluster {
     });
   }
 
-  /** For requests to one member's API. Null if there is no such member. */
+  /** The client for one member's API. Null if there is no such member. */
   client(name: string): MemberClient | null {
     const member = this.members.get(name);
     return member === undefined ? null : new MemberClient(member.url, member.access ?? {});
   }
 
-  /** For callers that compare or change whole members. `onChange` is called for each request other than GET. */
+  /**
+   * Gives access to the members for comparing or changing them. `onChange` is called for each request other than GET.
+   */
   reached(onChange: (name: string, change: SentChange) => void): RemoteMembers {
     const known = this.options.store.state.members;
     const running = known.filter(({ process }) => process === 'running');
@@ -198,12 +200,12 @@ export class RemoteCluster {
     this.options.logs?.open(member.name, new MemberClient(url, member.access));
   }
 
-  /** The probe succeeds, but the member list can't be read. So this member probably has none. */
+  /** The probe succeeds but the member list can't be read, so this member probably doesn't have one. */
   private async readForeign(member: Reached): Promise<void> {
     const client = new MemberClient(member.url, member.access ?? {});
     if (member.isForeign === null) {
       const answer = await client.request('/cluster', { timeoutMs: 2_000 });
-      // Don't fill its log with requests for routes that it doesn't have.
+      // Don't fill the member's log with requests for routes that it doesn't have.
       if (answer.ok && answer.value.status === 404) this.watch.close(member.name);
     }
     const [view] = await Promise.all([
@@ -247,9 +249,7 @@ export class RemoteCluster {
     member.timer = setTimeout(() => void this.tryNow(member), ms);
   }
 
-  /**
-   * Called after each attempt to read a member's list. A failed attempt is followed by a probe, which finds the reason.
-   */
+  /** Called after each attempt to read a member's list. A failed attempt triggers a probe to determine the cause. */
   private viewed(name: string, view: Result<ClusterView, string>): void {
     const member = this.members.get(name);
     if (member === undefined) return;
@@ -266,7 +266,7 @@ export class RemoteCluster {
     const { store } = this.options;
     const own = view['member-id'];
     const double = store.state.members.find((other) => other.id === own && other.name !== name);
-    // Two addresses lead to the same member, so drop the one that was found later.
+    // Two addresses point to the same member, so drop the one that was found later.
     if (double !== undefined) return this.drop(name);
     const { protocol } = new URL(url);
     // Members list each other in random order, but people and rollouts need the same order every time.

@@ -1,4 +1,4 @@
-/** Compares the members of a cluster that runs elsewhere, and changes one of them to match another one. */
+/** Compares a remote cluster's members, and changes one to match another. */
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { withOverrides } from '../../member/config/config.ts';
 import { itemName, itemsToAlign } from '../contract/alignment.ts';
@@ -18,7 +18,7 @@ export interface RemoteMembers {
   /** The members that respond. */
   readonly reached: readonly ReachedMember[];
   readonly away: readonly string[];
-  /** False for original Kapacitors. They don't know each other, and each of them has its own handlers. */
+  /** False for original Kapacitors. They are unaware of each other, and each has its own handlers. */
   readonly isCluster: boolean;
 }
 
@@ -57,12 +57,15 @@ async function contentOf({ name, api }: ReachedMember): Promise<Result<MemberCon
   const definitions = await readDefinitions(api, AbortSignal.timeout(readLimitMs));
   if (!definitions.ok) return definitions;
   const values = await valuesOf(api);
-  // The hostname to which InfluxDB sends a member's data, so each member has its own.
+  // This option is the hostname that InfluxDB sends a member's data to, so it differs for each member.
   const isOwn = (path: string): boolean => path.endsWith('.kapacitor-hostname');
   return ok({ name, definitions: definitions.value, values, isOwn });
 }
 
-/** Only the options that can be changed through the API. Null if the member does not allow that. Secrets are missing. */
+/**
+ * Only the options that can be changed through the API. Null if the member does not allow such changes. Secrets are
+ * omitted.
+ */
 export async function valuesOf(api: KapacitorApi): Promise<Readonly<Record<string, ConfigValue>> | null> {
   const answer = await api.call('GET', '/config');
   const shown = answer.ok && answer.value.body.ok ? readSections(answer.value.body.value) : null;

@@ -1,6 +1,6 @@
 /**
- * Reads the logs of a remote cluster while a page shows them. Members send only what they log from then on, so the
- * latest lines are kept for pages that are opened later.
+ * Reads a remote cluster's logs while a page shows them. Members stream only new lines, so the latest lines are kept
+ * for pages that open later.
  */
 import { LineStream } from '../clusters/line-stream.ts';
 import type { MemberClient } from '../clusters/member-client.ts';
@@ -32,7 +32,7 @@ export class RemoteLogs {
     this.sources.delete(name);
   }
 
-  /** Log lines from one member, or from all with `*`. */
+  /** Log lines from one member, or from all members with `*`. */
   follow(member: string, listener: (line: LogLine) => void): () => void {
     const wanting = (line: LogLine): void => {
       if (member === '*' || line.member === member) listener(line);

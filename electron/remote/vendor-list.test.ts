@@ -11,7 +11,7 @@ afterEach(async () => {
   for (const end of ends.splice(0)) await end();
 });
 
-/** As in the documentation of Kapacitor Enterprise 1.5. */
+/** Sample output, as shown in the Kapacitor Enterprise 1.5 documentation. */
 const documented = `State: initialized
 Cluster ID: 876ddfb4-1879-4f40-87e2-4080c04d3096
 Local Member ID: f74f3547-efaf-4e6e-8b05-fb12b19f8287
@@ -30,7 +30,10 @@ it("reads the documented output of the vendor's kapacitorctl", () => {
   expect(readMemberList('kapacitorctl: Not Found', 0)).toBeNull();
 });
 
-/** Prints the documented output if the member answers, otherwise nothing. Also tries to change something. */
+/**
+ * A fake `kapacitorctl` that prints the documented output if the member responds, and otherwise nothing. It also
+ * attempts a write request.
+ */
 const program = `#!/usr/bin/env node
 const http = require('node:http');
 const ask = (method) => new Promise((resolve) => {

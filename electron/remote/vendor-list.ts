@@ -1,7 +1,7 @@
 /**
- * Asks the vendor's `kapacitorctl` for the member list of a member without cluster routes. That program has no option
- * for a private CA, and its URL would show the password to other programs. So it gets the address of a relay on
- * loopback, with a password for this one call. The relay only passes on GET requests.
+ * Uses the vendor's `kapacitorctl` to get the member list from a member without cluster routes. That program has no
+ * option for a private CA, and its URL would expose the password to other programs. It is therefore pointed at a relay
+ * on loopback, with a password valid only for this call. The relay forwards only GET requests.
  */
 import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
@@ -46,7 +46,7 @@ export async function vendorList(client: MemberClient, program = 'kapacitorctl')
   }
 }
 
-/** Reads the documented output of `kapacitorctl member list`. Null if the text is something else. */
+/** Parses the documented output of `kapacitorctl member list`. Null if the text is in any other format. */
 export function readMemberList(text: string, at: number): ClusterView | null {
   const fact = (name: string): string => new RegExp(`^${name}: *(\\S+) *$`, 'm').exec(text)?.[1] ?? '';
   const state = fact('State');

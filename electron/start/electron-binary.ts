@@ -1,6 +1,6 @@
 /**
- * Finds Electron's binary. The npm package does not contain it, so the first start downloads it with the package's own
- * installer.
+ * Finds Electron's binary. The npm package does not contain it, so it is downloaded on first launch with the package's
+ * own installer.
  */
 import { fork } from 'node:child_process';
 import { cpSync, existsSync, mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs';
@@ -14,7 +14,8 @@ const fileInDistribution =
   { darwin: 'Electron.app/Contents/MacOS/Electron', win32: 'electron.exe' }[process.platform as string] ?? 'electron';
 
 /**
- * Returns the binary's path and downloads it if necessary. The error completes a sentence that begins with "because".
+ * Returns the path to the binary, downloading it first if necessary. The error text is a clause that the caller can
+ * append after "because".
  */
 export async function electronBinary(entry: string, output: NodeJS.WriteStream): Promise<Result<string, string>> {
   const override = process.env['ELECTRON_OVERRIDE_DIST_PATH'];
@@ -41,8 +42,8 @@ function isInstalled(folder: string): boolean {
 }
 
 /**
- * Runs the installer in a copy of its package, which replaces the original only when complete. So an installation is
- * never incomplete, and a second start at the same time does no harm. Returns the error, or null on success.
+ * Runs the installer in a copy of its package, which replaces the original only when complete. This prevents partial
+ * installs and makes concurrent launches safe. Returns the error, or null on success.
  */
 async function install(folder: string, runner: string, output: NodeJS.WriteStream): Promise<string | null> {
   let copy: string | null = null;
@@ -86,7 +87,7 @@ function runInstaller(installer: string, runner: string, output: NodeJS.WriteStr
   });
 }
 
-/** Prints what is being downloaded, then the progress: in place on a terminal, otherwise a line per quarter. */
+/** Prints what is being downloaded, then the progress: updated in place on a terminal, otherwise one line every 25%. */
 class Progress {
   private readonly output: NodeJS.WriteStream;
   private readonly version: string;

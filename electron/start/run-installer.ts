@@ -1,8 +1,8 @@
 /**
- * Runs Electron's own installer, given as the first argument, and tells the parent process how much has been
- * downloaded. By itself the installer has no time limit, and shows no progress in its first 30 s.
+ * Runs Electron's own installer, given as the first argument, and reports download progress to the parent process. On
+ * its own, the installer has no timeout and shows no progress for the first 30 s.
  *
- * The installer is in a folder made for this one run. If the parent dies, this process removes that folder.
+ * The installer is in a folder created just for this run. If the parent dies, this process removes that folder.
  */
 import { rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -17,14 +17,16 @@ export interface Arrived {
 
 const firstByteLimitMs = 5_000;
 /**
- * How long the download may pause. This is longer than the first limit, because giving up now would discard what has
- * already been downloaded.
+ * How long the download may stall. This is longer than the initial timeout, because giving up now would discard what
+ * has already been downloaded.
  */
 const pauseLimitMs = 30_000;
 
 const plainFetch = globalThis.fetch;
 
-/** Like `fetch`, but it gives up on a silent server, reports progress, and names the cause when it fails. */
+/**
+ * Like `fetch`, but times out if the server is unresponsive, reports progress, and includes the cause in its errors.
+ */
 async function watchedFetch(...[input, init]: Parameters<typeof fetch>): Promise<Response> {
   const silence = new AbortController();
   const limit = (ms: number): NodeJS.Timeout =>
@@ -59,7 +61,7 @@ async function watchedFetch(...[input, init]: Parameters<typeof fetch>): Promise
   }
 }
 
-/** If the parent has just died, sending fails. That error must not end this process before `disconnect` cleans up. */
+/** If the parent has just died, sending fails. That error must not crash this process before `disconnect` cleans up. */
 function tell(arrived: Arrived): void {
   process.send?.(arrived, () => undefined);
 }
@@ -71,7 +73,7 @@ function withCause(error: unknown): unknown {
 
 const [, here = '', installer = ''] = process.argv;
 globalThis.fetch = watchedFetch;
-// Ctrl C reaches this process too. It cleans up and ends after the parent has ended.
+// Ctrl C reaches this process too, but it waits for the parent to exit, then cleans up and exits.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => undefined);
 process.on('disconnect', () => {
   rmSync(dirname(installer), { recursive: true, force: true, maxRetries: 3 });

@@ -1,7 +1,7 @@
 /**
- * Decides which alerts of a cluster are news. Pure: it gets what the host tells a page about the cluster, and the time.
- * An alert is news when it becomes WARNING or CRITICAL, and when it gets worse. Members also send their recent past to
- * each new client. So nothing counts as news in the first seconds.
+ * Decides which of a cluster's alerts trigger a notification. Pure: its inputs are the time and the cluster state that
+ * the host sends to pages. An alert qualifies when it becomes WARNING or CRITICAL, or gets worse. Members also send
+ * their recent history to each new client, so notifications are suppressed for the first few seconds.
  */
 import type { StateNotice } from '../contract/notices.ts';
 import type { AlertRecord, LabMember, LevelName } from '../contract/state.ts';
@@ -10,12 +10,12 @@ const severity: Readonly<Record<LevelName, number>> = { OK: 0, INFO: 1, WARNING:
 const pastMs = 5_000;
 
 export class AlertNews {
-  /** The latest event of each alert. */
+  /** The latest event for each alert. */
   private readonly latest = new Map<string, { readonly at: number; readonly level: LevelName }>();
-  /** When the first member answered. */
+  /** When the first member responded. */
   private answeredAt: number | null = null;
 
-  /** Returns the alerts that are news, worst first. */
+  /** Returns the alerts that should trigger a notification, worst first. */
   take(notice: StateNotice, now: number): readonly AlertRecord[] {
     const { members, alerts } = partsOf(notice);
     if (members.some(({ process }) => process === 'running')) this.answeredAt ??= now;
@@ -46,7 +46,7 @@ function partsOf(notice: StateNotice): {
   };
 }
 
-/** What a notification says. Several alerts that arrive together share one. */
+/** The notification text. Alerts that arrive together share one notification. */
 export function newsText(cluster: string, alerts: readonly AlertRecord[]): { title: string; body: string } {
   const [worst] = alerts;
   const others = alerts.length - 1;

@@ -1,4 +1,4 @@
-/** Serves the page from `lab://app/`, our own privileged scheme. It contains only the files of the built page. */
+/** Serves the page from `lab://app/`, our own privileged scheme. It exposes only the page's build output. */
 import { readFile } from 'node:fs/promises';
 import { protocol } from 'electron';
 import { contentSecurityPolicy, contentType, fileInside } from '../host/browser-server.ts';

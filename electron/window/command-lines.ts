@@ -1,6 +1,6 @@
 /**
- * Installs the command-line programs in a folder on the user's PATH, and removes them again. Only files that Kapacitor
- * Lab has created are ever replaced or removed.
+ * Installs and uninstalls the command-line programs in a folder on the user's PATH. Only files that Kapacitor Lab
+ * created are ever replaced or removed.
  */
 import { existsSync } from 'node:fs';
 import { lstat, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
@@ -9,7 +9,7 @@ import { delimiter, join } from 'node:path';
 import { writeWhole } from '../lab/folder/lab-files.ts';
 import { isLauncher, type Launcher } from '../lab/processes/launchers.ts';
 
-/** Every system has this folder on the PATH of its users, except macOS. */
+/** This folder is on the user's PATH on every system except macOS. */
 export function commandFolder(environment = process.env): string {
   return process.platform === 'win32'
     ? join(environment['LOCALAPPDATA'] ?? join(homedir(), 'AppData/Local'), 'Microsoft/WindowsApps')
@@ -63,7 +63,7 @@ async function install(file: string, text: string): Promise<boolean> {
   );
 }
 
-/** A symbolic link is never ours, wherever it leads. */
+/** A symbolic link is never ours, no matter where it points. */
 async function isOurs(file: string): Promise<boolean> {
   const isFile = await lstat(file).then(
     (found) => found.isFile(),

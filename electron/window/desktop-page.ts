@@ -7,10 +7,13 @@ import { readActions, type DesktopAction } from '../contract/desktop.ts';
 import { isOurPage } from './wire-ipc.ts';
 
 export class DesktopPage {
-  /** The page that has sent actions. It can open places a little later, once it knows all labs. */
+  /**
+   * The page that has registered its actions. It is not ready to navigate until it has also received the full list of
+   * labs.
+   */
   private page: WebContents | null = null;
   private canOpen = false;
-  /** Sent when the page can open places. A later place replaces it. */
+  /** The pending navigation target, sent once the page is ready. Only the most recent one is kept. */
   private waiting: Place | null = null;
 
   constructor(onActions: (actions: readonly DesktopAction[]) => void) {

@@ -1,4 +1,4 @@
-/** What the desktop app remembers itself. The page's own settings are in another file. */
+/** Settings stored by the desktop app itself. The page's settings are in a separate file. */
 import { mkdir, readFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { z } from 'zod';
@@ -6,7 +6,7 @@ import { errorText } from '../../member/base/error-text.ts';
 import { writeWhole } from '../lab/folder/lab-files.ts';
 import { placementSchema } from './window-placement.ts';
 
-/** A damaged part is ignored and does not affect the others. */
+/** A corrupt setting is ignored and does not affect the others. */
 const settingsSchema = z.object({
   placement: placementSchema.nullable().catch(null),
   /** Labs keep running when the window is closed. */

@@ -1,6 +1,6 @@
 /**
- * Everything around the page that only a desktop app has: its window, the menu, links, notifications, and the icon for
- * labs that run without a window.
+ * The desktop-only features around the page: the window, the menu, links, notifications, and the tray icon for labs
+ * that run without a window.
  */
 import { app, type BrowserWindow, dialog, Menu, Notification } from 'electron';
 import { join } from 'node:path';
@@ -103,14 +103,14 @@ export class Desktop {
     return settings.value.runsInBackground ? host.runningLabs : [];
   }
 
-  /** Without a window, the app ends when its last lab has stopped. */
+  /** If no window is open, the app quits when its last lab stops. */
   private followLabs(): void {
     if (this.window === null) this.closed();
   }
 
   private notify(text: { readonly title: string; readonly body: string }, cluster: string, alert: string): void {
     const notification = new Notification(text);
-    // Without a reference to it, a notification is garbage-collected, and clicking it has no effect.
+    // Keep a reference, or the notification is garbage-collected and clicking it does nothing.
     this.notifications.add(notification);
     notification.once('close', () => this.notifications.delete(notification));
     notification.once('click', () => this.open({ cluster, alert, at: null, screen: null, member: null }));
@@ -153,7 +153,7 @@ export class Desktop {
   }
 }
 
-/** The link on a command line, or null. The system puts it there when the user opens a link. */
+/** The link in the command-line arguments, or null. The OS passes it there when the user opens a link. */
 export function linkAsked(words: readonly string[]): string | null {
   return words.find((word) => word.startsWith(linkScheme)) ?? null;
 }

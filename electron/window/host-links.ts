@@ -18,7 +18,7 @@ export function hostLinks(wire: WireServer): SocketBridge {
     return socket;
   };
   const links = socketBridge({ open, later: (run, ms) => setTimeout(run, ms) });
-  // The state then arrives at most once a second.
+  // Limits state updates to one per second.
   links.setVisible(false);
   return links;
 }

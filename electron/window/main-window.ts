@@ -46,7 +46,7 @@ function openWindow(preload: string, url: string, options: Options): BrowserWind
   window.webContents.on('will-navigate', (event) => {
     if (!event.url.startsWith(pageUrl)) event.preventDefault();
   });
-  // The page may only copy text. Electron grants every permission that no handler refuses.
+  // The page may only copy text. Electron grants every permission unless a handler denies it.
   const isAllowed = (permission: string): boolean => permission === 'clipboard-sanitized-write';
   const { session } = window.webContents;
   session.setPermissionRequestHandler((_page, permission, answer) => answer(isAllowed(permission)));

@@ -1,6 +1,6 @@
 /**
- * The application menu. Its actions are those of the command palette, which the page sends. Pure: the template is data,
- * and `on` has the functions that its entries call.
+ * The application menu, built from the command palette actions that the page sends. Pure: the template is data, and the
+ * `on` argument holds the menu items' callbacks.
  */
 import type { MenuItemConstructorOptions } from 'electron';
 import type { DesktopAction } from '../contract/desktop.ts';
@@ -22,8 +22,8 @@ export interface MenuHandlers {
 }
 
 /**
- * Where each group of the palette appears. Groups that follow the selection or change every second are missing here,
- * and appear only in the palette. Each group in `below` gets its own submenu.
+ * Which menu each palette group appears in. Groups that depend on the selection or change every second appear only in
+ * the palette. Each group in a menu's `below` list gets its own submenu.
  */
 const menus = [
   { label: 'Lab', groups: ['Lab'], below: ['Members', 'Faults', 'Scenarios'] },
@@ -97,7 +97,7 @@ function entriesOf(actions: readonly DesktopAction[], group: string, on: MenuHan
   const entries = all.slice(0, longestMenu).map(({ id, title, keys }): MenuItemConstructorOptions => ({
     label: title.replaceAll('&', '&&'),
     ...(keys === null || editKeys.includes(keys) ? {} : { accelerator: acceleratorOf(keys) }),
-    // The page handles its keys itself. On macOS, the menu gets only the keys that the page has ignored.
+    // The page handles its own shortcuts. On macOS, the menu gets only the keystrokes that the page ignored.
     registerAccelerator: false,
     click: () => on.run(id),
   }));

@@ -1,4 +1,4 @@
-/** The icon in the system's notification area. It is there while labs run without a window. */
+/** The system tray icon, shown while labs run without a window. */
 import { readFileSync } from 'node:fs';
 import { Menu, nativeImage, Tray } from 'electron';
 
@@ -13,20 +13,20 @@ export class TrayIcon {
   private readonly on: TrayHandlers;
   private tray: Tray | null = null;
 
-  /** The file has an image of 32 × 32 pixels. */
+  /** The file contains a 32 × 32 pixel image. */
   constructor(file: string, on: TrayHandlers) {
     this.file = file;
     this.on = on;
   }
 
-  /** Without labs, there is no icon. */
+  /** No icon is shown if there are no labs. */
   show(labs: readonly string[]): void {
     if (labs.length === 0) {
       this.tray?.destroy();
       this.tray = null;
       return;
     }
-    // The menu bar of macOS has room for 16 points, which are 32 pixels on most of its screens.
+    // The macOS menu bar has room for 16 points, which is 32 pixels on most Mac screens.
     const scaleFactor = process.platform === 'darwin' ? 2 : 1;
     this.tray ??= new Tray(nativeImage.createFromBuffer(readFileSync(this.file), { scaleFactor }));
     this.tray.setToolTip(`Kapacitor Lab: ${labs.join(', ')}`);

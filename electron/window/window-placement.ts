@@ -1,4 +1,4 @@
-/** Where the window opens. Pure: it gets the saved placement and the screens that are connected now. */
+/** Decides where the window opens. Pure: its inputs are the saved placement and the currently connected screens. */
 import { z } from 'zod';
 
 const rectangle = z.object({ x: z.number(), y: z.number(), width: z.number(), height: z.number() });
@@ -22,8 +22,8 @@ const firstWindow = { width: 1440, height: 900 };
 const grip = { width: 120, height: 40 };
 
 /**
- * `workAreas` are the parts of the screens that the system's bars leave free. If the saved position is on none of them,
- * the window keeps its size and opens in the centre of the main screen.
+ * `workAreas` are the screen areas not covered by system bars. If the saved position is outside all of them, the window
+ * keeps its size and opens in the centre of the main screen.
  */
 export function openingBounds(saved: Placement | null, workAreas: readonly Rectangle[]): OpeningBounds {
   if (saved === null) return firstWindow;

@@ -22,11 +22,11 @@ function connect(wire: WireServer, page: WebContents, connections: Map<number, W
   };
   const connection = wire.connect(send, () => {
     end();
-    // The page reconnects by itself.
+    // The page reconnects automatically.
     if (!page.isDestroyed()) page.send('lab:lost');
   });
   connections.set(id, connection);
-  // A reloaded page begins a new connection with new subscriptions.
+  // A reloaded page opens a new connection with new subscriptions.
   const leave = (details: { isMainFrame: boolean; isSameDocument: boolean }): void => {
     if (details.isMainFrame && !details.isSameDocument) end();
   };

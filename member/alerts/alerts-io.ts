@@ -109,7 +109,7 @@ export type AlertsEvent =
    * restores a group.
    */
   | { readonly kind: 'update-event'; readonly topic: string; readonly event: string; readonly state: EventState }
-  /** The shell noticed that the event loop was blocked. The core also detects this independently. */
+  /** The shell detected that the event loop was blocked. The core also detects stalls independently. */
   | { readonly kind: 'stall'; readonly stalledMs: Millis }
   /** The member is about to stop (see `stopping.ts`). This can't be undone. */
   | { readonly kind: 'stopping' }

@@ -21,7 +21,7 @@ export function wait(context: HandlingContext, pending: Pending, waitMs: Millis)
   const { state, out } = context;
   pending.phase = 'waiting';
   wakePending(state, pending, state.nowMs + waitMs);
-  // Reported only once, even if other owners work on an event for a long time.
+  // Report the wait only once, even if other owners work on the event for a long time.
   if (!pending.hasYielded)
     out.observe({ kind: 'owner-waiting', ...eventRef(pending.key, pending.publication), rank: pending.rank, waitMs });
 }

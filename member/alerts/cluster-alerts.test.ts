@@ -23,7 +23,7 @@ function joined(topic: string): Bench {
   return bench;
 }
 
-/** A copy that C sends, as A receives it. */
+/** Builds an event copy sent from member C to member A. */
 function copyOf(
   bench: Bench,
   given: Publication,

@@ -92,8 +92,9 @@ function staleOutcome(state: AlertsState, topic: Topic, pending: Pending): 'late
 }
 
 /**
- * Whether another level may have been sent since `last`: by an owner that did not respond, or for an event that is
- * still pending here. If so, the event is sent, because a duplicate delivery is better than a missed one.
+ * Whether a different level may have been sent since the last known state (`last`), either by an owner that did not
+ * respond or for an event that is still pending here. If so, the event is sent, because a duplicate delivery is better
+ * than a missed one.
  */
 function mayHaveChanged(state: AlertsState, pending: Pending, last: Register): boolean {
   for (const id of pending.unanswered) if (!isConfirmedSince(last, state.peers.get(id))) return true;
@@ -192,8 +193,8 @@ export function widenCompletion(context: HandlingContext, completion: Completion
   const added = owners.filter((id) => !completion.owners.includes(id));
   const wider = added.length === 0 ? completion : { ...completion, owners: [...completion.owners, ...added].sort() };
   state.completed.set(completion.key, wider);
-  // Written again even if nothing has changed. The acknowledgement waits for this write, and therefore also for the
-  // first one, which may not be on disk yet.
+  // Write the row again even if it is unchanged. The acknowledgement waits for this write, and therefore also for the
+  // original write, which may not be on disk yet.
   out.write('alert-completed', completion.key, wider);
   for (const id of added) {
     const peer = state.peers.get(id);

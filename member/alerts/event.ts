@@ -74,7 +74,7 @@ export type Matcher = (context: MatchContext) => Result<boolean, string>;
 
 /** What the core does when this handler gets an event. */
 export type HandlerEffect =
-  /** The executor sends it. An `attempted` input reports the result. */
+  /** The executor sends the event. An `attempted` input reports the result. */
   | { readonly kind: 'send' }
   /** Forwards the event to other topics. */
   | { readonly kind: 'publish'; readonly topics: readonly string[] }

@@ -51,7 +51,7 @@ function placesOf({ topics, closedInline }: AlertsState): readonly Place[] {
   ];
 }
 
-/** States with the lowest values are evicted first. */
+/** The sort key for eviction. States with the lowest keys are evicted first. */
 function ageOf({ level, updatedWallMs }: Register): number {
   return level === 'OK' ? updatedWallMs - Number.MAX_SAFE_INTEGER : updatedWallMs;
 }

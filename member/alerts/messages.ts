@@ -89,12 +89,12 @@ export type TopicDeletion = {
 };
 
 /**
- * Hashes of the sender's data for a range of topics, from `after` up to `upTo`. The response contains the differences.
- * `resume` continues a response that was too long for one message.
+ * Hashes of the sender's data for the topic range bounded by `after` and `upTo`. The response contains the differences.
+ * The `resume` field continues a response that was too long for one message.
  */
 export type SyncRequest = {
   readonly kind: 'sync';
-  /** The range begins after this topic. Null means the first topic. */
+  /** The range begins after this topic. If null, it begins with the first topic. */
   readonly after: string | null;
   /** The range ends with this topic. Null means the last topic. */
   readonly upTo: string | null;

@@ -30,8 +30,8 @@ export function receiveCopy(context: HandlingContext, copy: ReceivedCopy, from: 
   if (held !== undefined) {
     out.observe({ kind: 'duplicate-dropped', ...eventRef(key, publication), from, reason: 'same-event' });
     for (const id of copy.owners) held.union.add(id);
-    // Written again even if nothing has changed. The acknowledgement waits for this write, and therefore also for the
-    // first one, which may not be on disk yet.
+    // Write the row again even if it is unchanged. The acknowledgement waits for this write, and therefore also for the
+    // original write, which may not be on disk yet.
     persistPending(out, held);
     return true;
   }

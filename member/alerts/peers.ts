@@ -62,7 +62,7 @@ function mayPublish({ publications, publicationCalls, silence }: Peer): boolean 
   return publications.length > 0 && publicationCalls < (silence === null ? callLimit : 1);
 }
 
-/** When queued entries can next be sent. `never` if nothing is queued. */
+/** When queued entries can next be sent. Returns `never` if nothing is queued. */
 export function peersDeadlineMs(state: AlertsState): Millis {
   let next = Number.POSITIVE_INFINITY;
   for (const peer of state.peers.values()) {
@@ -244,8 +244,8 @@ export function isReachable({ view, nowMs }: AlertsState, { silence, goneMs }: P
 }
 
 /**
- * Whether the member was declared dead or has stopped, and has not called since. It handles no events, so no owner
- * waits for it (rule D18).
+ * Whether the peer was declared dead or has stopped, and has sent no request since. Such a peer handles no events, so
+ * no owner waits for it (rule D18).
  */
 export function isDead(state: AlertsState, peer: Peer): boolean {
   return isGone(state.view.members.find(({ id }) => id === peer.id)?.status) && !isReachable(state, peer);
@@ -256,8 +256,8 @@ export function isGone(status: MemberStatus | undefined): boolean {
 }
 
 /**
- * Call this when a peer calls or responds. Returns true if this member was cut off until now, meaning it had not heard
- * from any peer for `delayPerMemberMs`. In that case its view of the others is stale.
+ * Call this when a request or response arrives from a peer. Returns true if this member was cut off until now, meaning
+ * it had not heard from any peer for `delayPerMemberMs`. In that case its view of the others is stale.
  */
 export function hear(state: AlertsState, peer: Peer): boolean {
   const peers = [...state.peers.values()];

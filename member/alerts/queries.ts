@@ -27,7 +27,7 @@ export function topic(state: AlertsState, id: string): TopicSummary | undefined 
 
 /**
  * Topics at or above the given level whose ID matches a shell pattern, sorted by ID. An empty pattern matches all
- * topics. Errors are worded as in 1.5.4.
+ * topics. Error messages match those in 1.5.4.
  */
 export function topics(
   state: AlertsState,
@@ -121,7 +121,8 @@ export interface Backlog {
   /** Events that are waiting for this member's handlers, and events from its tasks that no owner has received yet. */
   readonly undelivered: number;
   /**
-   * True if everything has been delivered and the other owners know that. Until they know, they may deliver it again.
+   * True if all events have been delivered and the other owners have been notified. Until then, those owners may
+   * deliver the events again.
    */
   readonly isDone: boolean;
 }

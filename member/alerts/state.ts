@@ -51,7 +51,7 @@ export interface AlertsState {
    */
   readonly disclaimed: Map<string, Millis>;
   readonly completed: Map<string, Completion>;
-  /** Events that were completed up to this time have been forgotten, because there were too many. */
+  /** Events completed up to this time have been evicted, because there were too many to keep. */
   completedSinceWallMs: number;
   /** Hashes of completed keys by topic and minute, for sync. */
   readonly completedHashes: Map<string, Map<number, [number, number, number]>>;
@@ -80,7 +80,7 @@ export interface AlertsState {
   doubtUntilMs: Millis;
   /** The deadline for the next input. If it arrives much later, the event loop was blocked. */
   expectedByMs: Millis;
-  /** When any other member last called or responded. */
+  /** When a request or response last arrived from any other member. */
   heardMs: Millis;
 }
 
@@ -139,7 +139,7 @@ export interface Origin {
   readonly previousLevel: Level;
 }
 
-/** For an event that comes directly from a task. */
+/** The origin of an event that comes directly from a task. */
 export const ofTask: Origin = { trail: { ordinal: '0', via: [], cause: 'first-owner' }, previousLevel: 'OK' };
 
 export interface OutboxEntry {
@@ -249,7 +249,7 @@ export interface Peer {
   silence: { readonly sinceMs: Millis; untilMs: Millis } | null;
   /**
    * When this member learned that the peer was dead or had stopped. Null if that was before this member started, or if
-   * the peer has called since.
+   * the peer has sent a request since.
    */
   goneMs: Millis | null;
   sync: SyncRound | null;

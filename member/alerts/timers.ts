@@ -8,7 +8,7 @@ interface Entry<Task> {
 }
 
 /**
- * Named deadlines, sorted by time and then by the order in which they were set. Setting a name again moves its
+ * Named deadlines, sorted by time and then by the order in which they were set. Reusing a name reschedules its
  * deadline. The old heap entry is skipped when it reaches the top.
  */
 export class Timers<Task> {

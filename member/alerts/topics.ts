@@ -48,7 +48,7 @@ export function uncount(topic: Topic, register: Register): void {
   topic.hash = null;
 }
 
-/** Drops registers of other groups whose event ID is no longer in the topic. */
+/** Drops the registers in `otherGroups` whose event ID is no longer in the topic. */
 export function dropOtherGroups(topic: Topic, out: Outgoing | null): void {
   for (const [row, { event }] of topic.otherGroups) {
     if (topic.events.has(event)) continue;
@@ -58,7 +58,7 @@ export function dropOtherGroups(topic: Topic, out: Outgoing | null): void {
 }
 
 function index(level: Level): 0 | 1 | 2 | 3 {
-  // `levelRank` returns only these numbers.
+  // The cast is safe because `levelRank` returns only 0 to 3.
   return levelRank(level) as 0 | 1 | 2 | 3;
 }
 
@@ -149,7 +149,7 @@ export function persistRegister(
   out.write(topic.isInline ? 'alert-inline' : 'alert-registers', rowKey(topic, event), row);
 }
 
-/** The data that identifies an event ID when asking for its last level. */
+/** The topic, event ID and group that identify an event when asking for its last level. */
 export function askedEvent(publication: Publication): AskedEvent {
   return { topic: publication.topic, event: publication.event, group: groupOf(publication) };
 }

@@ -13,7 +13,7 @@ export function toWireValue(value: DataValue): JsonValue {
   return value;
 }
 
-/** Undefined if `toWireValue` could not have created the value. */
+/** The inverse of `toWireValue`. Returns undefined for a value that `toWireValue` could not have produced. */
 export function fromWireValue(value: unknown): DataValue | undefined {
   if (value === null || typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean')
     return value;

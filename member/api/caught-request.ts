@@ -1,7 +1,6 @@
 /**
- * What a member posts to a lab's inbox in place of a request that a handler would have sent elsewhere. The body of the
- * post is the event as JSON, with this object in its property `caught`. Secrets are masked before the post leaves the
- * member.
+ * Describes a handler request that a member redirected to a lab's inbox. The member posts the event as JSON, with this
+ * object in the `caught` property. Secrets are masked before the post leaves the member.
  */
 import { z } from 'zod';
 

@@ -12,7 +12,7 @@ export function byteOrder(a: string, b: string): number {
   return a.length - b.length;
 }
 
-/** Code units of characters beyond U+FFFF, which sort after all others. */
+/** Whether a code unit is part of a character beyond U+FFFF. Such characters sort after all others. */
 function isSurrogate(unit: number): boolean {
   return unit >= 0xd800 && unit <= 0xdfff;
 }

@@ -24,7 +24,10 @@ const root = 0;
  * caller.
  */
 const unmappedUser = 65_534;
-/** ESTABLISHED, and the states in which the caller has finished sending and is waiting for the response. */
+/**
+ * The TCP states that count as connected: ESTABLISHED, and those in which the caller has finished sending and is
+ * waiting for the response.
+ */
 const connectedStates: ReadonlySet<string> = new Set(['01', '04', '05', '08']);
 /** Maximum length of a line in the kernel's list of connections. */
 const lineLength = 160;
@@ -73,7 +76,9 @@ function isIpv4(address: string): boolean {
   return ipv4.test(address);
 }
 
-/** 16 bytes as the kernel prints them: four words in this computer's byte order. IPv4 addresses are mapped to IPv6. */
+/**
+ * Formats a 16-byte address as the kernel prints it: four words in host byte order. IPv4 addresses are mapped to IPv6.
+ */
 function hexAddress(address: string): string {
   const bytes = new Uint8Array(16);
   const parts = ipv4.exec(address);

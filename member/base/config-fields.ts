@@ -18,8 +18,8 @@ export interface Field<T> {
   readonly help: string;
   readonly default: T;
   /**
-   * Checks a value that has the right type, see `Check`. This is a method, so that fields of all types can be stored in
-   * one table.
+   * Validates a value that already has the right type (see `Check`). Declared as a method so that fields of all types
+   * can be stored in one table.
    */
   check(value: T): string | null;
   /** The values to offer in editors. Empty if there are too many, or if they are just true and false. */
@@ -30,7 +30,7 @@ export interface Field<T> {
   readonly needed: boolean;
   /** In the file's list elements, a zero or empty value is replaced with the option's default, as in 1.5.4. */
   readonly zeroIsDefault: boolean;
-  /** The keys of a table with fixed keys. */
+  /** The allowed keys, if the option is a table with a fixed set of keys. */
   readonly keys: readonly string[];
   /** The API prints an empty string as `null`, as 1.5.4 does. */
   readonly emptyIsNull: boolean;
@@ -85,7 +85,7 @@ function field<T>(kind: FieldKind, help: string, value: T, options: FieldOptions
 export const unsetList: readonly string[] = [];
 export const unsetMap: MapValue = {};
 
-/** The value of an option that is missing from an element without defaults. */
+/** The zero value, used for a missing option in a section element that gets no defaults. */
 export function zeroOf(kind: FieldKind): unknown {
   switch (kind) {
     case 'string':

@@ -10,7 +10,7 @@ export interface Section<F extends Fields> {
    * empty in that case.
    */
   readonly builtIn: Readonly<Record<string, string | boolean>> | null;
-  /** How elements are written in the file, see `RepeatingOptions`. */
+  /** These flags control how elements may be written in the file (see `RepeatingOptions`). */
   readonly soleIsBuiltIn: boolean;
   readonly allowsTable: boolean;
   /** The option that identifies the elements of a repeating section. */
@@ -35,7 +35,8 @@ interface RepeatingOptions extends SectionOptions {
   /** If the file has only one element, it is merged with the built-in one and the defaults. */
   readonly soleIsBuiltIn?: boolean;
   /**
-   * `[name]` is also accepted, and defines a single element. This was the syntax before the section could have several.
+   * Also accepts `[name]`, which defines a single element. That syntax dates from before the section allowed multiple
+   * elements.
    */
   readonly allowsTable?: boolean;
 }

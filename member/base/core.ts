@@ -1,6 +1,6 @@
 import type { Millis } from './deadline.ts';
 
-/** The two clocks of a process. */
+/** The current time on a process's monotonic clock and wall clock. */
 export interface Now {
   /** Monotonic: it never goes backwards. */
   readonly nowMs: Millis;

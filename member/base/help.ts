@@ -1,4 +1,4 @@
-/** Editor help for a name in the language: what it does, and an example from a script. */
+/** Editor help for a TICKscript name: a description and a usage example. */
 export type Help = readonly [text: string, example: string];
 
 export type HelpTable = Readonly<Record<string, Help>>;

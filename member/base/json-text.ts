@@ -1,6 +1,6 @@
 /** Writes strings and floats in JSON as Go does: `< > &` and the two line separators are escaped. */
 
-/** Most strings contain none of these. */
+/** Characters that may need escaping. Most strings contain none. */
 const special = /["\\<>&\u2028\u2029\ud800-\udfff]|\p{Cc}/u;
 /**
  * These characters are rare, so they are replaced one by one. Control characters from U+007F up don't need escaping.

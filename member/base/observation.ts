@@ -126,8 +126,9 @@ export type AlertObservation =
         readonly silent: readonly string[];
       })
   /**
-   * `cause` is missing or `first-owner` if the owner of rank 0 handled a new event. Any other value is a cause from
-   * rule D25 (when a second delivery is permitted). The facts are included if the member published the event to itself.
+   * `cause` is missing or `first-owner` if the rank 0 owner handled a new event. Any other value is a cause from rule
+   * D25 (when a second delivery is permitted). The `EventFacts` fields are included if the member published the event
+   * to itself.
    */
   | ({ readonly kind: 'handled' } & EventRef &
       Partial<EventFacts> & {
@@ -184,7 +185,7 @@ export type MemberStatus = 'alive' | 'suspect' | 'dead' | 'left';
 export type StampedObservation = {
   /** Counts up from 1 in each process. After a restart, it starts again at 1, and `run` is different. */
   readonly seq: number;
-  /** A random string for each process, so that readers notice a restart. */
+  /** A random string for each process, so that readers can detect a restart. */
   readonly run: string;
   /** Wall clock, milliseconds since 1970. */
   readonly at: number;

@@ -13,7 +13,7 @@ export interface Check {
 /** The format of a value in protocol buffers, which `shell/rpc/protobuf.ts` writes and reads. */
 export type Wire =
   | WirePart
-  /** Null if it is missing. */
+  /** An optional field, which is read as null if it is missing. */
   | { readonly optional: WirePart }
   | { readonly list: WirePart }
   /** The fields of each entry, see `mapEntry`. */
@@ -24,7 +24,7 @@ export type WirePart =
   | 'flag'
   | 'uint32'
   | 'double'
-  /** In the cores' messages, 64-bit integers are decimal text. */
+  /** In the cores' messages, 64-bit integers are decimal strings. */
   | 'int64'
   | 'json'
   | 'json-object'
@@ -151,7 +151,7 @@ type VariantOf<Union, Tag extends keyof Union, Kind> = Union extends unknown
     : never
   : never;
 
-/** The messages of a union. Their tag is not one of the fields. */
+/** Defines one message per variant of a union. The discriminator tag is not one of the message's fields. */
 export function messages<Union extends { readonly [Name in Tag]: string }, Tag extends string = 'kind'>(fields: {
   readonly [Kind in Union[Tag]]: MessageFields<VariantOf<Union, Tag, Kind>>;
 }): { readonly [Kind in Union[Tag]]: Check } {
@@ -178,7 +178,7 @@ export function messageOneOf(
   return written({ fields }, oneOf(kinds, tag[1]));
 }
 
-/** Selects the check by the value of the property `tag`. */
+/** Selects a check based on the discriminator property named by `tag`. */
 export function oneOf(kinds: Readonly<Record<string, Check>>, tag = 'kind'): Check {
   return (value, at) => {
     const kind = isObject(value) ? value[tag] : undefined;

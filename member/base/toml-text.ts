@@ -13,7 +13,7 @@ export interface TomlEntry {
   /** Offsets in the text, from the start of the key's name to the end of its value. */
   readonly from: number;
   readonly to: number;
-  /** Where the value starts. Equals `to` for a table. */
+  /** The offset where the value starts. For a table, it equals the end offset, `to`. */
   readonly valueFrom: number;
 }
 
@@ -29,7 +29,7 @@ const blank = /(?:\s|#[^\n]*)*/y;
 const header = new RegExp(String.raw`(\[\[?)[ \t]*(${names})[ \t]*\]\]?`, 'y');
 const key = new RegExp(String.raw`(${names})[ \t]*=[ \t]*`, 'y');
 const restOfLine = /[^\n]*/y;
-/** One part of a value. A comment can only be inside a list. */
+/** Matches one token of a TOML value. Within a value, comments can occur only inside a list. */
 const part = /"""[\s\S]*?"""|'''[\s\S]*?'''|"(?:[^"\\\n]|\\.)*"|'[^'\n]*'|#[^\n]*|[\s\S]/y;
 
 export function tomlEntries(text: string): readonly TomlEntry[] {
@@ -106,7 +106,8 @@ export function withTomlChange(text: string, { path, value }: TomlChange): strin
 }
 
 /**
- * The changes that turn the settings in `before` into those in `now`. Differences in comments and spacing are ignored.
+ * Computes the setting changes between two TOML texts, `before` and `now`. Differences in comments and spacing are
+ * ignored.
  */
 export function tomlChanges(before: string, now: string): readonly TomlChange[] {
   const byPath = (text: string): ReadonlyMap<string, TomlEntry> =>

@@ -6,7 +6,7 @@ export function decodeUtf8(bytes: Uint8Array): string {
   return decoder.decode(bytes);
 }
 
-/** For longer strings, `TextDecoder` is faster. */
+/** For strings longer than this, `TextDecoder` is faster. */
 const longestShort = 32;
 /** A reusable list of character codes for each length. */
 const scratch = Array.from({ length: longestShort + 1 }, (_, length) => new Array<number>(length).fill(0));

@@ -5,6 +5,6 @@ export const version = {
   product: '0.1.0',
   compatible: '1.5.4',
   branch: 'main',
-  /** The build inserts the commit. There is none when the program runs from source. */
+  /** The commit is injected at build time, so there is none when the program runs from source. */
   commit: typeof BUILD_COMMIT === 'string' ? BUILD_COMMIT : 'unbuilt',
 } as const;

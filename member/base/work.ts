@@ -102,9 +102,9 @@ export function timed<T>(run: () => T): T {
   return result;
 }
 
-/** Longer strings are not allowed. */
+/** The maximum allowed string length. */
 const longestText = 4 * 1024 * 1024;
-/** Shorter strings are too cheap to be worth counting. */
+/** Strings shorter than this are too cheap to be worth charging to the work budget. */
 const shortText = 1024;
 
 /** Charges the work budget for a string created by a user's expression, and returns the string. */

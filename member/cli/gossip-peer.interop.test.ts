@@ -74,7 +74,7 @@ class Peer {
     );
   }
 
-  /** Who is alive according to the events so far. */
+  /** The peers that are alive, according to the events so far. */
   alive(): ReadonlySet<string> {
     const alive = new Set<string>();
     for (const { ev, node = '' } of this.lines) {
@@ -91,8 +91,8 @@ class Peer {
 }
 
 /**
- * The other program picks a free TCP port, and exits if the UDP port with the same number is in use. In that case it is
- * restarted.
+ * The memberlist program picks a free TCP port, and exits if the UDP port with the same number is in use. In that case
+ * it is restarted.
  */
 async function startPeer(kind: 'ours' | 'theirs', name: string, flags: readonly string[] = []): Promise<Peer> {
   for (let attempt = 1; ; attempt++) {
@@ -105,8 +105,8 @@ async function startPeer(kind: 'ours' | 'theirs', name: string, flags: readonly 
 }
 
 /**
- * Starts ours-1, theirs-1, ours-2 and theirs-2. They join through the first one, which is one of theirs if `number` is
- * odd.
+ * Starts ours-1, theirs-1, ours-2 and theirs-2. They join through the first peer started, which runs the real
+ * memberlist library if `number` is odd.
  */
 async function startMixed(number: number, flags: readonly string[] = []): Promise<readonly Peer[]> {
   const kinds =

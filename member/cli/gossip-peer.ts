@@ -188,7 +188,7 @@ class GossipPeer {
         return;
       case 'status':
       case 'forgotten':
-        // The library has no such events, so they are not printed here. `-watch` prints them.
+        // memberlist has no `status` or `forgotten` events, so they are not printed here. `-watch` prints them.
         return;
     }
   }

@@ -5,6 +5,6 @@ import { fileURLToPath } from 'node:url';
 import { tuneRuntime } from '../daemon/tune-runtime.ts';
 import { runProgram } from './run-program.ts';
 
-// This must come first, because bytecode is valid only with the runtime settings under which it was created.
+// Tune the runtime first, because bytecode is valid only with the runtime settings it was created with.
 tuneRuntime();
 runProgram(join(dirname(fileURLToPath(import.meta.url)), 'kapacitord-main.js'));

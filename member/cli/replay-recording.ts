@@ -84,7 +84,7 @@ function jsonOf(before: PreviewAlert | null, after: PreviewAlert | null, change:
   return JSON.stringify({ event: 'alert', change, id: alert?.id, level: alert?.level, before: was, after: is });
 }
 
-/** `+0:40`: the time since the first point. */
+/** Formats the time since the first point, such as `+0:40`. */
 function sinceStart({ timeNs }: PreviewAlert, startNs: bigint): string {
   const seconds = (timeNs - startNs) / 1_000_000_000n;
   return `+${seconds / 60n}:${String(seconds % 60n).padStart(2, '0')}`;

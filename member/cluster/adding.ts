@@ -26,7 +26,7 @@ export interface Adding {
   member: MemberId | null;
   /** The epoch of the last invitation that was sent. */
   epoch: number;
-  /** When to resume a phase that is not waiting for a call. */
+  /** When to resume the current phase, if it is not waiting for an RPC response. */
   resumeAtMs: Millis;
   hellos: number;
   handlersSetAside: readonly string[];
@@ -169,7 +169,7 @@ export class Adder {
       return this.#error(adding, 'conflict', describeCopy(adding.address, `the member at ${record.rpc}`));
     const { departedEpoch, departedProof } = hello;
     if (record !== undefined && departedEpoch >= record.epoch) {
-      // The new member has left this cluster, but this member was not told.
+      // The member being added has previously left this cluster, but the local member was never notified.
       if (context.isProvenEnd(record.id, departedEpoch, departedProof))
         this.#keeper.remove(
           context.removal({ id: record.id, epoch: departedEpoch, by: record.id, rpc: record.rpc, isTold: true }),
@@ -179,8 +179,8 @@ export class Adder {
   }
 
   /**
-   * The new member says it is in this cluster, but this member's record of it is missing or outdated. Syncs the two
-   * members, then sends another hello.
+   * The new member claims to be in this cluster, but the local record for it is missing or outdated. Syncs with that
+   * member, then sends another hello.
    */
   #sync(adding: Adding): void {
     const context = this.#context;
@@ -345,7 +345,9 @@ export class Adder {
     );
   }
 
-  /** The response to an invitation arrived after the user's request timed out. It still counts. */
+  /**
+   * Handles an invitation response that arrived after the user's request timed out. The response still takes effect.
+   */
   #endedLate(adding: Adding, result: Result<ClusterResponse, RpcFailure>): void {
     if (!result.ok || result.value.kind !== 'invite' || adding.member === null) return;
     if (result.value.outcome.kind === 'joined') this.#keeper.complete(result.value.outcome.record);

@@ -5,7 +5,7 @@ import type { HandlerChanging } from './handler-changing.ts';
 import type { HandlerEntry } from './handler-entry.ts';
 import type { Removing } from './removing.ts';
 
-/** Why a call was made. This determines who gets its result. */
+/** Why a call was made, which determines where its result is routed. */
 export type CallPurpose =
   | { readonly kind: 'adding'; readonly adding: Adding }
   | { readonly kind: 'looking-for-namesake' }

@@ -80,7 +80,7 @@ export class ClusterContext {
     return present(this.membership.get(this.self), 'own membership record');
   }
 
-  /** Other members. */
+  /** All members except this one. */
   peers(): readonly MemberRecord[] {
     return this.membership.members().filter(({ id }) => id !== this.self);
   }
@@ -90,7 +90,7 @@ export class ClusterContext {
     return { clusterId, key, member: this.self, epoch: this.selfRecord().epoch };
   }
 
-  /** Creates a request that identifies this member. It changes nothing on either side. */
+  /** Creates a hello request that identifies this member. The request has no side effects on either member. */
   hello(): HelloRequest {
     const { identity, options } = this;
     return {
@@ -102,7 +102,10 @@ export class ClusterContext {
     };
   }
 
-  /** Can fail only before startup, in which case the member does not start. */
+  /**
+   * Encodes this member's gossip metadata. Encoding can fail only before startup, in which case the member does not
+   * start.
+   */
   metadata(): Result<Uint8Array, string> {
     const record = this.selfRecord();
     return encodeMetadata({
@@ -168,7 +171,9 @@ export class ClusterContext {
     return this.options.random;
   }
 
-  /** Adds rows to this step's transaction. It is committed before any of the step's requests and responses are sent. */
+  /**
+   * Adds rows to this step's transaction, which is committed before any of the step's requests and responses are sent.
+   */
   write(...writes: readonly StoreWrite[]): void {
     this.#writes.push(...writes);
   }

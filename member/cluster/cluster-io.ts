@@ -26,7 +26,10 @@ export interface ClusterOptions {
   readonly fullSyncIntervalMs: Millis;
   /** A secret that both the adding member and the new member must know (rule D28). Empty means none. */
   readonly joinSecret: string;
-  /** What an outsider would gain access to by adding this member. Outsiders may add it only if the result is null. */
+  /**
+   * Describes what an outsider would gain access to by adding this member to another cluster. Outsiders may add the
+   * member only if the result is null.
+   */
   readonly belongings: () => string | null;
   /** Returns a keyed hash as text. It can't be forged without the key. */
   readonly mac: (key: string, text: string) => string;
@@ -36,7 +39,9 @@ export interface ClusterOptions {
   readonly backlog: () => { readonly undelivered: number; readonly isDone: boolean };
   /** Why this member may not join a cluster, or null (rule D5). */
   readonly clusteringRefusal: string | null;
-  /** IDs imported from an original installation. Used only if the store has no identity yet (rule D1). */
+  /**
+   * IDs imported from an installation of the original Kapacitor. Used only if the store has no identity yet (rule D1).
+   */
   readonly importedIds: { readonly memberId: string; readonly clusterId: string } | null;
   /** In production this must be the system's random source, because keys are created from it. */
   readonly random: Random;
@@ -55,7 +60,7 @@ export type ClusterTable =
 
 export type HandlerChange =
   | { readonly kind: 'create'; readonly definition: HandlerDefinition }
-  /** Replaces the entire handler `topic/id`. The new one may have a different ID. */
+  /** Replaces the entire handler `topic/id`. The replacement may have a different ID. */
   | { readonly kind: 'replace'; readonly topic: string; readonly id: string; readonly definition: HandlerDefinition }
   | { readonly kind: 'delete'; readonly topic: string; readonly id: string };
 
@@ -114,7 +119,7 @@ export type ClusterOutput =
   | { readonly kind: 'persist'; readonly batch: StoreBatch }
   /** Save this data where an operator can find it (rules D9, D11). It must be on disk before the next `persist`. */
   | { readonly kind: 'set-aside'; readonly name: string; readonly content: JsonValue }
-  /** Exactly one `called` input with this number must follow before the timeout. */
+  /** The shell must respond before the timeout with exactly one `called` input that carries the same call number. */
   | {
       readonly kind: 'call';
       readonly call: number;

@@ -2,7 +2,7 @@
  * The cluster: who belongs to it, how members are added and removed (rules D8 to D12), and what all members share,
  * which is the member list and the standalone handlers.
  *
- * It guarantees that an acknowledged change is durable and reaches every member, that a removed membership never
+ * This core guarantees that an acknowledged change is durable and reaches every member, that a removed membership never
  * returns, and that two separate groups of members never keep the same cluster ID. It must not depend on sockets, gRPC,
  * disks or clocks, nor on what a handler does with an event.
  *
@@ -64,7 +64,7 @@ export interface SeenMember {
   readonly seen: StatusSeen;
 }
 
-/** The error is a log line explaining which part of the stored state or configuration prevents startup. */
+/** On failure, returns a log line explaining which part of the stored state or configuration prevents startup. */
 export function createCluster(options: ClusterOptions): Result<Cluster, string> {
   const stored = readStoredState(options.rows);
   if (!stored.ok) return stored;

@@ -1,7 +1,7 @@
 /**
- * Keeps in touch with the other members. It exchanges membership and handlers with each of them regularly and after
- * every change, and retries members that did not respond. It also calls members that gossip does not list as alive,
- * because gossip forgets a member some time after its death.
+ * Maintains contact with the other members. It exchanges membership and handlers with each of them periodically and
+ * after every change, and retries members that did not respond. It also calls members that gossip does not list as
+ * alive, because gossip eventually forgets dead members.
  */
 import { earliest, never, type Millis } from '../base/deadline.ts';
 import type { MemberId } from '../base/ids.ts';
@@ -77,7 +77,7 @@ export class Contacts {
     contact.dial.backoffMs = firstBackoffMs;
   }
 
-  /** The member is calling this one, so it may be able to respond again. */
+  /** A call has arrived from the peer, so it may be reachable again. */
   heardFrom(member: MemberId): void {
     const contact = this.#contacts.get(member);
     if (contact !== undefined && contact.sync.backoffMs > firstBackoffMs) hurry(contact.sync, this.#context.nowMs);

@@ -47,7 +47,7 @@ export class Drainer {
     if (mayOwn) this.#own(true);
   }
 
-  /** Also called when this member has left its cluster. */
+  /** Resets the draining state. Also called when this member has left its cluster. */
   clear(): void {
     this.#untilMs = never;
     this.#mayOwnAgain = false;

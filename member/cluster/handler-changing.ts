@@ -99,7 +99,7 @@ export class HandlerChanger {
     this.#changings.clear();
   }
 
-  /** Why the change can't be made, worded as in 1.5.4. Null if it can. */
+  /** Why the change can't be made, using 1.5.4's error message. Null if the change is allowed. */
   #problem(change: HandlerChange): { readonly code: 'failed' | 'not-found'; readonly message: string } | null {
     const { handlers } = this.#context;
     if (change.kind === 'delete') return null;

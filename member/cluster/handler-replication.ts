@@ -63,8 +63,8 @@ export class HandlerReplication {
     const own = this.#ownMembership();
     const collected = summary
       .filter((item) => item.isDeleted && item.acks.includes(own) && handlers.get(item.key) === undefined)
-      // After a restore from backup, this member may be missing tombstones that it never dropped. If so, it is missing
-      // all newer ones too, so `droppable` excludes them.
+      // After a restore from backup, this member may lack tombstones that it never dropped. It then lacks all newer
+      // tombstones too, so the `droppable` filter excludes the missing ones.
       .filter(handlers.droppable())
       .map(({ key }) => key);
     for (const item of summary) if (item.isDeleted) this.#acknowledgeSame(item.key, item);

@@ -87,8 +87,8 @@ export class HandlerTable {
   }
 
   /**
-   * Whether a tombstone may be dropped once all members have acknowledged it. It must be older than the ones that are
-   * always kept.
+   * Whether a tombstone may be dropped once all members have acknowledged it. The newest tombstones are always kept, so
+   * only older ones qualify.
    */
   droppable(): (tombstone: { readonly stamp: Stamp }) => boolean {
     const stamps = this.tombstones().map(({ stamp }) => stamp);

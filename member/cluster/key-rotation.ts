@@ -72,7 +72,7 @@ export class KeyRotation {
     for (const asked of this.#requests) this.#answerWhenDone(asked);
   }
 
-  /** This member has left its cluster. */
+  /** Called when this member has left its cluster. */
   abort(): void {
     this.#peers.clear();
     for (const { request } of this.#requests)
@@ -95,7 +95,7 @@ export class KeyRotation {
     if (membership.members()[0]?.id === self) this.#begin();
   }
 
-  /** The members that must catch up before this one can take its next step. */
+  /** The peers that must catch up before this member can take the next step in the key rotation. */
   #waiting(): readonly MemberId[] {
     const { identity, sendingKey } = this.#context;
     const newest = present(identity.keys.at(-1), 'a key');

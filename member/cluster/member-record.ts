@@ -37,7 +37,8 @@ export interface RemovedRecord {
   /** True once the member knows it was removed. */
   readonly isTold: boolean;
   /**
-   * Created with the key that the cluster was using at that time. Records from earlier versions have an empty proof.
+   * Proof of the removal, created with the key that the cluster was using at the time. Empty in records from earlier
+   * versions.
    */
   readonly proof: string;
 }

@@ -46,7 +46,8 @@ export class MembershipKeeper {
     }
     for (const removal of change.removed) this.#removed(removal, before.get(removal.id));
     for (const record of change.added) this.#added(record);
-    // The peer's copy of this member's profile is newer than the stored one, so this member creates an even newer one.
+    // The peer has a newer copy of this member's profile than the local store does, so this member creates a new
+    // revision to supersede it.
     if (context.selfRecord().revision !== revision) {
       this.#namesake.ask(context.selfRecord().rpc);
       context.reviseSelf(context.profile(context.selfRecord().mayOwn));
@@ -87,7 +88,7 @@ export class MembershipKeeper {
       this.#context.write(removedWrite(this.#context.membership.markTold(member)));
   }
 
-  /** Call this when a member has refused a call from this one. `callee` is null if that member is unknown. */
+  /** Call this when a peer has refused a call from this member. `callee` is null if the peer is unknown. */
   refused(callee: MemberId | null, refusal: Refusal): void {
     const context = this.#context;
     if (refusal.kind !== 'removed' && refusal.kind !== 'departed') return;

@@ -18,7 +18,7 @@ export interface MembershipChange {
   readonly told: readonly RemovedRecord[];
 }
 
-/** The weight of an epoch in the result of `ownersVersion`. A revision always adds less than this. */
+/** How much each epoch adds to `ownersVersion`. A revision always adds less than an epoch. */
 const epochWeight = 65_536;
 
 export class Membership {
@@ -65,8 +65,8 @@ export class Membership {
   }
 
   /**
-   * Members that agree on the membership get the same number. It increases with every change, including changes that
-   * come from a merge (rule D20).
+   * A version number that is equal on all members that agree on the membership. It increases with every change,
+   * including changes from a merge (rule D20).
    */
   ownersVersion(): number {
     let version = 0;

@@ -36,7 +36,7 @@ import type { VersionRange, VersionRanges } from './versions.ts';
 const memberLimit = 16_384;
 const handlerLimit = 100_000;
 const maxEpoch = 2 ** 31;
-/** There are two keys during a rotation, and a few more if several members started one. */
+/** There are two keys during a rotation, and a few more if several members each started a rotation. */
 const keyLimit = 64;
 
 const uuid = matching(isUuid, 'a UUID in lower case');
@@ -120,7 +120,7 @@ const clusterKeys = list(
   keyLimit,
 );
 
-/** The request's kind is not part of the message, because each kind has its own method. */
+/** The request's kind is not part of the message, because each kind has its own RPC method. */
 export const clusterRequests = messages<ClusterRequest>({
   hello: { member: [1, uuid], clusterId: [2, uuid], versions: [3, versions], rpc: [4, callerAddress] },
   // Version 1 sent a single key in field 3, and the join secret in field 5.

@@ -25,7 +25,7 @@ export interface HelloReply {
   readonly upMs: number;
   readonly clusterId: ClusterId;
   readonly state: ClusterState;
-  /** The member's epoch in that cluster. */
+  /** The member's epoch in its current cluster. */
   readonly epoch: number;
   /** The highest epoch that the member has ever had. The epoch in an invitation must be higher. */
   readonly lastEpoch: number;

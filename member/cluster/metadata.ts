@@ -21,7 +21,7 @@ export const metadataLimitBytes = 512;
 /** The letters "KL" and the version of this format. */
 const magic = Uint8Array.of(0x4b, 0x4c, 0x01);
 
-/** The error says what is too long, and prevents the member from starting (rule D29). */
+/** If the metadata exceeds the limit, the error says what is too long, and the member does not start (rule D29). */
 export function encodeMetadata({ clusterId, epoch, revision, profile }: Metadata): Result<Uint8Array, string> {
   const writer = new MetadataWriter();
   writer.bytes(magic);

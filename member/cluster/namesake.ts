@@ -1,8 +1,8 @@
 /**
- * Detects whether another member has this member's ID. This happens if a backup is restored on a second host while the
- * first is still running. The two members then advertise different addresses under one ID. The one that started later
- * calls the other address, gets a response, and stays out of the cluster. The other learns about the copy from that
- * call, and keeps running with a warning.
+ * Detects whether another member has this member's ID, which happens if a backup is restored on a second host while the
+ * first is still running. The two members then advertise different addresses under one ID. The member that started
+ * later calls the other address, gets a response, and stays out of the cluster. The earlier member learns about the
+ * copy from that call, and keeps running with a warning.
  */
 import type { Millis } from '../base/deadline.ts';
 import type { Result } from '../base/result.ts';
@@ -14,8 +14,8 @@ import { memberWrite } from './stored-state.ts';
 /** Long enough for a busy member to respond. If the other host is down, startup is delayed by this long. */
 const askTimeoutMs = 5_000;
 /**
- * How long a member remembers the address of another member with its ID. While both run, each learns the other's
- * address at least every 30 s and asks again.
+ * How long a member remembers the address of another member with the same ID. While both are running, each learns the
+ * other's address at least every 30 s and checks it again.
  */
 const rememberedMs = 120_000;
 /**
@@ -36,7 +36,7 @@ export class Namesake {
 
   /**
    * `formerRpc` is this member's address from its previous run. If a member with the same ID still responds there, this
-   * one is running on a copy of its data.
+   * process is running on a copy of that member's data.
    */
   start(formerRpc: string | undefined): void {
     if (formerRpc === undefined || formerRpc === this.#context.options.addresses.rpc) this.#settle();
@@ -59,7 +59,7 @@ export class Namesake {
     const isYounger = rival !== null && (rival.upMs === 0 || rival.upMs >= context.upMs);
     if (rival !== null && isYounger && this.#isStarting()) {
       this.isSettled = false;
-      // If this member is restarted, it checks this address first.
+      // Stores the duplicate member's address, so that this member checks it first after a restart.
       context.write(memberWrite({ ...context.selfRecord(), rpc: rival.rpc }));
       context.emit({ kind: 'stay-out', reason: describeStayingOut(rival.rpc) });
       return;
@@ -68,7 +68,7 @@ export class Namesake {
     if (!this.isSettled) this.#settle();
   }
 
-  /** Another member has told us its ID and address. */
+  /** Called when another member reports its ID and address. */
   met(other: Pick<HelloRequest, 'member' | 'rpc'>): void {
     const { nowMs } = this.#context;
     const { rpc } = other;

@@ -111,8 +111,8 @@ export class Newcomer {
   }
 
   /**
-   * What an outsider would gain access to by adding this member. Null if there is nothing to protect. Only then may
-   * outsiders add a member that has no join secret (rule D28).
+   * What an outsider would gain access to by adding this member to another cluster, or null if there is nothing to
+   * protect. Outsiders may add a member that has no join secret only if the result is null (rule D28).
    */
   #belongings(): string | null {
     const { options, handlers, upMs } = this.#context;
@@ -144,7 +144,8 @@ export class Newcomer {
       revision: 1,
       addedBy: request.adder,
     };
-    // Records that this member is leaving its old cluster, because a member it invited there earlier may not know.
+    // Records that this member is leaving its old cluster, because a member it previously invited to that cluster may
+    // not know about the departure.
     context.depart(context.selfRecord().epoch);
     context.setIdentity({
       memberId: context.self,

@@ -34,7 +34,7 @@ test('does not warn of a dead member, because its status says so', () => {
 
 test('does not warn of a member that has just returned from the dead and does not answer yet', () => {
   const { world, a, b } = pair();
-  // A call fails before gossip notices that b is gone.
+  // A call fails before gossip detects that member b is down.
   let isLost = false;
   world.fate = (from) => {
     isLost ||= from === a;

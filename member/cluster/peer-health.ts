@@ -109,7 +109,7 @@ export class PeerHealth {
     const record = this.#context.membership.get(member);
     if (record === undefined || !result.ok || result.value.kind !== 'probe' || result.value.wallMs === null) return;
     // The peer read its clock at some point between the request and now, which can be a long interval on a busy host.
-    // Any reading within that interval counts as a difference of 0.
+    // Any reading within that interval counts as a clock skew of 0.
     const theirs = result.value.wallMs;
     const aheadMs = Math.max(0, askedWallMs - theirs) + Math.min(0, this.#context.wallMs - theirs);
     const peer = this.#peerOf(member);

@@ -47,8 +47,8 @@ const tellTimeoutMs = 2_000;
 const firstBackoffMs = 500;
 const longestBackoffMs = 30_000;
 /**
- * Even if a different member now has the removed member's address, the removed one may still come back there. This
- * member keeps trying to notify it, but only at this long interval.
+ * The long retry interval for notifying a removed member whose address now belongs to a different member. Retries
+ * continue because the removed member may still return to that address.
  */
 const strangerBackoffMs = 600_000;
 
@@ -127,7 +127,10 @@ export class Remover {
     removing.waiting.add(member);
   }
 
-  /** Call this when a peer has this version of the membership data, or with null if the peer can't be reached now. */
+  /**
+   * Call this when a peer has received version `generation` of the membership data. Pass null if the peer is currently
+   * unreachable.
+   */
   peerDone(member: MemberId, generation: number | null): void {
     for (const removing of this.#removings) {
       if (removing.member !== member && (generation === null || generation >= removing.generation))
@@ -219,8 +222,8 @@ export class Remover {
   }
 
   /**
-   * Handles this member's own removal. Notifies the others, using the credentials of the membership that just ended.
-   * Members that are unreachable now find out when they call this one.
+   * Handles this member's own removal. Notifies the peers, using the credentials of the membership that just ended.
+   * Unreachable peers find out the next time they call this member.
    */
   #leave(removing: Removing, removal: RemovedRecord): void {
     const context = this.#context;

@@ -55,7 +55,7 @@ export interface IncomingCall<Request> {
   readonly credentials: Credentials | null;
   /** The caller has proved that it knows this member's `[rpc] join-secret`, which may be empty. */
   readonly isAdder: boolean;
-  /** The caller's host and port, for messages. */
+  /** The caller's host and port, for use in diagnostic messages. */
   readonly from: string;
 }
 

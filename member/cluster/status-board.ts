@@ -9,7 +9,7 @@ import type { GossipMember } from '../gossip/output.ts';
 export interface StatusSeen {
   readonly status: MemberStatus;
   readonly incarnation: number;
-  /** When the member got this status, by the wall clock. */
+  /** The wall-clock time at which the member entered this status. */
   readonly sinceWallMs: number;
   /** Gossip has a record of the member and contacts it automatically. */
   readonly isInGossip: boolean;

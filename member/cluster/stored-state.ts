@@ -29,7 +29,7 @@ export interface Identity {
 /** The end of this member's membership in a cluster that it has left. */
 export interface Departure {
   readonly epoch: number;
-  /** Proves to the members of that cluster that this member has left. Empty if an earlier version wrote it. */
+  /** Proves to the former cluster's members that this member has left. Empty if an earlier version wrote the record. */
   readonly proof: string;
 }
 
@@ -51,7 +51,7 @@ export interface StoredState {
   readonly handlers: readonly HandlerEntry[];
 }
 
-/** The error names the row that can't be read. The member must not start with an incomplete state. */
+/** On failure, the error identifies the unreadable row. The member must not start with incomplete state. */
 export function readStoredState(rows: (table: ClusterTable) => StoreRows): Result<StoredState, string> {
   const problems: string[] = [];
   const read = <T>(table: ClusterTable, take: (key: string, value: JsonValue) => T | undefined): T[] => {

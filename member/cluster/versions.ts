@@ -16,7 +16,7 @@ export interface VersionRanges {
 export type VersionedService = keyof VersionRanges;
 
 export const ownVersionRanges: VersionRanges = {
-  // Version 1 had no TLS.
+  // RPC protocol version 1 did not use TLS.
   rpc: { min: 2, max: 2 },
   metadata: { min: 1, max: 1 },
   store: { min: 1, max: 1 },

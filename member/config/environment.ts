@@ -95,8 +95,8 @@ function applyList(
 }
 
 /**
- * Sets strings in a table: `KAPACITOR_HTTPPOST_0_HEADERS_x`. Keys chosen by the user are written as in the file. Fixed
- * keys are in upper case.
+ * Sets string entries in a table from variables such as `KAPACITOR_HTTPPOST_0_HEADERS_x`. User-defined keys are spelled
+ * as in the file. Fixed keys are in upper case.
  */
 function applyMap(
   table: RawConfig,

@@ -29,7 +29,7 @@ export interface ExplainedConfig {
   /** Why a member would reject this file. Null if the member would start with it. */
   readonly problem: PlacedMessage | null;
   readonly warnings: readonly PlacedMessage[];
-  /** Empty if there is a problem. */
+  /** Empty if the file is rejected. */
   readonly values: ExplainedValues;
 }
 
@@ -42,7 +42,7 @@ export function explainConfig(file: string, environment: Environment): Explained
   const variables = Object.keys(environment).filter((name) => !isEmpty(environment[name]));
   const sourceOf = (path: string): ExplainedValue['source'] => {
     const variable = variableOf(path);
-    // Each list item has its own variable.
+    // Each list item has its own environment variable.
     if (variables.some((name) => name === variable || name.startsWith(`${variable}_`))) return 'environment';
     return written.has(path) ? 'file' : 'default';
   };
@@ -55,7 +55,7 @@ export type ShownSections = Readonly<Record<string, readonly Readonly<Record<str
 
 /**
  * Adds the changes made through the API. For secrets, the API shows only whether they are set, so a changed secret
- * can't be detected. An element that was added through the API gets the next number after those in the file.
+ * can't be detected. Elements added through the API are numbered after those in the file.
  */
 export function withOverrides(values: ExplainedValues, shown: ShownSections): ExplainedValues {
   const all: Record<string, ExplainedValue> = { ...values };
@@ -99,7 +99,7 @@ function shownText(field: Field<unknown>, value: WireValue | undefined): string 
 /**
  * Finds the line that a message refers to. Most messages from `loadConfig` begin with the position or the option: `line
  * 3, column 4:`, `[alert] redundancy = …`, `[[influxdb]] number 2 name = …`, `[[slack]] "ops" default: …` or `hostname
- * = …`. Messages about unknown keys name them later in the text.
+ * = …`. For an unknown key, the name appears later in the message.
  */
 function lineOf(message: string, file: string, entries: readonly TomlEntry[]): number | null {
   const [, line] = /^line (\d+), column/.exec(message) ?? [];

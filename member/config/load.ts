@@ -70,7 +70,7 @@ function parseToml(text: string): Result<RawConfig, string> {
   }
 }
 
-/** The parser counts lines and columns from 0, but people count from 1. */
+/** The parser's line and column numbers are 0-based, but users expect them to be 1-based. */
 function tomlMessage(error: unknown): string {
   if (!(error instanceof Error)) return `not valid TOML: ${String(error)}`;
   const [line, column] = [Reflect.get(error, 'line'), Reflect.get(error, 'col')].map(Number);

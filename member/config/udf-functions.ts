@@ -7,13 +7,13 @@ import type { MemberConfig } from './schema.ts';
 import { isTable } from './value.ts';
 
 export interface UdfFunction {
-  /** Empty if the function is a program. */
+  /** Empty if the UDF is a program that the member starts. */
   readonly socket: string;
   readonly program: string;
   readonly args: readonly string[];
   /** Environment variables for the program, in addition to the member's own. */
   readonly env: Readonly<Record<string, string>>;
-  /** How long the function may be unresponsive before it is considered dead. */
+  /** How long the UDF may be unresponsive before it is considered dead. */
   readonly timeoutNs: bigint;
 }
 
@@ -21,7 +21,9 @@ export const udfFunctionKeys: readonly string[] = ['prog', 'args', 'env', 'timeo
 
 const leastTimeoutNs = 1_000_000n;
 
-/** Keyed by name. The error is one line that names the key, the value and what is allowed. */
+/**
+ * The configured UDFs, keyed by name. On failure, returns a one-line error with the key, the value and what is allowed.
+ */
 export function udfFunctions({ udf }: Pick<MemberConfig, 'udf'>): Result<ReadonlyMap<string, UdfFunction>, string> {
   const functions = new Map<string, UdfFunction>();
   for (const [name, table] of Object.entries(udf.functions)) {

@@ -176,7 +176,7 @@ test("a member on a copy of a running one's data ends at every start and says wh
   cpSync(join(original.folder.dir, 'data'), join(copy.dir, 'data'), { recursive: true });
   const member = await members.start(original.folder);
   const address = member.listening.rpc;
-  // The exit status tells systemd not to restart the copy.
+  // The exit status tells systemd not to restart the duplicate member.
   const reason = new RegExp(`ended with 3:[^]*run: the member at ${address} is running and has the same member ID`);
   await expect(members.start(copy)).rejects.toThrow(reason);
   await expect(members.start(copy)).rejects.toThrow(reason);

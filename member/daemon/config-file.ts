@@ -28,7 +28,7 @@ export function readConfig(place: ConfigPlace): Result<LoadedConfig, string> {
   return loaded.ok || path === null ? loaded : err(`${path}: ${loaded.error}`);
 }
 
-/** Null means the built-in defaults, which `/dev/null` also selects. */
+/** Returns null if the built-in defaults apply. Passing `/dev/null` also selects the defaults. */
 function findConfig(place: ConfigPlace): string | null {
   const given = place.path === '' ? (place.environment['KAPACITOR_CONFIG_PATH'] ?? '') : place.path;
   if (given !== '') return given === '/dev/null' ? null : given;

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { thawFileName } from '../api/private-channel.ts';
 
-/** The lab's channel belongs to the blocked thread, so the thaw command must arrive another way. */
+/** The blocked thread can't read the lab's channel, so the thaw command must arrive another way. */
 const helper = `
 const { workerData } = require('node:worker_threads');
 const { existsSync, rmSync } = require('node:fs');

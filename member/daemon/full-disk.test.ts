@@ -1,4 +1,4 @@
-/** A member whose data folder is on a 2 MB file system. The test fills it and then frees space again. */
+/** Tests a member whose data folder is on a 2 MB file system. The test fills the disk and then frees up space. */
 import { spawn, spawnSync } from 'node:child_process';
 import { closeSync, openSync, readFileSync, rmSync, writeSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,5 +1,5 @@
 /**
- * For a store with no identity, reads the `server.id` and `cluster.id` that an original installation left in the data
+ * If the store has no identity yet, reads the `server.id` and `cluster.id` that the original Kapacitor left in the data
  * folder (rule D1).
  */
 import { readFileSync } from 'node:fs';

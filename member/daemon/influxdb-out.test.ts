@@ -21,7 +21,7 @@ beforeAll(async () => {
 });
 afterAll(() => influx.close());
 
-/** Defines a task for points in a database with the same name. */
+/** Defines a task that reads points from a database named after the task. */
 const define = (id: string, properties: string): Promise<void> => {
   const script = `stream\n    |from()\n    |influxDBOut()\n        .database('out')\n        .retentionPolicy('rp')\n${properties}`;
   return api.define({ id, script, type: 'stream', dbrps: [{ db: id, rp: 'rp' }] });

@@ -1,4 +1,4 @@
-/** `[load]` in a real member: at startup, on SIGHUP, after a restart, and with an invalid file. */
+/** Tests `[load]` on a real member: at startup, on SIGHUP, after a restart, and with an invalid file. */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';

@@ -4,7 +4,7 @@ import { runDaemon } from './main.ts';
 import { runMember, type RunningDaemon } from './run-member.ts';
 
 vi.mock('./run-member.ts', () => ({ runMember: vi.fn() }));
-// The test's own process has a channel to its test runner, which is not a lab.
+// The test process has an IPC channel to the test runner, which must not be mistaken for a lab's channel.
 vi.mock('./lab-channel.ts', () => ({
   openLabChannel: () => ({ isOpen: false, tell: vi.fn(), obey: vi.fn(), close: vi.fn() }),
 }));

@@ -73,8 +73,8 @@ async function start(options: DaemonOptions, channel: LabChannel): Promise<Resul
   }).catch((error: unknown) => err(errorStack(error)));
   if (!running.ok) return giveUp(log, running.error);
   const pidFile = options.flags.get('pidfile') ?? '';
-  // The pid file is written only after the ports are open. A second process can't open them, so it can't replace the
-  // first one's file.
+  // The pid file is written only after the ports are bound. A second process fails to bind them, so it can't overwrite
+  // the first process's pid file.
   const kept = pidFile === '' ? ok(undefined) : keepPidFile(pidFile);
   if (!kept.ok) return giveUp(log, kept.error);
   life.lead(running.value);

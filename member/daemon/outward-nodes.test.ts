@@ -1,6 +1,6 @@
 /**
- * Tests nodes with side effects outside their task, on a real member: writing points back, files, and scaling a
- * cluster.
+ * Tests nodes that interact with things outside their task, on a real member: writing points back, using files, and
+ * scaling a cluster.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

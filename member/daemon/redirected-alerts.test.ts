@@ -1,5 +1,6 @@
 /**
- * A member in a lab that keeps all alerts inside the lab: everything that its tasks would send goes to the lab's inbox.
+ * Tests a member whose lab intercepts all alerts: everything that the member's tasks would send goes to the lab's
+ * inbox.
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -19,8 +20,8 @@ async function receiver(): Promise<StandIn> {
 }
 
 /**
- * Defines a task with inline handlers, and handlers for its topic. Without the redirect, they would reach `real` or
- * write files.
+ * Defines a task with inline handlers, plus handlers for its topic. Without the redirect, they would send to the `real`
+ * server or write files.
  */
 async function defineAlerts({ api, dir }: MemberFolder, real: StandIn): Promise<void> {
   const run = { kind: 'exec', options: { prog: '/bin/touch', args: [join(dir, 'exec-ran')] } };

@@ -33,7 +33,7 @@ export interface RunOptions {
   readonly commandLine: readonly string[];
   /** Called if the store has failed or the code has broken an invariant. The process must exit. */
   readonly onFatal: (reason: string) => void;
-  /** Called if the member must not run on this data. Restarting it would not help. */
+  /** Called if the member must not run with its stored data. Restarting would not help. */
   readonly onStayOut: (reason: string) => void;
 }
 

@@ -1,4 +1,4 @@
-/** A member as a service on a server: signals, its files, and notifications to the service manager. */
+/** Tests a member running as a system service: signals, files, and notifications to the service manager. */
 import { spawn, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';

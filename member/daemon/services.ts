@@ -118,7 +118,7 @@ export interface Services {
   readonly admit: Admission | undefined;
   /** The fast path for plain writes. */
   readonly takeWrite: (query: Query, body: Buffer) => LaneOutcome;
-  /** Sends everything from handlers to a lab's inbox from now on. */
+  /** Redirects all subsequent handler requests to a lab's inbox. */
   redirectAlerts(redirect: AlertRedirect): void;
   /** Reloads everything that comes from files. */
   reload(): void;
@@ -155,7 +155,7 @@ export async function startServices(options: ServicesOptions): Promise<Result<Se
   const { log, store, config } = options;
   const live = new LiveConfig(config, store, log);
   const sender = createHttpSender();
-  // Overrides are not checked here, because one that an earlier version accepted must not prevent startup.
+  // Overrides are not validated here, because an override accepted by an earlier version must not prevent startup.
   const unusable = endpointProblem(config) ?? influxProblem(config, sender);
   if (unusable !== undefined) return err(unusable);
   const admitting = await openAdmission({ config, store, sender, logger: log.with(['service', 'auth']) });
@@ -482,7 +482,7 @@ function servicesOf(parts: Parts): Services {
   };
 }
 
-/** The folder is loaded first. If this restarts a task, the task rereads its sideload values anyway. */
+/** The `[load]` folder is reloaded first. Any task that restarts as a result rereads its sideload values anyway. */
 async function reload({ options, load, sideloads }: Parts): Promise<void> {
   const loaded = (await load?.load()) ?? ok(undefined);
   if (!loaded.ok) options.log.error('failed to reload tasks/templates/handlers', ['err', loaded.error]);

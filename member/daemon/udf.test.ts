@@ -28,7 +28,7 @@ function functionTable(name: string, args: readonly string[], timeout = '10s'): 
   return `[udf.functions.${name}]\nprog = ${JSON.stringify(process.execPath)}\nargs = [${list}]\ntimeout = "${timeout}"\n`;
 }
 
-/** Options for a member that takes frequent snapshots of its functions' state. */
+/** Options for a member that takes frequent snapshots of its UDFs' state. */
 function withFunctions(...functions: readonly string[]): string {
   return ['[task]\nsnapshot-interval = "50ms"', ...functions].join('\n');
 }
@@ -60,7 +60,7 @@ test("a function's state survives when its task or the member stops", async () =
   expect(dot).toContain('from1 -> average2 [label="processed=2"];');
   expect(stats['node-stats']['average2']).toMatchObject({ collected: 2, emitted: 2, errors: 0 });
 
-  // Wait for the second log line about a snapshot. By then the function's first response has arrived.
+  // Wait for the second log line about a snapshot. By then the UDF's first response has arrived.
   const told = (): number => member.log().split('snapshot of 1 groups').length - 1;
   await until(told, (count) => count >= 2);
   await api.patch('/tasks/t', { status: 'disabled' });
@@ -90,8 +90,8 @@ test('a failing function stops only its own task, which says why', async () => {
   expect(error).toMatch(/^hanging2: keepalive timedout, last keepalive received was: /);
   await api.write('cpu value=6 2');
   await meanBecomes(api, 'average', 336);
-  // The member kills the function after twice its timeout. The timeout is ten seconds, so that a function can start in
-  // time even on a very busy machine.
+  // The member kills the UDF after twice the UDF's timeout. The timeout is ten seconds, so that a UDF can start in time
+  // even on a very busy machine.
   await until(() => member.log().includes('msg="killing process" service=udf udf=hanging'), Boolean, 40_000);
   expect(await member.end('SIGTERM')).toBe(0);
 }, 120_000);

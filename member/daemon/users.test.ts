@@ -1,4 +1,4 @@
-/** Tests who may do what with a real member's API, and where its users come from (rule D27). */
+/** Tests API authorization on a real member, and where its user accounts come from (rule D27). */
 import { spawnSync } from 'node:child_process';
 import { chmodSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -82,7 +82,7 @@ const basic = (name: string, password: string): Record<string, string> => ({
 
 async function ask(url: string, method: string, headers: Record<string, string>, body?: string): Promise<number> {
   const response = await fetch(url, { method, headers, ...(body === undefined ? {} : { body }) });
-  // Some responses never end, so the rest is cancelled.
+  // Some responses stream indefinitely, so cancel the rest of the body.
   await response.body?.cancel();
   return response.status;
 }

@@ -1,4 +1,4 @@
-/** What people and monitoring tools should know about a member. */
+/** A member's warnings and health problems, for operators and monitoring tools. */
 import type { MemberConfig } from '../config/config.ts';
 import type { GossipSockets } from '../shell/gossip/gossip-sockets.ts';
 import { isLoopback, parseListenAddress } from '../shell/http/listen-address.ts';
@@ -50,7 +50,7 @@ function sharedSubscription(isInCluster: boolean, config: MemberConfig): readonl
 export function setUpMistakes({ config, addresses, gossip }: SetUp, isInCluster: boolean): readonly string[] {
   const secret = config.rpc['join-secret'];
   const mistakes: string[] = [];
-  // This is the text in resources/server/kapacitor.conf.
+  // The placeholder secret from resources/server/kapacitor.conf.
   if (secret === 'CHANGE ME')
     mistakes.push(
       '[rpc] join-secret is still "CHANGE ME", which everybody can guess: set it to the same random text on all members ' +

@@ -67,7 +67,10 @@ export class BroadcastQueue {
     return { messages: taken.map((entry) => entry.message), finished: tokensOf(finished) };
   }
 
-  /** Drops messages until `retained` are left. The most-sent go first, and among those, the shortest and oldest. */
+  /**
+   * Trims the queue to at most `retained` messages. The most-sent messages are dropped first, and among those, the
+   * shortest and oldest.
+   */
   prune(retained: number): readonly BroadcastToken[] {
     assert(retained >= 0, 'a queue cannot retain less than nothing');
     this.#sort();

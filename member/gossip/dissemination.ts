@@ -1,4 +1,6 @@
-/** Sends packets: direct messages, with broadcasts in the remaining space, and the regular gossip. */
+/**
+ * Sends periodic gossip packets and direct messages. Broadcasts piggyback on direct messages in the remaining space.
+ */
 import type { BroadcastToken } from './broadcast-queue.ts';
 import type { Endpoint } from './input.ts';
 import { formatIp, isIpAddress } from './ip-address.ts';

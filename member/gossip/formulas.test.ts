@@ -1,4 +1,4 @@
-/** Test vectors from the real library for formulas, versions and join addresses. */
+/** Test vectors from the real memberlist library for formulas, versions and join addresses. */
 import { describe, expect, test } from 'vitest';
 import { adjustAwareness, scaleByAwareness, type Awareness } from './awareness.ts';
 import { parseIp, formatIp } from './ip-address.ts';

@@ -1,6 +1,6 @@
 /**
- * Exchanges the whole state with one member. This repairs what gossip has missed, and tells a new member about all
- * others.
+ * Exchanges the full state with one peer. The exchange fills in updates that gossip missed, and tells a new member
+ * about all the others.
  */
 import type { MemberStatus } from '../base/observation.ts';
 import { endpointOf } from './dissemination.ts';

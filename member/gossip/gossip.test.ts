@@ -1,6 +1,6 @@
 /**
- * Tests clusters in virtual time. The time limits are how long clusters running the real library take on loopback with
- * LAN settings.
+ * Tests clusters in virtual time. The time limits reflect how long real memberlist clusters take on loopback with LAN
+ * settings.
  */
 import { describe, expect, test } from 'vitest';
 import { present } from '../base/assert.ts';

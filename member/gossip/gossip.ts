@@ -3,9 +3,9 @@
  * hashicorp/memberlist (SWIM with the Lifeguard refinements), so our members and real memberlist nodes can share one
  * cluster. `resources/docs/gossip.md` describes the files.
  *
- * It guarantees that every member learns of every change in bounded time, through gossip or, failing that, a full sync.
- * A member that responds to probes is never declared dead. No network input can make this code throw or use unbounded
- * memory. It must not depend on sockets, clocks, or the meaning of its members' metadata.
+ * This core guarantees that every member learns of every change in bounded time, through gossip or, failing that, a
+ * full sync. A member that responds to probes is never declared dead. No network input can make the core throw or use
+ * unbounded memory. It must not depend on sockets, clocks, or the meaning of members' metadata.
  *
  * The caller's loop is the same for every core (`base/core.ts`). Outputs must be processed in order, and none of them
  * waits for a disk. To rejoin after leaving, or to join as another member, create a new instance.
@@ -85,8 +85,8 @@ export function createGossip(options: GossipOptions): Gossip {
 const stallMs = 500;
 
 /**
- * While we were paused, we could not hear the others. Their responses may still be in the socket's buffer. So the
- * deadlines of current probes and suspicions are extended by the length of the pause.
+ * While this process was paused, it could not read responses, so they may still be in the socket's buffer. The
+ * deadlines of active probes and suspicions are therefore extended by the length of the pause.
  */
 function advanceClock(state: GossipState, nowMs: Millis): void {
   const heardMs = Math.max(state.nowMs, nextDeadline(state));

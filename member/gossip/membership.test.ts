@@ -1,4 +1,7 @@
-/** Test vectors from the real library for merging: what a received message changes, reports and broadcasts. */
+/**
+ * Merge test vectors from the real memberlist library: the state changes, events and broadcasts that each received
+ * message causes.
+ */
 import { describe, expect, test, vi } from 'vitest';
 import { present } from '../base/assert.ts';
 import { handleCommand } from './commands.ts';

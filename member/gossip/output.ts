@@ -56,7 +56,7 @@ export type GossipOutput =
   | { readonly kind: 'close-stream'; readonly stream: StreamId }
   /** Closes the stream immediately and drops unsent data. No further inputs arrive for it. */
   | { readonly kind: 'abort-stream'; readonly stream: StreamId }
-  /** Respond to this with `host-resolved`. */
+  /** Respond to this output with a `host-resolved` input. */
   | { readonly kind: 'resolve-host'; readonly query: number; readonly host: string }
   | { readonly kind: 'event'; readonly event: GossipEvent }
   | { readonly kind: 'observation'; readonly observation: GossipObservation }

@@ -1,4 +1,4 @@
-/** Pings a member on behalf of another one, whose own link to that member may be broken. */
+/** Pings a target member on behalf of a requester whose own link to the target may be broken. */
 import type { Millis } from '../base/deadline.ts';
 import { sendMessage } from './dissemination.ts';
 import type { Endpoint } from './input.ts';

@@ -55,7 +55,7 @@ export const limits = {
   members: 16_384,
   inboundQueue: 1_024,
   userBroadcasts: 1_024,
-  /** memberlist 0.2.2 can't read more parts than this correctly. */
+  /** The maximum number of parts per compound message. memberlist 0.2.2 can't read more than this correctly. */
   compoundPartsWritten: 127,
   frameBytes: 20 * 1024 * 1024,
   decompressedBytes: 40 * 1024 * 1024,

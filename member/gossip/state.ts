@@ -152,8 +152,8 @@ function reply(state: GossipState, request: number, result: Result<GossipReply, 
 const rejectionsPerSecond = 10;
 
 /**
- * Reports that something was dropped. Only the first few reports each second are kept, because observations are stored
- * and could otherwise exhaust memory.
+ * Reports that incoming data was dropped. Only the first few reports each second are kept, because observations are
+ * stored and could otherwise exhaust memory.
  */
 export function observeRejection(state: GossipState, from: Endpoint, reason: string): void {
   const window = state.rejectionWindow;

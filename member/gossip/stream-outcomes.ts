@@ -46,7 +46,7 @@ function handleRequest(state: GossipState, stream: StreamId, from: Endpoint, mes
       );
       return null;
     case 'full-sync':
-      // Our state is sent before theirs is merged, so that they don't get their own data back.
+      // Our state is sent before the peer's is merged, so that the peer doesn't get its own data back.
       answerStream(state, stream, ourState(state, message.isJoin));
       return mergeState(state, from, message);
     case 'user':
@@ -95,7 +95,7 @@ function concludeRequest(state: GossipState, to: Endpoint, purpose: StreamPurpos
   }
 }
 
-/** Uses the library's error text where there is one, because operators search for it. */
+/** Uses memberlist's error text where there is one, because operators search for it. */
 function rejectionText(reason: RejectReason): string {
   switch (reason) {
     case 'no-key':

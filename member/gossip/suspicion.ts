@@ -38,7 +38,10 @@ export function confirmSuspicion(suspicion: Suspicion, accuser: string): Suspici
   return { ...suspicion, accusers, deadlineMs: suspicion.startedMs + timeoutMs };
 }
 
-/** Grows with the logarithm of the cluster's size. As in the library, the factor is truncated to three decimals. */
+/**
+ * The timeout grows with the logarithm of the cluster's size. As in memberlist, the factor is truncated to three
+ * decimal places.
+ */
 export function suspicionTimeoutMs(mult: number, records: number, intervalMs: number): number {
   const scale = Math.max(1, Math.log10(Math.max(1, records)));
   return (mult * Math.trunc(scale * 1000) * intervalMs) / 1000;

@@ -56,7 +56,7 @@ export interface VersionedRecord {
 
 /**
  * Checks whether all members can communicate: each record's current versions must be in the range that all live members
- * support. Returns the library's error text, or null.
+ * support. Returns memberlist's error text, or null.
  */
 export function findIncompatibility(
   remote: readonly VersionedRecord[],

@@ -59,7 +59,7 @@ interface ServiceDefinition<Name extends string, S extends Section<Fields>, O ex
   readonly global?: (service: Service<S>) => Element | undefined;
 }
 
-/** If the section has a single element, this is called only while the service is enabled. */
+/** Builds a request to the service. For a single-element section, it is called only while the service is enabled. */
 type RequestOf<S extends Section<Fields>> = (
   event: AlertEvent,
   service: Service<S>,

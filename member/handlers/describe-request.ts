@@ -1,5 +1,6 @@
 /**
- * Describes a request in any protocol as a line, headers and a body, as the lab's inbox shows it. Secrets are masked.
+ * Describes a request in any protocol as a request line, headers and a body, for display in the lab's inbox. Secrets
+ * are masked.
  */
 import type { CaughtRequest } from '../api/caught-request.ts';
 import { hidePasswords } from '../base/hide-passwords.ts';

@@ -22,7 +22,7 @@ export interface HandlerEnvironment {
 export interface Inbox {
   readonly url: string;
   /**
-   * Whether a host is the local machine. Requests to local programs are sent as usual. Null means that everything goes
+   * Checks whether a host is the local machine. Requests to local programs bypass the inbox. If null, everything goes
    * to the inbox, regardless of kind or target.
    */
   readonly isHere: ((host: string) => boolean) | null;
@@ -33,7 +33,7 @@ export interface HttpPostEndpoint {
   readonly endpoint: string;
   readonly url: string;
   readonly headers: Readonly<Record<string, string>>;
-  /** Used only when both are set. */
+  /** Used only when both the username and the password are set. */
   readonly username: string;
   readonly password: string;
   /** The text of `alert-template`, or of the file that it names. Empty if there is none. */

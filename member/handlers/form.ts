@@ -1,4 +1,4 @@
-/** How the window shows a kind of handler: its name, where its alerts go, and a labelled field for each option. */
+/** How the UI displays a handler kind: its name, where its alerts go, and a labelled field for each option. */
 import type { JsonObject } from './json-parts.ts';
 import type { Options, OptionShape } from './options.ts';
 

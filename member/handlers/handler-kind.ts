@@ -9,8 +9,9 @@ import type { HandlerForm } from './form.ts';
 import type { ScriptHandler } from './script.ts';
 
 /**
- * Fully describes one kind of handler. To add a kind, define one of these in a new folder and add a line to `kinds.ts`.
- * Its options, form, configuration section, script method and service test are all derived from the definition.
+ * Fully describes one kind of handler. To add a kind, implement this interface in a new folder and add a line to
+ * `kinds.ts`. The handler's options, form, configuration section, script method and service test are all derived from
+ * the definition.
  */
 export interface HandlerKind {
   readonly kind: string;
@@ -79,7 +80,7 @@ export interface RunnableHandler extends Verdict {
 
 export const send: HandlerEffect = { kind: 'send' };
 
-/** Creates a handler whose events stay inside the core. */
+/** Creates a handler whose events never leave the alerts core. */
 export function internal(effect: HandlerEffect): RunnableHandler {
   return {
     effect,

@@ -84,7 +84,7 @@ export class HandlerRunner {
     this.#trial = trialOf(environment);
   }
 
-  /** Call this when the configuration has changed. Later attempts use the new one. */
+  /** Call this when the configuration has changed. Later attempts use the new configuration. */
   setEnvironment(environment: HandlerEnvironment): void {
     this.#usual = new Preparation(environment);
     this.#trial = trialOf(environment);
@@ -120,8 +120,8 @@ export class HandlerRunner {
       if (delivery === null) return ok([]);
       const way = wayOf(delivery.request, inbox);
       if (way === 'target') return ok([delivery]);
-      // The inbox comes first. If it can't be reached, nothing is written to the log file, so that a retry does not
-      // write the line twice.
+      // Posts to the inbox first. If the inbox is unreachable, nothing is written to the log file, so that a retry does
+      // not write the line twice.
       return ok([caught(delivery, false), ...(way === 'both' ? [delivery] : [])]);
     }
     const trial = this.#trial.deliveryOf(spec, event);

@@ -14,8 +14,8 @@ import type { OutgoingRequest } from './ports.ts';
 import { alertServices } from './registry.ts';
 
 /**
- * `both` is for log files: the lines are written as usual, and the inbox gets a copy, because the lab doesn't show them
- * anywhere else.
+ * The value `both` is used for log files: the lines are written as usual, and the inbox gets a copy, because the lab
+ * doesn't show them anywhere else.
  */
 export type Way = 'target' | 'inbox' | 'both';
 

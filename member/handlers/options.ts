@@ -1,6 +1,6 @@
 /**
  * Reads handler options as 1.5.4 does. Names are case-insensitive. Unknown names and incorrect types are rejected. A
- * single message lists all errors, worded as in the original.
+ * single message lists all errors, using the original's wording.
  */
 import { byteOrder } from '../base/byte-order.ts';
 import { ownOf } from '../base/own-members.ts';
@@ -8,8 +8,7 @@ import { err, ok, type Result } from '../base/result.ts';
 import type { JsonValue } from '../base/store.ts';
 
 /**
- * The option's initial value. Parsing continues after the first error to collect them all, so every option needs a
- * value.
+ * Every option needs an initial value, because parsing continues after the first error in order to collect all errors.
  */
 export interface Option<Value> {
   readonly initial: Value;
@@ -67,7 +66,7 @@ function readFields<Schema extends Options>(
       value === null ? option.initial : option.read(path === '' ? name : `${path}.${name}`, value, mistakes);
   }
   if (unused.size > 0) mistakes.push(`'${path}' has invalid keys: ${[...unused].sort(byteOrder).join(', ')}`);
-  // Every name in the schema now has a value of its option's type.
+  // The cast is safe because every option in the schema now has a value of the correct type.
   return values as ReadOptions<Schema>;
 }
 
@@ -194,7 +193,7 @@ function isMap(value: JsonValue): value is { readonly [name: string]: JsonValue 
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** An object with its own options. */
+/** An option whose value is an object of nested options. */
 export function group<Schema extends Options>(schema: Schema): Option<ReadOptions<Schema>> {
   const initial = readFields('', schema, {}, []);
   return {

@@ -2,7 +2,8 @@
  * How handlers interact with the outside world: requests (plain values, created by pure functions) and the ports that
  * execute them. The shell provides the real ports. Errors are human-readable messages, and nothing here throws.
  *
- * If a server requires a login, the credentials go in `server` rather than in `message`, which may be displayed.
+ * If a server requires a login, the credentials go in the request's `server` field, because its `message` field may be
+ * displayed.
  */
 import type { Result } from '../base/result.ts';
 

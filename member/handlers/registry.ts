@@ -28,5 +28,5 @@ export const handlerSections = Object.fromEntries(
   [...alertServices.values()]
     .toSorted((a, b) => (a.name < b.name ? -1 : 1))
     .map(({ name, section }) => [name, section]),
-  // The section under each name belongs to the handler with that name.
+  // The cast is safe because each section is keyed by its handler's name.
 ) as Sections;

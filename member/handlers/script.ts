@@ -17,7 +17,7 @@ export interface ScriptHandler {
   readonly help: HelpTable;
   readonly create: ScriptCall;
   readonly properties: Readonly<Record<string, ScriptProperty>>;
-  /** Returns an error if the combination of options is invalid, worded as in the original. */
+  /** Returns the original's error message if the combination of options is invalid. */
   readonly problem?: (options: ScriptOptions) => string | undefined;
 }
 

@@ -1,4 +1,4 @@
-/** Sections in which each element is a workspace and one of them is the default. */
+/** An element in a configuration section that lists workspaces, one of which is the default. */
 interface Workspace {
   readonly workspace: string;
   readonly default: boolean;

@@ -12,7 +12,7 @@ const zeroTime = '0001-01-01T00:00:00Z';
 /** The characters that Go's encoder escapes. They occur only inside strings. */
 const escaped = /[<>&\u2028\u2029]/g;
 
-/** One line, including its newline. */
+/** Formats a batch as one line of JSON, including the newline. */
 export function formatBatch(batch: QueriedBatch): string {
   const { name, tags, byName, timeNs, timesNs, fields, pointTags } = batch;
   const keys = Object.keys(tags).sort(byteOrder);

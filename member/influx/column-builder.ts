@@ -8,11 +8,11 @@ import type { FieldType, FieldValue } from './block.ts';
 export class ColumnBuilder<Type extends string = FieldType> {
   readonly type: Type;
   private readonly filler: FieldValue;
-  /** For numbers, as long as all integers are safe. Undefined for strings and booleans. */
+  /** Holds numeric values, as long as all integers are in the safe range. Undefined for strings and booleans. */
   private numbers: Float64Array | undefined;
   /** Holds strings or booleans, or integers if any of them is outside the safe range. */
   private cells: FieldValue[] | undefined;
-  /** As long as `present` is unset, rows 0 to `filled - 1` all have values. */
+  /** While there is no `present` mask, rows 0 to `filled - 1` all have values. */
   private filled = 0;
   private present: Uint8Array | undefined;
 
@@ -23,7 +23,7 @@ export class ColumnBuilder<Type extends string = FieldType> {
     else this.cells = [];
   }
 
-  /** A float, or a safe integer. */
+  /** The value must be a float or a safe integer. */
   setNumber(row: number, value: number): void {
     const numbers = this.numbers;
     if (numbers === undefined) {

@@ -30,7 +30,7 @@ interface FilterNode {
 const firstTimeS = Date.UTC(1901, 11, 13) / 1_000;
 const lastTimeS = Date.UTC(2038, 0, 19) / 1_000;
 
-/** The error names the invalid template or tag. */
+/** On failure, the error identifies the invalid template or tag. */
 export function createGraphiteReader(settings: GraphiteSettings): Result<GraphiteReader, string> {
   const tags = readTags(settings.tags);
   if (!tags.ok) return tags;
@@ -86,7 +86,7 @@ export class GraphiteReader {
     });
   }
 
-  /** At each part, the most specific filter wins. A name may be longer than its filter. */
+  /** For each part of the metric name, the most specific filter wins. A name may have more parts than its filter. */
   #templateOf(name: string): Template {
     let node = this.#root;
     for (const part of name.split('.')) {

@@ -13,7 +13,7 @@ export interface ResultTime {
 export interface ResultRow {
   readonly name: string;
   readonly tags: Readonly<Record<string, string>>;
-  /** `time` comes first, then the others in byte order. Empty for a batch without points. */
+  /** The `time` column comes first, then the others in byte order. Empty for a batch without points. */
   readonly columns: readonly string[];
   readonly values: readonly (readonly ResultValue[])[];
 }

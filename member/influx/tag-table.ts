@@ -2,7 +2,7 @@ import { byteOrder } from '../base/byte-order.ts';
 import { grown } from '../base/grown.ts';
 import { setOwn } from '../base/own-members.ts';
 
-/** The tags of a series. Keys are unique and in byte order. Only nodes can create empty values. */
+/** The tags of a series. Keys are unique and in byte order. Only pipeline nodes can create empty tag values. */
 export class TagSet {
   /** The tag set's ID in the table. */
   readonly id: number;

@@ -44,7 +44,7 @@ export interface DefineOptions {
 
 /** The original's error message, without the prefix that the API adds. */
 export interface DefineError {
-  /** `script`: the API's message begins with `invalid TICKscript: `. `type`: it has no prefix. */
+  /** For `script` errors, the API's message begins with `invalid TICKscript: `. For `type` errors, it has no prefix. */
   readonly kind: 'script' | 'type';
   readonly message: string;
   /** 0 if the error has no position. */
@@ -73,7 +73,9 @@ export interface PipelineDefinition {
   planQueries(options: PlanOptions): Result<readonly QueryPlan[], string>;
   /** Graphviz text for a task that is not running. */
   dot(taskId: string): string;
-  /** Starts a new, independent run. An error is a complete message, such as `endpoint 'x' does not exist`. */
+  /**
+   * Starts a new, independent run. On failure, returns a complete error message, such as `endpoint 'x' does not exist`.
+   */
   start(environment: PipelineEnvironment, options: StartOptions): Result<PipelineRun, string>;
 }
 

@@ -31,7 +31,7 @@ export interface PipelineEnvironment {
   /** Omitted if there are no user-defined functions. */
   readonly udf?: UdfPort;
   readonly log: (entry: LogEntry) => void;
-  /** Each node times one in this many executions. The inverse of `[stats] timing-sample-rate`. */
+  /** One in this many executions of each node is timed. The inverse of `[stats] timing-sample-rate`. */
   readonly timingInterval: number;
   /** Default: `generated`. Use `closures` on a web page whose content security policy forbids generated code. */
   readonly lambdaBackEnd?: 'generated' | 'closures';
@@ -99,7 +99,7 @@ export interface HttpRequest {
     { readonly kind: 'url'; readonly url: string } | { readonly kind: 'endpoint'; readonly name: string };
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;
-  /** 0 means none. */
+  /** 0 means no timeout. */
   readonly timeoutNs: bigint;
 }
 

@@ -22,7 +22,7 @@ test.each([
   const [asked, emitted] = [selects.length, script.stat(node, 'emitted')];
   script.run.finish();
   expect(script.run.nextDeadline()).toBe(never);
-  // A late response.
+  // Simulates a query response that arrives late.
   for (const { receiver } of selects) {
     receiver.line('{"results":[{"series":[{"name":"m","columns":["time","v"],"values":[[1,2]]}]}]}');
     receiver.done(null);

@@ -47,8 +47,8 @@ class Run implements PipelineRun {
   private readonly timer: ExecutionTimer;
   private readonly machines: Machine[] = [];
   /**
-   * `timed` contains the machines that may need to be woken, and `holding` those that may hold rows back. Most machines
-   * are in neither list. Both lists are checked for every delivery.
+   * The `timed` list contains the machines that may need to be woken, and the `holding` list contains those that may
+   * hold rows back. Most machines are in neither list. Both lists are checked for every delivery.
    */
   private timed: readonly Machine[] = [];
   private holding: readonly Machine[] = [];
@@ -96,7 +96,9 @@ class Run implements PipelineRun {
     return ok(undefined);
   }
 
-  /** If this throws, machines that have already started must still release their topics and processes. */
+  /**
+   * If a machine throws while starting, those that have already started must still release their topics and processes.
+   */
   private startOne(machine: Machine): Result<void, string> {
     try {
       return machine.start();
@@ -236,7 +238,7 @@ class Run implements PipelineRun {
     if (problem !== undefined) throw problem.thrown;
   }
 
-  /** In graph order, like the definition's plans. */
+  /** Returns the query machines in graph order, which matches the order of the definition's query plans. */
   private queries(): readonly QueryMachine[] {
     const children = this.machines[0]?.outputs.map(({ child }) => child) ?? [];
     return children.filter((machine) => machine instanceof QueryMachine);

@@ -3,8 +3,8 @@ export class WantedPoints {
   private readonly dbrps: readonly Dbrp[];
   private readonly measurements: ReadonlySet<string>;
   /**
-   * Whether a `from` node reads every measurement, because its name is empty. Rows from several measurements may then
-   * reach the same node, so their order matters.
+   * Whether a `from` node reads every measurement, because its measurement name is empty. Rows from several
+   * measurements may then reach the same node, so their order matters.
    */
   readonly needsOrder: boolean;
 

@@ -75,8 +75,8 @@ function hasMembershipChange(
 }
 
 /**
- * A member delivered the event after being removed, because it was cut off from every member that knew about the
- * removal. Until it finds out, both sides own topics and publish events.
+ * Whether a member delivered the event after being removed, because it was cut off from every member that knew about
+ * the removal. Until it finds out, both sides own topics and publish events.
  */
 function isByDoomedMember({ operations, departures }: Ledger, { deliveries }: LoggedEvent): boolean {
   return deliveries.some(({ member, atMs }) => {
@@ -88,8 +88,8 @@ function isByDoomedMember({ operations, departures }: Ledger, { deliveries }: Lo
 }
 
 /**
- * An owner crashed and forgot that it had received or completed the event, but the ledger shows that it restarted
- * between the deliveries.
+ * Whether the ledger shows that an owner restarted between the deliveries, so a crash made it forget that it had
+ * received or completed the event.
  */
 function isAcrossRestart({ starts }: Ledger, { deliveries }: LoggedEvent): boolean {
   const times = deliveries.map(({ atMs }) => atMs);
@@ -233,8 +233,8 @@ export function watchDeaths(world: SimWorld, ledger: Ledger, isQuiet: () => bool
     const isTroubled = (name: string): boolean =>
       ledger.faults.some((fault) => (fault.member === null || fault.member === name) && fault.toMs > atMs - troubleMs);
     if (isTroubled(target.name) || target.process.state !== 'running') return;
-    // Being frozen is no excuse: an observer must not declare others dead because of messages that it could not
-    // receive.
+    // This is a violation even if the observer was frozen: it must not declare others dead because of messages that it
+    // could not receive.
     ledger.violate(6, `${observer.name} declared ${target.name} dead, which was well`);
   };
 }

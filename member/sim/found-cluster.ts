@@ -4,8 +4,8 @@ import type { SimWorld } from './sim-world.ts';
 import { stableHandlers } from './workload.ts';
 
 /**
- * Adds members to the first one and defines the permanent handlers. This happens without faults, because the cluster
- * core's own tests cover faults at this stage.
+ * Forms a cluster around the first member and defines the permanent handlers. This happens without faults, because the
+ * cluster core's own tests cover faults at this stage.
  */
 export async function foundCluster(
   world: SimWorld,

@@ -60,7 +60,7 @@ test('an owner that was down sends a change, although the other owner, now dead,
   world.start(third);
   await world.run(20_000);
   await change('CRITICAL');
-  // This owner has already sent CRITICAL since the other one died, so this is not a change.
+  // The surviving owner has already sent CRITICAL since the other owner died, so this event is not a level change.
   await change('CRITICAL');
   world.start(second);
   await world.run(20_000);

@@ -89,11 +89,11 @@ class Stage implements Witness {
   }
 
   onAnswer(_leaving: LeavingAnswer): void {
-    // Scenarios show observations, not every call.
+    // Ignored, because scenarios show only observations, not individual calls.
   }
 
   onDurable(): void {
-    // Disk writes are not shown either.
+    // Ignored, because scenarios don't show disk writes.
   }
 
   onFatal(member: SimMember, reason: string): void {

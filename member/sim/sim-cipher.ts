@@ -25,7 +25,7 @@ function tagOf(key: Uint8Array, plain: Uint8Array): Uint8Array {
   return tag;
 }
 
-/** FNV-1a. */
+/** Computes an FNV-1a hash. */
 function hash(bytes: Uint8Array, seed = 0x811c9dc5): number {
   let value = seed;
   for (const byte of bytes) value = Math.imul(value ^ byte, 0x01000193);

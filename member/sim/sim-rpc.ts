@@ -133,13 +133,13 @@ export class SimRpc {
 
 const nothingKnown: KnownSecrets = { keys: () => [], joinSecret: '' };
 
-/** The result of a TLS handshake. */
+/** Whether the TLS handshake for this call would succeed. */
 function isTrusted({ credentials, joinSecret }: RpcCall<MemberRequest>, known: KnownSecrets): boolean {
   if (credentials !== null) return known.keys().includes(credentials.key);
   return joinSecret === undefined || joinSecret === known.joinSecret;
 }
 
-/** Checked only for messages that contain text from users, because all others are small. */
+/** The size is checked only for messages that contain user-supplied text, because all others are small. */
 function isTooLarge({ service, message }: MemberRequest): boolean {
   if (service !== 'alerts' || (message.kind !== 'publications' && message.kind !== 'completions')) return false;
   return JSON.stringify(message).length > maxMessageBytes;

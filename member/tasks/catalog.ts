@@ -40,7 +40,7 @@ export interface ChangeContext {
 }
 
 export interface CatalogChange {
-  /** The ID of the requested object after the change. */
+  /** The ID that the request's task or template has after the change. */
   readonly subject: string;
   /** Null deletes a task. */
   readonly tasks: ReadonlyMap<string, Task | null>;
@@ -82,7 +82,10 @@ function merged<T>(held: ReadonlyMap<string, T>, changed: ReadonlyMap<string, T 
   return next;
 }
 
-/** Loads the catalog from the store. `unreadable` names the rows that could not be read and were left unchanged. */
+/**
+ * Loads the catalog from the store. The `unreadable` list names the rows that could not be read and were left
+ * unchanged.
+ */
 export function loadCatalog(
   taskRows: StoreRows,
   templateRows: StoreRows,

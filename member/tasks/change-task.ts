@@ -164,7 +164,7 @@ export function recordError(catalog: Catalog, id: string, error: string): Catalo
   return taskChange(id, new Map([[id, { ...task, error }]]), []);
 }
 
-/** Compiles a script with these variables. Errors have the original's prefix. */
+/** Compiles a script with these variables. Error messages use the same prefix as the original. */
 export function defineTask(...task: Parameters<typeof compileTask>): Result<PipelineDefinition, ApiError> {
   const definition = compileTask(...task);
   return definition.ok ? definition : err(badRequest(defineMessage(definition.error)));
@@ -180,7 +180,7 @@ export function compileTask(
   return context.language.define(script, { vars: values.value, wallNs: context.nowNs });
 }
 
-/** Why a task with a valid script can't start, worded as in the original. */
+/** Returns the reason a task with a valid script can't start, using the original's error message. */
 export function startProblem(task: Pick<Task, 'dbrps'>): string | null {
   return task.dbrps.length === 0 ? 'task does contain any dbrps' : null;
 }
@@ -207,7 +207,7 @@ function taskChange(
 
 /**
  * The task's dbrps after its script has changed. They come from the new script's dbrp statements. If neither the old
- * nor the new script has such statements, the `explicit` ones are kept.
+ * nor the new script has such statements, the dbrps in the `explicit` argument are kept.
  */
 export function dbrpsAfter(
   before: readonly Dbrp[],

@@ -7,7 +7,7 @@ import type { PipelineEnvironment } from '../pipeline/environment.ts';
 import type { PipelineRun } from '../pipeline/run.ts';
 import { TaskRunner } from './task-runner.ts';
 
-/** A run that a test controls by hand. */
+/** A run that a test controls manually. */
 interface Puppet {
   deadline: number;
   failure: string | null;

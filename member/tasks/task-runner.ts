@@ -116,8 +116,8 @@ export class TaskRunner {
   }
 
   /**
-   * Call this when a response for a node has arrived. `work` passes it to the node. Afterwards, the run's next deadline
-   * may have changed, or the run may have failed.
+   * Call this when a response for a node has arrived. The `work` callback passes it to the node. Afterwards, the run's
+   * next deadline may have changed, or the run may have failed.
    */
   act(id: string, work: () => void): void {
     if (this.running.has(id)) this.ask(id, work);

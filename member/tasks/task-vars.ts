@@ -145,7 +145,7 @@ function integersOfVar(variable: WireValue): WireValue {
   return variable;
 }
 
-/** Converts lambdas and patterns from strings to script values. Errors are worded as in the original. */
+/** Converts lambdas and patterns from strings to script values. Error messages match those in the original. */
 export interface VarCompiler {
   parseLambda(text: string): Result<LambdaNode, string>;
   /** Why RE2 rejects the pattern. Undefined if the pattern is valid. */

@@ -18,7 +18,7 @@ export function wireAddress(location: Pick<Location, 'protocol' | 'host'>): stri
   return `${location.protocol === 'https:' ? 'wss' : 'ws'}://${location.host}/wire`;
 }
 
-/** Adapts the browser's socket to the interface that the bridge uses. The bridge reads only the data of messages. */
+/** Adapts the browser's socket to the interface that the bridge uses. The bridge reads only each message's data. */
 function pageSocket(token: string): SocketLike {
   let socket: WebSocket | null = null;
   const like: SocketLike = { send: (text) => socket?.send(text), onopen: null, onclose: null, onmessage: null };
@@ -29,7 +29,7 @@ function pageSocket(token: string): SocketLike {
       return;
     }
     socket = new WebSocket(`${wireAddress(window.location)}?${session.secret}`);
-    // The type `never` says that the bridge ignores the event, so any value will do.
+    // The `never` type means that the bridge ignores the event, so any value will do.
     socket.addEventListener('open', (event) => like.onopen?.(event as never));
     socket.addEventListener('close', (event) => like.onclose?.(event as never));
     socket.addEventListener('message', (event: MessageEvent<unknown>) => like.onmessage?.({ data: event.data }));

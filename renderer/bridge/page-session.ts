@@ -1,12 +1,12 @@
 /**
- * Where the page stores the secret that opens the browser host's WebSocket. To get this secret, the page sends the
- * token from the printed address, or the secret from the last visit. It needs neither if the operating system confirms
- * that the lab's owner is asking. The secret is stored for this origin only: a cookie would be sent to every port on
- * this computer.
+ * Where the page stores the secret for the browser host's WebSocket. To get this secret, the page sends the token from
+ * the printed URL, or the secret from the last visit. It needs neither if the operating system confirms that the
+ * request comes from the lab's owner. The secret is stored for this origin only: a cookie would be sent to every port
+ * on this computer.
  */
 const key = 'kapacitor-lab-session';
 
-/** Removes the token from the address, to keep it out of the browser's history. */
+/** Removes the token from the URL, to keep it out of the browser's history. */
 export function takeToken({ location, history }: Pick<Window, 'location' | 'history'>): string {
   const token = /^#([\w-]{43})$/.exec(location.hash)?.[1] ?? '';
   if (token !== '') history.replaceState(history.state, '', location.pathname + location.search);
@@ -15,7 +15,7 @@ export function takeToken({ location, history }: Pick<Window, 'location' | 'hist
 
 export type OpenedSession = { readonly secret: string } | { readonly refusal: string };
 
-/** Rejects when the host doesn't answer. */
+/** Rejects if the host doesn't respond. */
 export async function openSession(token: string, kept: Pick<Storage, 'getItem' | 'setItem'>): Promise<OpenedSession> {
   let refusal = '';
   for (const held of new Set([token, kept.getItem(key) ?? ''])) {

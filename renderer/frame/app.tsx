@@ -129,7 +129,7 @@ function Connecting({ since }: { readonly since: number }): ReactElement {
     <main aria-label="Connecting" className="grid h-full place-items-center bg-canvas">
       <div className="w-80">
         <LoadingPanel
-          what="Reading the state of the lab"
+          what="Connecting to the lab"
           note={
             waited > 10_000
               ? 'No answer yet. Is the window or the terminal that runs the lab still open? This page keeps trying.'

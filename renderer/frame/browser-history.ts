@@ -1,6 +1,6 @@
 /**
- * Each screen is an entry in the browser's history. So the browser's Back button, Alt Left and the back button of a
- * mouse return to the previous screen instead of leaving the app.
+ * Each screen gets a browser history entry, so the Back button, Alt+Left and the mouse's back button return to the
+ * previous screen instead of leaving the app.
  */
 import type { ClusterTabs } from '../shared/cluster-tabs.ts';
 import { session, type Session } from '../shared/session.ts';
@@ -19,7 +19,7 @@ export function shownBefore(history: Pick<History, 'state'>): string | null {
   return (history.state as Partial<Place> | null)?.cluster ?? null;
 }
 
-/** Returns a function that stops following the history. */
+/** Returns a function that stops tracking the history. */
 export function followHistory(
   page: Pick<Window, 'history' | 'addEventListener' | 'removeEventListener'>,
   tabs: Pick<ClusterTabs, 'open'>,
@@ -30,7 +30,7 @@ export function followHistory(
     const isSameScreen =
       now.screen === before.screen && now.cluster === before.cluster && now.isListShown === before.isListShown;
     if (isReturning || (isSameScreen && now.isPresenting === before.isPresenting)) return;
-    // Leaving presenter mode adds no entry to the history. Neither does the first cluster, which opens by itself.
+    // Leaving presenter mode does not add a history entry. Neither does the first cluster, which opens automatically.
     if ((isSameScreen && !now.isPresenting) || before.cluster === '') page.history.replaceState(placeOf(now), '');
     else page.history.pushState(placeOf(now), '');
   });

@@ -1,4 +1,4 @@
-/** The page in the desktop app: its menu, and the links and notifications that lead to a place in it. */
+/** Tests the page inside the desktop app: the menu, and navigation from links and notifications. */
 import { act, screen } from '@testing-library/react';
 import { beforeEach, expect, test, vi } from 'vitest';
 import type { Place } from '../../electron/contract/app-link.ts';

@@ -1,4 +1,4 @@
-/** Puts the entries of the command palette into the menu of the desktop app. In a browser, this does nothing. */
+/** Adds the command palette's entries to the desktop app's menu. Does nothing in a browser. */
 import { useEffect } from 'react';
 import { useTabs } from '../shared/cluster-tabs.ts';
 import { useLab } from '../shared/lab-context.tsx';
@@ -31,7 +31,7 @@ export function useDesktopMenu(): void {
     let shown = '';
     const show = (): void => {
       const actions = entries()
-        // These groups change with every alert and every click. Each change would close the menu if it is open.
+        // Skip these groups: they change with every alert and click, and each change would close an open menu.
         .filter(({ group }) => group !== 'Alerts' && group !== 'Selection')
         .map(({ id, group, title, keys = null }) => ({ id, group, title, keys }));
       const text = JSON.stringify(actions);

@@ -12,7 +12,7 @@ import { useHost, useIsLab, useIsPast } from '../shared/lab-context.tsx';
 import { dockLimits, session, setPane, useSession, type DockTab } from '../shared/session.ts';
 import { dockTabsFor } from './places.tsx';
 
-/** The timeline needs at least this height in the past, because it then has an overview of the last hour below it. */
+/** The timeline's minimum height in history view, where an overview of the last hour appears below it. */
 const pastPx = 300;
 
 export function Dock(): ReactElement {
@@ -24,7 +24,7 @@ export function Dock(): ReactElement {
   const dockTabs = dockTabsFor(useIsLab());
   const pane = dockTabs.find((each) => each.id === active) ?? dockTabs[0];
   const isPast = useIsPast();
-  // Shells exist only in the present.
+  // Shells are only available in the live view.
   const isHidden = isPast && active === 'terminals';
   const style = !isOpen
     ? { height: dockLimits.closed }
@@ -183,7 +183,7 @@ function Edge({
   return (
     <div
       role="separator"
-      aria-label="Height of the dock"
+      aria-label="Dock height"
       aria-orientation="horizontal"
       aria-valuenow={box.current?.offsetHeight ?? 0}
       tabIndex={0}

@@ -97,8 +97,8 @@ export function takeKept(stored: Readonly<Record<string, unknown>>, windowHeight
 }
 
 /**
- * Applies the saved settings, then saves every later change after a short pause, or when the page is closed. Returns a
- * function that stops the saving.
+ * Applies the saved settings, then saves each later change after a short delay, or when the page is closed. Returns a
+ * function that stops saving.
  */
 export async function keepSettings(clusters: ClusterTabs): Promise<() => void> {
   const bridge = clusters.window;

@@ -12,10 +12,10 @@ import { ReturnToLive } from '../shared/past-actions.tsx';
 import { ScreenHeader, ViewsContext } from '../shared/screen-header.tsx';
 import { useHost, useIsLab, useIsPast, useLab } from '../shared/lab-context.tsx';
 
-/** The screens that can show the past. All others get their data from the members, which know only the present. */
+/** The screens that can show history. All others get their data from the members, which only know the current state. */
 const withPast: readonly Screen[] = ['topology', 'alerts', 'settings'];
 
-/** A coloured border around everything that shows the past. */
+/** A coloured border around everything that shows history. */
 const pastFrame =
   'relative after:pointer-events-none after:absolute after:inset-0 after:z-30 after:border-2 after:border-focus';
 
@@ -28,11 +28,11 @@ export function LabFrame(): ReactElement {
   const isShown = !isPast || withPast.includes(shown);
   // Screens that only labs have, such as the inbox, show live data only.
   const places = screensFor(isLab && !(isPast && isShown));
-  // If this cluster does not have the screen that was open, its first screen opens.
+  // If the previously open screen is not available for this cluster, fall back to the first screen.
   const screen = places.find(({ id }) => id === shown) ?? places[0];
   const views = useSession((state) => state.views);
   useEffect(() => {
-    // Notes offer to undo the last action. That is possible only in the present.
+    // Clear the toasts, because their Undo buttons only work in the live view.
     if (isPast) clearNotes();
   }, [isPast]);
   const wasRunning = useHost((host) => host.lab.status === 'running');
@@ -58,7 +58,7 @@ export function LabFrame(): ReactElement {
   );
 }
 
-/** Keeps the screen's title and views in place while its code is loaded. */
+/** Keeps the screen's title and views in place while its code loads. */
 function Opening({ name }: { readonly name: string }): ReactElement {
   return (
     <>
@@ -81,7 +81,7 @@ function NothingShown({ name, wasRunning }: { readonly name: string; readonly wa
         >
           {wasRunning
             ? 'Topology, Alerts, the timeline and the logs also show the past.'
-            : 'Nothing was recorded then.'}
+            : 'Nothing was recorded at that time.'}
         </EmptyPanel>
       </div>
     </>

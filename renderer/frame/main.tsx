@@ -22,7 +22,7 @@ function content(): ReactElement {
   tabs.window.watch((isConnected) => {
     if (!isConnected || hasSettings) return;
     hasSettings = true;
-    // The first history entry is the screen that was open last time.
+    // Load the settings first, so that the browser history starts with the screen that was open last time.
     void keepSettings(tabs).then(() => {
       followHistory(window, tabs);
       followPlaces(window.desktop, tabs);

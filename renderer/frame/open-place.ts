@@ -1,4 +1,4 @@
-/** Opens what a link or a notification leads to. This changes nothing: no lab is created, started or stopped. */
+/** Opens the target of a link or notification. It only navigates: no lab is created, started or stopped. */
 import { Link2Off } from 'lucide-react';
 import type { Place } from '../../electron/contract/app-link.ts';
 import type { Desktop } from '../../electron/contract/desktop.ts';
@@ -7,7 +7,7 @@ import { goTo, isScreen, openAlert, select } from '../shared/session.ts';
 import type { Replay } from '../state/replay.ts';
 import { showNote } from '../ui/toasts.tsx';
 
-/** Opens the places that the desktop app requests, as soon as the labs and connections are known. */
+/** Handles navigation requests from the desktop app as soon as the labs and connections are known. */
 export function followPlaces(desktop: Pick<Desktop, 'onOpen'> | undefined, tabs: ClusterTabs): void {
   const begin = (): void => desktop?.onOpen((place) => openPlace(tabs, place));
   if (tabs.store.getState().list !== null) return begin();
@@ -38,7 +38,7 @@ function openPlace(tabs: ClusterTabs, { cluster, at, screen, alert, member }: Pl
   if (member !== null) select({ kind: 'member', name: member });
 }
 
-/** Shows the lab at this moment. If the recorded past does not contain the moment, a note says so. */
+/** Shows the lab at the given time. If that time is outside the recorded history, a toast tells the user. */
 function showMoment(replay: Replay, cluster: string, at: number): void {
   replay.goTo(at);
   const check = (): void => {

@@ -1,6 +1,6 @@
 /**
- * The screens and the tabs of the dock. Sidebar, palette, shortcuts and dock are all made from these two lists. So a
- * new screen or tab only needs an entry here, and its ID in `Screen` or `DockTab` (`renderer/shared/session.ts`).
+ * The screens and the dock's tabs. The sidebar, palette, shortcuts and dock are all built from these two lists, so a
+ * new screen or tab only needs an entry here and its ID in `Screen` or `DockTab` (`renderer/shared/session.ts`).
  */
 import {
   Activity,
@@ -46,14 +46,14 @@ const InfluxView = lazy(() => import('../features/data/influx-view.tsx'));
 const NewTaskScreen = lazy(() => import('../features/new-task/new-task-screen.tsx'));
 const RecordingsScreen = lazy(() => import('../features/recordings/recordings-screen.tsx'));
 
-/** A new task takes the place of the Tasks screen until it is defined or discarded. */
+/** A new task is shown in place of the Tasks screen until it is defined or discarded. */
 function Scripts(): ReactElement {
   return useNewTask()?.isShown === true ? <NewTaskScreen /> : <TasksScreen />;
 }
 
 const RolloutView = lazy(() => import('../features/rollout/rollout-view.tsx'));
 
-/** Clusters that this computer runs, and those that run elsewhere. */
+/** Clusters that this computer runs, and remote clusters. */
 type ClusterKind = 'labs' | 'connections';
 
 export interface ScreenView {
@@ -69,7 +69,7 @@ export interface ScreenPlace {
   readonly icon: LucideIcon;
   /** A screen has one body or several views. By default it opens with its first view. */
   readonly body: ReactElement | readonly ScreenView[];
-  /** Set if only this kind of cluster has the screen. */
+  /** If set, the screen is only available for this kind of cluster. */
   readonly only?: ClusterKind;
   /** Shown at the bottom of the sidebar, without a shortcut such as Ctrl 1. */
   readonly isApart?: boolean;
@@ -137,7 +137,7 @@ const isIn =
   ({ only = kind }: { readonly only?: ClusterKind }): boolean =>
     only === kind;
 
-/** Built once, because React compares the lists. */
+/** Each screen list is built only once, because React compares them by identity. */
 const placesOf = (kind: ClusterKind): readonly ScreenPlace[] =>
   screens
     .filter(isIn(kind))
@@ -146,12 +146,12 @@ const placesOf = (kind: ClusterKind): readonly ScreenPlace[] =>
 const labScreens = placesOf('labs');
 const connectionScreens = placesOf('connections');
 
-/** The screens that this kind of cluster has. */
+/** The screens available for this kind of cluster. */
 export function screensFor(isLab: boolean): readonly ScreenPlace[] {
   return isLab ? labScreens : connectionScreens;
 }
 
-/** The screens that have a number key. */
+/** The screens that have a number shortcut. */
 export function mainScreens(isLab: boolean): readonly ScreenPlace[] {
   return screensFor(isLab).filter((screen) => screen.isApart !== true);
 }
@@ -170,7 +170,7 @@ function isViews(body: ScreenPlace['body']): body is readonly ScreenView[] {
 }
 
 export interface DockPlace {
-  /** Set if only this kind of cluster has the tab. */
+  /** If set, the tab is only available for this kind of cluster. */
   readonly only?: ClusterKind;
   readonly id: DockTab;
   readonly name: string;

@@ -173,7 +173,9 @@ function MembersTitle(): ReactElement {
   );
 }
 
-/** In the same order as the map and the matrix: by side, with a line between them. */
+/**
+ * Lists members in the same order as the map and the matrix: grouped by side of a split, with a divider between sides.
+ */
 function MemberLinks(): ReactElement {
   const host = useWorld((world) => world.host);
   const topic = useSession((state) => state.topic);
@@ -201,12 +203,12 @@ function MemberLinks(): ReactElement {
   );
 }
 
-/** The lab does not answer, so the members' current state is unknown. */
+/** The lab is not responding, so the members' current state is unknown. */
 function outOfReach(member: MemberFacts): MemberFacts {
   return { ...member, status: 'unknown', process: 'running', badge: null, deadAt: null };
 }
 
-/** What the status alone does not say: `alone`, `crashed`, `took over` or `holds 1`. */
+/** Extra detail beyond the status: `alone`, `crashed`, `took over` or `holds 1`. */
 function noteOf(host: HostState, member: MemberFacts, owner: Owner | undefined): string | null {
   if (member.badge !== null) return member.badge;
   const { sides } = clusterSides(host);

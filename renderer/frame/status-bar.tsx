@@ -58,7 +58,7 @@ export function StatusBar({ isLabOpen }: { readonly isLabOpen: boolean }): React
   );
 }
 
-/** The cluster keeps running while the window shows the past. */
+/** The status bar in history view. It includes the live status, because the cluster keeps running. */
 function PastFacts(): ReactElement {
   const at = useMoment((moment) => moment.at) ?? 0;
   const { replay } = useLab().feed;

@@ -33,7 +33,7 @@ test('the list shows all labs; closing a tab leaves its lab running', async () =
   const list = screen.getByRole('list', { name: 'Labs' });
   expect(within(list).getAllByRole('button')).toHaveLength(2);
   await user.click(within(list).getByRole('button', { name: /triangle-mon/ }));
-  await user.click(screen.getByRole('button', { name: 'Close tab of triangle-mon' }));
+  await user.click(screen.getByRole('button', { name: 'Close tab for triangle-mon' }));
   await pass(100);
   expect(links.left).toEqual(['triangle-mon']);
   expect(links.host('triangle-mon').cluster.state.lab.status).toBe('running');

@@ -12,7 +12,7 @@ import { isMac, keyText } from '../shared/keys.ts';
 import { useHost, useIsPast } from '../shared/lab-context.tsx';
 import { session, useSession } from '../shared/session.ts';
 
-/** App name, tabs, palette, presenter mode and theme. The operating system's frame has the window controls. */
+/** App name, tabs, palette, presenter mode and theme. The window controls are in the native frame. */
 export function TitleBar({ isLabOpen }: { readonly isLabOpen: boolean }): ReactElement {
   const { isNarrow } = useFrame();
   const isPast = useIsPast();
@@ -47,7 +47,7 @@ function openPalette(): void {
   session.setState({ isPaletteOpen: true });
 }
 
-/** Hidden until the first lab has run: a list with a single lab offers no choice. */
+/** Hidden until the first lab has run, because with a single lab there is nothing to choose from. */
 function Tabs(): ReactElement {
   const tabs = useTabs();
   const open = useTabsState((state) => state.tabs);

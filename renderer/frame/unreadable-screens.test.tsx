@@ -1,6 +1,6 @@
 import { screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
-// The window loads these views only when they are first opened. Importing them here makes them open at once.
+// These views are lazy-loaded. Importing them here makes them open immediately.
 import '../features/configuration/what-if/what-if-view.tsx';
 import '../features/differences/differences-view.tsx';
 import '../features/inbox/inbox-view.tsx';

@@ -74,7 +74,7 @@ function hasOverlay(): boolean {
   return document.querySelector('[role="dialog"],[role="alertdialog"],[role="menu"]') !== null;
 }
 
-/** Pressing the key of the current screen again opens its next view. */
+/** Pressing the current screen's shortcut again opens its next view. */
 function nextView(place: ScreenPlace): string | undefined {
   const ids = viewsOf(place).map(({ id }) => id);
   const shown = session.getState().views[place.id] ?? ids[0];

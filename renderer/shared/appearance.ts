@@ -1,4 +1,4 @@
-/** Applies theme, text size and motion to the document, and follows the system's settings where the user chose that. */
+/** Applies theme, text size and motion to the document, following the system settings where the user has chosen to. */
 import { session, type Session } from './session.ts';
 
 export type Theme = 'dark' | 'light';
@@ -20,7 +20,7 @@ function matches(query: string): boolean {
   return typeof window.matchMedia === 'function' && window.matchMedia(query).matches;
 }
 
-/** Switches the theme without transitions. Colours that fade one by one would mix both themes. */
+/** Switches the theme without transitions. Otherwise colours would fade separately and mix the two themes. */
 function switchAtOnce(root: HTMLElement): void {
   root.dataset['switching'] = 'yes';
   setTimeout(() => delete root.dataset['switching'], 60);
@@ -51,13 +51,13 @@ export function followAppearance(root: HTMLElement): () => void {
   };
 }
 
-/** While Alt is held, lists show the other style of time. */
+/** While Alt is held down, lists show the alternate time format. */
 function followAlt(): () => void {
   const set = (isAltHeld: boolean): void => {
     if (session.getState().isAltHeld !== isAltHeld) session.setState({ isAltHeld });
   };
   const onKey = (event: KeyboardEvent): void => set(event.type === 'keydown' && event.key === 'Alt');
-  // Alt+Tab switches to another window, so this one never learns that Alt was released.
+  // Alt+Tab switches to another window, so this window never sees Alt being released.
   const onBlur = (): void => set(false);
   window.addEventListener('keydown', onKey);
   window.addEventListener('keyup', onKey);

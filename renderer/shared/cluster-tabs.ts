@@ -1,6 +1,6 @@
 /**
  * The window's tabs, one for each open cluster. Each has its own connection, copy of the state, and colour. What a tab
- * shows (screen, selection, panes) is in the session, and is stored here while another tab is in front.
+ * shows (screen, selection, panes) lives in the session, and is stored here while another tab is active.
  */
 import { createContext, useContext } from 'react';
 import { createStore, type StoreApi } from 'zustand/vanilla';
@@ -25,7 +25,7 @@ export interface ClusterTab {
 }
 
 export interface TabsState {
-  /** All clusters that could be opened; null until the host has answered. */
+  /** All clusters that can be opened; null until the host has responded. */
   readonly list: ClusterList | null;
   readonly tabs: readonly ClusterTab[];
 }
@@ -44,7 +44,7 @@ export function hueOf({ hue }: ClusterTab): string {
 
 export class ClusterTabs {
   readonly store: StoreApi<TabsState> = createStore<TabsState>(() => ({ list: null, tabs: [] }));
-  /** The link for calls that concern the whole window. */
+  /** The host connection for calls that apply to the whole window. */
   readonly window: LabLink;
   readonly openedAt: number;
   private readonly links: HostLinks;
@@ -54,7 +54,7 @@ export class ClusterTabs {
   /** Saved tabs that wait for the list of clusters. */
   private waiting: { readonly saved: SavedTabs; readonly savedAt: number } | null = null;
 
-  /** `remembered` is the tab that this page showed before it was reloaded. */
+  /** The `remembered` parameter names the tab that this page showed before it was reloaded. */
   constructor(links: HostLinks, now: () => number, remembered: string | null = null) {
     this.links = links;
     this.now = now;
@@ -101,12 +101,12 @@ export class ClusterTabs {
     this.links.show(saved.front);
   }
 
-  /** Puts the cluster in front, in a new tab if it has none. */
+  /** Switches to the cluster's tab, opening one if necessary. */
   open(name: string): void {
     if (!this.store.getState().tabs.some((tab) => tab.name === name)) this.add(name);
     const { cluster } = session.getState();
     if (cluster !== '') this.resting.set(cluster, tabPart(session.getState()));
-    // The first tab restores the saved settings.
+    // The first tab keeps the state that was restored from the saved settings.
     const part = cluster === '' ? {} : (this.resting.get(name) ?? freshTab());
     session.setState({ ...part, cluster: name, isListShown: false });
     this.links.show(name);
@@ -124,7 +124,7 @@ export class ClusterTabs {
     if (created.ok) this.open(created.value.name);
   }
 
-  /** Opens a saved film in a tab of its own, at the moment that was shared with it. */
+  /** Opens a saved film in its own tab, at the point in time that was shared. */
   showFilm({ title, film }: OpenedFilm): void {
     const { tabs } = this.store.getState();
     const names = Array.from(
@@ -156,8 +156,8 @@ export class ClusterTabs {
   }
 
   /**
-   * Gives access to a cluster that may have no tab. Call `enter` when the cluster is shown. The function that `enter`
-   * returns ends the connection, unless a tab has been opened in the meantime.
+   * Gives access to a cluster that may have no tab. Call `enter` when the cluster is shown. `enter` returns a function
+   * that closes the connection, unless a tab has been opened in the meantime.
    */
   look(name: string): { readonly handle: LabHandle; readonly enter: () => () => void } {
     const tab = this.store.getState().tabs.find((each) => each.name === name);
@@ -166,7 +166,7 @@ export class ClusterTabs {
     let shown = 0;
     const leave = (): void => {
       shown -= 1;
-      // React may leave and enter again immediately, so wait before closing the connection.
+      // React may unmount and immediately remount, so wait before closing the connection.
       queueMicrotask(() => {
         if (shown > 0) return;
         handle.feed.close();
@@ -209,7 +209,7 @@ export class ClusterTabs {
     this.store.setState({ tabs: [...tabs, { name, handle, hue, isFilm }] });
   }
 
-  /** Reads the film that was opened with the app. */
+  /** Reads the film file that the app was launched with. */
   private readFilm(file: string): void {
     const reader = new FilmReader();
     const stop = this.window.subscribe('film', null, (text) => {

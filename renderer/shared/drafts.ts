@@ -14,9 +14,9 @@ interface Draft {
 }
 
 export interface DraftState {
-  /** The draft, or else the saved text. */
+  /** The draft if there is one, otherwise the saved text. */
   readonly text: string;
-  /** The saved text has changed since the draft was begun. */
+  /** The saved text has changed since the draft was started. */
   readonly isOutdated: boolean;
   /** Null discards the draft. */
   readonly edit: (text: string | null) => void;
@@ -51,8 +51,8 @@ export function changeDraft(name: string, saved: string, change: (text: string) 
 }
 
 /**
- * Call this once the members have accepted the text. Its draft stays until the new text has been read, so that the old one
- * does not reappear for a moment.
+ * Call this once the members have accepted the text. The draft is kept until the new text has been read back, so that
+ * the old text does not briefly reappear.
  */
 export function draftSaved(name: string, text: string): void {
   const key = keyOf(session.getState().cluster, name);

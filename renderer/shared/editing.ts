@@ -1,4 +1,4 @@
-/** What the status bar says about the editor in use, such as the position of its cursor. */
+/** Status bar text for the active editor, such as the cursor position. */
 import { useEffect } from 'react';
 import { createStore } from 'zustand/vanilla';
 import { useStore } from 'zustand';
@@ -11,7 +11,7 @@ export function useEditingWords(): readonly string[] {
   return useStore(editing, ({ words }) => words);
 }
 
-/** Returns the editor's `onCursor` callback. The words disappear when the editor is closed. */
+/** Returns the editor's `onCursor` callback. The status bar text is cleared when the editor closes. */
 export function useCursorWords(language: string): (place: CursorPlace) => void {
   useEffect(() => () => editing.setState({ words: [] }), []);
   return ({ line, column }) => editing.setState({ words: [`Line ${line}, column ${column}`, language] });

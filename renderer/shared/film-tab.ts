@@ -2,11 +2,15 @@ import { CircleX } from 'lucide-react';
 import type { LabBridge } from '../../electron/contract/bridge.ts';
 import { showNote } from '../ui/toasts.tsx';
 
-/** A film has no lab behind it, so every request fails. */
+/** A saved film is not backed by a running lab, so every request fails. */
 export const filmBridge: LabBridge = {
   request: async () => ({
     ok: false,
-    error: { code: 'wrong-state', message: 'A film shows only what was recorded.', details: null },
+    error: {
+      code: 'wrong-state',
+      message: 'This data was not recorded, so it is not available in a saved film.',
+      details: null,
+    },
   }),
   subscribe: () => () => undefined,
 };

@@ -1,6 +1,6 @@
 import { createContext, useContext } from 'react';
 
-/** How much room the window has. A narrow one gets a small sidebar, a drawer and fewer words. */
+/** How much room the window has. A narrow window gets a small sidebar, a drawer and shorter text. */
 export interface Frame {
   readonly isNarrow: boolean;
   /** Panes are stacked instead of side by side. */

@@ -4,7 +4,7 @@ import type { ConnectionSettings } from '../../electron/contract/connections.ts'
 import { Chip } from '../ui/chip.tsx';
 import { Icon } from '../ui/icon.tsx';
 
-/** How a connection is protected. */
+/** Chips that show a connection's safeguards. */
 export function GuardChips({ settings }: { readonly settings: ConnectionSettings }): ReactElement {
   return (
     <>

@@ -33,7 +33,7 @@ const icons: Readonly<Record<string, LucideIcon>> = {
   victorops: Siren,
 };
 
-/** The icon for a kind of handler. A new kind gets a general one. */
+/** The icon for a handler kind. New kinds get a generic icon. */
 export function handlerIcon(kind: string): LucideIcon {
   return icons[kind] ?? Send;
 }

@@ -1,7 +1,7 @@
 /** The keyboard shortcuts, as shown in the table and in hints. */
 export const isMac = typeof navigator !== 'undefined' && /mac/i.test(navigator.userAgent);
 
-/** Writes `Ctrl Z` the way this computer's system does. */
+/** Formats a shortcut such as `Ctrl Z` for the current operating system. */
 export function keyText(keys: string): string {
   return isMac ? keys.replaceAll('Ctrl', '⌘').replaceAll('Alt', '⌥') : keys;
 }

@@ -1,4 +1,4 @@
-/** Gives components the bridge and the state. A component renders again only when the part that it selects changes. */
+/** Gives components the bridge and the state. A component re-renders only when the part that it selects changes. */
 import { createContext, useContext, type ReactElement, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
@@ -41,17 +41,17 @@ export function useWorld<T>(select: (world: World) => T): T {
   return useStore(useLab().feed.store, select);
 }
 
-/** Selects from the lab as it is now, even while the window shows the past. */
+/** Selects from the live lab state, even in history view. */
 export function useWorldNow<T>(select: (world: World) => T): T {
   return useStore(useLab().feed.live, select);
 }
 
-/** Which moment the window shows. */
+/** The point in time that the window is showing. */
 export function useMoment<T>(select: (moment: Moment) => T): T {
   return useStore(useLab().feed.replay.moment, select);
 }
 
-/** Nothing can be changed in the past, so controls that would change something are hidden there. */
+/** History view is read-only, so controls that make changes are hidden there. */
 export function useIsPast(): boolean {
   return useMoment(({ at }) => at !== null);
 }
@@ -61,7 +61,7 @@ export function useWorldParts<T>(select: (world: World) => T): T {
   return useStore(useLab().feed.store, useShallow(select));
 }
 
-/** Selects from the host's state, for components that are drawn only after the first snapshot. */
+/** Selects from the host's state, for components that render only after the first snapshot. */
 export function useHost<T>(select: (host: HostState) => T): T {
   return useWorld((world) => select(presentHost(world)));
 }
@@ -72,8 +72,8 @@ export function presentHost(world: World): HostState {
 }
 
 /**
- * False for a cluster that runs elsewhere. It has no processes, faults, data source, inbox or terminals here, so screens
- * leave these out.
+ * False for a remote cluster. It has no local processes, faults, data source, inbox or terminals, so screens omit
+ * these.
  */
 export function useIsLab(): boolean {
   return useHost((host) => host.connection === null);
@@ -85,18 +85,18 @@ export function useAddress(member: string | null): { readonly api: string } | un
   return api === undefined ? undefined : { api };
 }
 
-/** True if the members' API does not provide this information. The original Kapacitor's API does not, for example. */
+/** True if the members' API lacks the given kind of information, as the original Kapacitor's API does. */
 export function useLacks(what: 'members' | 'alerts'): boolean {
   return useHost((host) => host.connection?.lacks.includes(what) === true);
 }
 
-/** Whether members can be broken and healed. This is possible only in a lab, and only in the present. */
+/** Whether faults can be injected and healed, which is only possible in a lab's live view. */
 export function useCanBreak(): boolean {
   const isPast = useIsPast();
   return useIsLab() && !isPast;
 }
 
-/** Whether the user may change the cluster. If not, screens offer only actions that change nothing. */
+/** Whether the user is allowed to change the cluster. If not, screens offer only read-only actions. */
 export function useCanChange(): boolean {
   const isPast = useIsPast();
   return useHost((host) => host.connection?.settings.isReadOnly !== true) && !isPast;

@@ -6,13 +6,13 @@ import { useInspectorOpen } from './use-inspector.ts';
 
 interface LoadingColumnsProps {
   readonly what: string;
-  /** The classes of the list that will be on the left, which set its width. */
+  /** The classes that set the width of the list on the left. */
   readonly list: string;
-  /** The same for the inspector on the right, if the screen has one. */
+  /** The width classes for the inspector on the right, if the screen has one. */
   readonly inspector?: string;
 }
 
-/** Stands in for a screen while its data is read. Its columns are where those of the screen will be. */
+/** A placeholder shown while a screen's data loads. Its columns line up with the screen's. */
 export function LoadingColumns({ what, list, inspector }: LoadingColumnsProps): ReactElement {
   const { isNarrow, isSlim } = useFrame();
   const isInspectorOpen = useInspectorOpen();

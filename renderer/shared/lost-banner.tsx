@@ -9,10 +9,12 @@ import { useWorld } from './lab-context.tsx';
 import { Sentence } from './sentence.tsx';
 import { useActions } from './use-actions.tsx';
 
-/** The page usually reconnects within a second. A banner for so short a time would only make the screen jump. */
+/** The page usually reconnects within a second. Showing a banner that briefly would just make the layout jump. */
 const graceMs = 2_000;
 
-/** For screens without a story line: says that they show the last known state, or that the lab has lost its folder. */
+/**
+ * For screens without a story line: warns that they are showing the last known state, or that the lab's folder is gone.
+ */
 export function LostBanner(): ReactElement {
   const isLost = useWorld((world) => world.connection === 'lost');
   return isLost ? <Loss /> : <FolderBanner />;
@@ -32,7 +34,7 @@ function Loss(): ReactElement | null {
   );
 }
 
-/** Shown when the lab has ended and a new host can start it again. */
+/** Shown when the lab has stopped and a new host can restart it. */
 export function StartAgain(): ReactElement | null {
   const isOver = useWorld(hasEnded);
   const actions = useActions();

@@ -6,7 +6,7 @@ import { FileButton } from '../ui/file-button.tsx';
 import { useTabs } from './cluster-tabs.ts';
 import { noteFilmRefused } from './film-tab.ts';
 
-/** A saved film opens in a tab of its own, on any computer and without a lab. */
+/** A saved film opens in its own tab, on any computer and without a lab. */
 export function OpenFilm(button: Pick<ButtonProps, 'look' | 'className'>): ReactElement {
   const tabs = useTabs();
   const open = async (file: File): Promise<void> => {

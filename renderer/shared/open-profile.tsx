@@ -5,7 +5,7 @@ import { FileButton } from '../ui/file-button.tsx';
 import { showNote } from '../ui/toasts.tsx';
 import { useTabs } from './cluster-tabs.ts';
 
-/** A lab profile becomes a new lab in its own tab. Nothing runs until the user starts it. */
+/** Opens a lab profile as a new lab in its own tab. Nothing runs until the user starts the lab. */
 export function OpenProfile(button: Pick<ButtonProps, 'look' | 'className'>): ReactElement {
   const tabs = useTabs();
   const open = async (file: File): Promise<void> => {

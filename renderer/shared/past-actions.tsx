@@ -1,4 +1,7 @@
-/** What every screen's header offers in the past instead of changes: share the moment, or return to the present. */
+/**
+ * The header actions for history view: share this point in time, or return to the live view. They replace each screen's
+ * editing actions.
+ */
 import { Link2, Radio } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { Button } from '../ui/button.tsx';
@@ -11,11 +14,10 @@ export function PastActions(): ReactElement {
   const { replay } = useLab().feed;
   const { isNarrow } = useFrame();
   const saveFilm = useFilmSaver();
-  if (replay.isFilm)
-    return <span className="text-xs whitespace-nowrap text-ink-3">A saved film. Nothing can be changed</span>;
+  if (replay.isFilm) return <span className="text-xs whitespace-nowrap text-ink-3">Saved films are read-only</span>;
   return (
     <>
-      {!isNarrow && <span className="text-xs whitespace-nowrap text-ink-3">Nothing can be changed in the past</span>}
+      {!isNarrow && <span className="text-xs whitespace-nowrap text-ink-3">History is read-only</span>}
       <Button icon={Link2} iconSize={14} bare={isNarrow} aria-label="Share moment" onClick={() => saveFilm(true)}>
         {isNarrow ? null : 'Share moment'}
       </Button>

@@ -9,9 +9,7 @@ import { download } from './download.ts';
 import { presentHost, useLab } from './lab-context.tsx';
 import { session } from './session.ts';
 
-/**
- * Saves the last hour of the lab as a file. If `isMomentShared`, the film opens at the moment that the window shows.
- */
+/** Saves the lab's last hour as a file. If `isMomentShared` is true, the film opens at the time currently shown. */
 export function useFilmSaver(): (isMomentShared?: boolean) => Promise<void> {
   const { bridge, feed } = useLab();
   return async (isMomentShared = false) => {
@@ -26,7 +24,7 @@ export function useFilmSaver(): (isMomentShared?: boolean) => Promise<void> {
     const fileName = `${name} ${clock(moment?.at ?? wallNow()).replaceAll(':', '-')}.kapfilm`;
     download(fileName, file);
     const size = `${(file.size / 1_000_000).toFixed(1)} MB`;
-    const text = `${size}${without === null ? '' : `, without ${without}`}. Kapacitor Lab opens it on any computer.`;
+    const text = `${size}${without === null ? '' : `, without ${without}`}. You can open it in Kapacitor Lab on any computer.`;
     showNote({ title: `Saved ${fileName}.`, text, icon: FilmIcon });
   };
 }
@@ -36,12 +34,12 @@ function momentNow(at: number): SharedMoment {
   return { at, screen, alertKey, selection };
 }
 
-/** Everything that the lab's journal has about the last hour. */
+/** Everything in the lab's journal from the last hour. */
 function wholeFilm(bridge: LabBridge): Promise<string> {
   return new Promise((resolve) => {
     let texts: string[] = [];
     const stop = bridge.subscribe('film', null, (text) => {
-      // After a reconnection the past is sent from the beginning.
+      // After a reconnect, the history is resent from the beginning.
       if (text.includes('"kind":"past"}\n')) texts = [];
       texts.push(text);
       if (!text.includes('"kind":"now"}\n')) return;

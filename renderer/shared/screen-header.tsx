@@ -23,7 +23,7 @@ import { faultWord } from '../state/link-faults.ts';
 import { useActions } from './use-actions.tsx';
 import { classes } from '../ui/class-names.ts';
 
-/** The views of the screen that is shown. Empty if it has only one. */
+/** The current screen's views. Empty if it has only one. */
 export const ViewsContext = createContext<readonly { readonly id: string; readonly name: string }[]>([]);
 
 export function ScreenHeader({
@@ -37,9 +37,9 @@ export function ScreenHeader({
   readonly title: string;
   /** Shown before the title, for example a back button. */
   readonly lead?: ReactNode;
-  /** Takes the place of the screen's views. */
+  /** A control shown instead of the screen's view tabs. */
   readonly choice?: ReactNode;
-  /** Numbers beside the names of views, by the view's ID. Null reserves space for a number that is not known yet. */
+  /** Counts shown beside the view names, by view ID. Null reserves space for a count that is not known yet. */
   readonly counts?: Readonly<Record<string, number | null>>;
   readonly facts?: ReactNode;
   readonly actions?: ReactNode;
@@ -47,7 +47,8 @@ export function ScreenHeader({
   const isPast = useIsPast();
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
-    // The button that opened this screen may have disappeared with the previous screen. Tab then continues from here.
+    // The button that opened this screen may have disappeared with the previous screen. If so, focus the heading so
+    // that Tab continues from there.
     if (document.activeElement === document.body) heading.current?.focus({ preventScroll: true });
   }, []);
   return (
@@ -68,7 +69,7 @@ export function ScreenHeader({
         className={classes(
           'flex h-7 min-w-0 flex-1 flex-wrap content-start items-center gap-x-2 gap-y-3 overflow-hidden',
           'pl-1.5 text-xs whitespace-nowrap text-ink-3 [&>*]:h-7 [&>*]:leading-7',
-          // The first fact wraps, too, if something comes before it.
+          // An empty pseudo-element comes first, so that even the first header item can wrap to the next line.
           "before:-mr-2 before:h-7 before:w-0 before:content-['']",
         )}
       >

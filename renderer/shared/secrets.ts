@@ -4,13 +4,16 @@ import { tomlEntries } from '../../member/base/toml-text.ts';
 import { optionAt } from '../../member/config/schema.ts';
 import type { Span } from '../ui/hidden-text.tsx';
 
-/** `password = "…"`, `"token": "…"`, `.token('…')`, `.header('Authorization', '…')`, `var token = '…'` */
+/**
+ * Matches named secrets, such as `password = "…"`, `"token": "…"`, `.token('…')`, `.header('Authorization', '…')` and
+ * `var token = '…'`.
+ */
 const named = new RegExp(String.raw`(?:${secretNames})["']?\s*[=:(,]\s*(["'])((?:\\.|(?!\1)[^\\\n])+)\1`, 'gi');
-/** `http://user:password@host` */
+/** Matches the password in a URL such as `http://user:password@host`. */
 const login = /\/\/[^\s/:@?#"']*:([^\s/?#"']+)@/g;
 const quoted = /^("""|'''|["'])([\s\S]*)\1$/;
 
-/** Secrets in any text: values whose name says that they are secret, and passwords in URLs. */
+/** Finds secrets in any text: values whose names mark them as secret, and passwords in URLs. */
 export function secretsIn(text: string): readonly Span[] {
   const before = (match: RegExpExecArray, secret: string, rest: number): Span => {
     const to = match.index + match[0].length - rest;
@@ -37,7 +40,7 @@ export function optionSecrets(path: string, value: string): readonly Span[] {
   return optionAt(path)?.field.secret === true ? inOrder([valueSpan(value, 0, value.length)]) : secretsIn(value);
 }
 
-/** The value without its quotation marks, so that an empty one is not hidden. */
+/** Excludes the quotation marks, so that an empty value is not masked. */
 function valueSpan(text: string, from: number, to: number): Span {
   const [, quote = ''] = quoted.exec(text.slice(from, to)) ?? [];
   return { from: from + quote.length, to: to - quote.length };

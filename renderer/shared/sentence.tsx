@@ -2,7 +2,7 @@ import type { ReactElement } from 'react';
 import type { StoryPart } from '../state/story.ts';
 import { classes } from '../ui/class-names.ts';
 
-/** Text with bold parts. All digits have the same width, so changing figures don't shift the text. */
+/** Text with bold parts. All digits have the same width, so the text doesn't shift when numbers change. */
 export function Sentence({ parts }: { readonly parts: readonly StoryPart[] }): ReactElement {
   return (
     <>
@@ -15,7 +15,7 @@ export function Sentence({ parts }: { readonly parts: readonly StoryPart[] }): R
             className={classes(
               'font-semibold',
               /^[\d.]+ (ms|s|min)/.test(part.strong) && 'num',
-              // A name never breaks at its hyphen. A longer text may break anywhere.
+              // A name never wraps at its hyphen. Longer text may wrap anywhere.
               part.strong.length < 32 && 'whitespace-nowrap',
             )}
           >

@@ -29,7 +29,7 @@ export interface Panes {
 }
 
 export interface Session {
-  /** Name of the cluster whose tab is in front. Empty until the first one is known. */
+  /** Name of the cluster in the active tab. Empty until the first cluster is known. */
   readonly cluster: string;
   /** The list of all clusters is shown instead of a cluster. */
   readonly isListShown: boolean;
@@ -58,7 +58,7 @@ export interface Session {
   readonly reduceMotion: MotionChoice;
   readonly density: Density;
   readonly clockZone: ClockZone;
-  /** How lists show times. Holding Alt shows the other style. */
+  /** The time format used in lists. Holding Alt shows the other format. */
   readonly timeStyle: TimeStyle;
   readonly isAltHeld: boolean;
   readonly isPresenting: boolean;
@@ -66,7 +66,7 @@ export interface Session {
   readonly isKeyTableOpen: boolean;
   /** Member whose terminal should take the focus next. */
   readonly wantedTerminal: string | null;
-  /** Member whose lines the log tab shows; null shows all. */
+  /** The member that the log tab is filtered to; null shows all. */
   readonly logMember: string | null;
   /** The member that will be removed from the cluster once the user confirms. */
   readonly removing: string | null;
@@ -136,7 +136,7 @@ export function goTo(screen: Screen, view?: string): void {
   if (view !== undefined) session.setState({ views: { ...views, [screen]: view } });
 }
 
-/** Opens the list of all labs and connections, with a dialog for a new connection or for this one. */
+/** Opens the list of all labs and connections, with a dialog to create a connection or edit the given one. */
 export function connectTo(connecting: ConnectionSettings | 'new'): void {
   session.setState({ isListShown: true, connecting });
 }
@@ -161,7 +161,7 @@ export function select(selection: Selection): void {
   if (session.getState().screen === 'topology') setPane({ isInspectorOpen: true });
 }
 
-/** Opens the dock of the current screen with this tab. */
+/** Opens the given tab in the current screen's dock. */
 export function openDock(dockTab: DockTab): void {
   session.setState({ dockTab });
   setPane({ isDockOpen: true });
@@ -187,12 +187,12 @@ export function openTask(task: string): void {
   goTo('tasks', 'scripts');
 }
 
-/** Identifies a template among the tasks. IDs contain no colons, so this can't be the ID of a task. */
+/** The key for a template in the task list. IDs contain no colons, so the key can't collide with a task ID. */
 export function templateKey(id: string): string {
   return `template:${id}`;
 }
 
-/** What each tab keeps separately. */
+/** State that is stored per tab. */
 const tabKeys = [
   'screen',
   'views',

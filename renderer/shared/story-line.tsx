@@ -55,7 +55,7 @@ export function StoryLine(): ReactElement {
   );
 }
 
-/** `14:32:10.4, 1 min 52 s ago.` */
+/** Shows the time selected in history view, such as `14:32:10.4, 1 min 52 s ago.` */
 function PastMoment(): ReactElement {
   const at = useMoment((moment) => moment.at) ?? 0;
   const isReading = useMoment((moment) => moment.isReading);

@@ -11,12 +11,12 @@ interface TimeProps {
 }
 
 /**
- * A time in a list, in the style that the user chose: absolute (in the chosen zone) or relative. Holding Alt, or
- * pointing at the time, shows the other style.
+ * A time in a list, in the user's chosen format: absolute (in the chosen time zone) or relative. Holding Alt or
+ * hovering over it shows the other format.
  */
 export function Time({ at, format = clock, className = 'num text-ink-3' }: TimeProps): ReactElement {
   const isRelative = useSession(({ timeStyle, isAltHeld }) => (timeStyle === 'relative') !== isAltHeld);
-  // Without this, a new zone would appear only after the next change of the list.
+  // Without this subscription, a new time zone would not take effect until the list next changed.
   useSession((state) => state.clockZone);
   const text = format(at);
   if (isRelative) return <Relative at={at} title={`${text} ${zone(at)}`} className={className} />;

@@ -22,7 +22,7 @@ test('a double click adds one member, and the button waits until it has joined',
   });
   const button = within(screen.getByRole('main')).getByRole('button', { name: 'Add member' });
   await user.dblClick(button);
-  // The same action started another way counts as the same click.
+  // Triggering the same action another way still counts as a repeated click.
   await user.keyboard('{Control>}k{/Control}add member{Enter}');
   await pass(100);
   expect(asked().filter((name) => name === 'member.add')).toHaveLength(1);

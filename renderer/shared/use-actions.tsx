@@ -1,6 +1,6 @@
 /**
- * Everything the window can do to a lab. Each action calls the host and shows a note: what was done, with Undo, or what
- * failed, with the original error and the next step.
+ * All actions that the window can perform on a lab. Each calls the host and shows a toast: what was done, with Undo, or
+ * what failed, with the original error and the next step.
  */
 import {
   CircleX,
@@ -50,7 +50,7 @@ export interface Actions {
   readonly confirmRemoval: (name: string) => Promise<void>;
   readonly process: (action: ProcessAction, name: string) => Promise<void>;
   readonly isolate: (name: string) => Promise<void>;
-  /** Sets a fault on both directions, or only from `a` to `b` if `isOneWay`. */
+  /** Sets a fault in both directions, or only from `a` to `b` if `isOneWay` is true. */
   readonly faultLink: (a: string, b: string, fault: LinkSettings, isOneWay?: boolean) => Promise<void>;
   readonly faultLinks: (pairs: readonly (readonly [string, string])[], fault: LinkSettings) => Promise<void>;
   readonly healLink: (a: string, b: string) => Promise<void>;
@@ -58,7 +58,7 @@ export interface Actions {
   readonly undo: () => Promise<void>;
   readonly healAll: () => Promise<void>;
   readonly incident: (host: string, incident: 'hot' | 'gap' | 'flapping' | null) => Promise<void>;
-  /** Changes the shape of the sample data for one host, or for `all`, after some seconds. */
+  /** Changes the shape of the sample data for one host, or for `all`, after a delay in seconds. */
   readonly shape: (host: string, shape: Shape, afterSeconds?: number) => Promise<void>;
   readonly pauseData: (paused: boolean) => Promise<void>;
   readonly testAlert: (topic: string, member: string) => Promise<void>;
@@ -74,7 +74,7 @@ export interface Actions {
 const nextSteps: Readonly<Record<HostError['code'], string>> = {
   'invalid-input': 'Change the input, then try again.',
   'not-found': 'It may have been removed in the meantime.',
-  'wrong-state': 'Try again when that has changed.',
+  'wrong-state': 'Resolve this, then try again.',
   'port-taken': 'Free the port or choose other ports.',
   'member-failed': "See the member's log for the cause.",
   refused: 'Nothing was changed.',
@@ -141,7 +141,9 @@ function makeActions(lab: LabHandle): Actions {
 
 interface Tools {
   readonly host: () => HostState;
-  /** Calls the host. Returns null if the call failed (a note says so) or if the same call is still running. */
+  /**
+   * Calls the host. Returns null if the call failed (a toast reports the error) or if the same call is still running.
+   */
   readonly ask: <R extends RequestName>(
     name: R,
     input: RequestInput<R>,
@@ -149,7 +151,7 @@ interface Tools {
   ) => Promise<Answered<R> | null>;
   readonly undo: () => Promise<void>;
   readonly healAll: () => Promise<void>;
-  /** Says what was broken, and offers Undo. */
+  /** Shows a toast that describes the injected fault and offers Undo. */
   readonly faultNote: (title: string, icon: LucideIcon, text?: string, undo?: () => Promise<void>) => void;
 }
 
@@ -242,7 +244,7 @@ function labActions({ ask }: Tools): LabActions {
       showNote({ title: 'Inbox emptied.', icon: Eraser, actions: [{ label: 'Undo', run: () => void undo() }] });
     },
     startLab: async () => void (await ask('lab.start', null, 'The lab was not started.')),
-    planLab: async () => void (await ask('lab.plan', { freshPorts: true }, 'No other ports were chosen.')),
+    planLab: async () => void (await ask('lab.plan', { freshPorts: true }, 'Could not choose other ports.')),
     cancelStart: async () => void (await ask('lab.cancel', null, 'The start was not cancelled.')),
     stopLab: async () => void (await ask('lab.stop', null, 'The lab was not stopped.')),
     addMember: async () => {
@@ -261,13 +263,13 @@ function labActions({ ask }: Tools): LabActions {
       const title = `${name} has been removed from the cluster.`;
       if (left === null) return showNote({ title, text: 'The other members no longer list it.', icon: LogOut });
       const drop = { label: 'Drop its subscription', run: () => void unsubscribe(name, left.destination) };
-      // This note asks the user to act, so it stays until closed.
+      // This toast asks the user to act, so it stays until dismissed.
       showNote({ title, text: left.hint, icon: LogOut, durationMs: Infinity, actions: [drop] });
     },
     incident: async (name, incident) =>
-      void (await ask('data.incident', { host: name, incident }, `The data of ${name} was not changed.`)),
+      void (await ask('data.incident', { host: name, incident }, `Could not change the data for ${name}.`)),
     shape: async (name, shape, afterSeconds = 0) =>
-      void (await ask('data.shape', { host: name, shape, afterSeconds }, `The data of ${name} was not changed.`)),
+      void (await ask('data.shape', { host: name, shape, afterSeconds }, `Could not change the data for ${name}.`)),
     pauseData: async (paused) =>
       void (await ask('data.pause', { paused }, `The sample data was not ${paused ? 'paused' : 'resumed'}.`)),
     testAlert: async (topic, member) => {
@@ -283,15 +285,15 @@ async function saveProfile({ host, ask }: Tools): Promise<void> {
   const { text, notes } = done.value;
   const file = `${host().lab.plan.name}.kaplab`;
   download(file, text);
-  // If the profile differs from the lab, the note stays until the user has read it.
+  // If the saved profile differs from the lab, the toast stays until the user dismisses it.
   const rest =
     notes.length === 0
-      ? { text: 'It opens as the same lab on any computer.' }
+      ? { text: 'Open it on any computer to recreate this lab.' }
       : { text: notes.join(' '), durationMs: Infinity };
   showNote({ title: `Saved ${file}.`, icon: Save, ...rest });
 }
 
-/** Faults of the same kind within this time share a note: `You crashed 3 members.` */
+/** Faults of the same kind within this period share one toast, such as `You crashed 3 members.` */
 const oneNoteMs = 10_000;
 
 function memberActions({ ask, faultNote, undo }: Tools): Pick<Actions, 'process'> {
@@ -382,7 +384,7 @@ async function healMember({ host, ask }: Tools, name: string): Promise<void> {
 type ScenarioActions = Pick<Actions, 'startScenario' | 'scenarioStep' | 'pauseScenario' | 'leaveScenario'>;
 
 function scenarioActions({ ask }: Tools): ScenarioActions {
-  const stuck = 'The scenario did not continue.';
+  const stuck = 'Could not continue the scenario.';
   return {
     startScenario: async (name) => {
       if ((await ask('scenario.start', { name }, 'The scenario was not started.')) === null) return;
@@ -415,7 +417,7 @@ function linkSentence(a: string, b: string, fault: LinkSettings, isOneWay: boole
   return `The link between ${from} and ${to} ${linkFaultWords[kindOf(fault)].sentence(fault)}`;
 }
 
-/** If all values are zero, the user has set a delay of 0 ms. */
+/** A fault whose values are all zero is treated as a delay of 0 ms. */
 function kindOf(fault: LinkSettings): LinkFaultKind {
   return linkFaultKind(fault) ?? 'delay';
 }

@@ -8,8 +8,8 @@ export interface HeldList<T> {
 }
 
 /**
- * New items appear at once while the list is scrolled to the top. Otherwise they wait, but items already shown still
- * update.
+ * New items appear immediately while the list is scrolled to the top. Otherwise they are held back, but items already
+ * shown still update.
  */
 export function useHeldList<T extends { readonly key: string }>(items: readonly T[]): HeldList<T> {
   /** Keys of the items that were listed when the user scrolled down. Null at the top. */

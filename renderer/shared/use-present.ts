@@ -1,7 +1,7 @@
 import { useWallNow } from '../ui/use-now.ts';
 import { useLab } from './lab-context.tsx';
 
-/** The current time, even while the window shows the past. A film's present is its end. */
+/** The current time, even in history view. For a saved film, returns the time at which the film ends. */
 export function usePresent(): number {
   const { replay } = useLab().feed;
   const now = useWallNow(1000);

@@ -98,12 +98,12 @@ function unhandledText(host: HostState, alert: AlertRecord): string {
   return holder === undefined ? 'waiting for its owner' : `${nameOf(host.members, holder.member)} holds it`;
 }
 
-/** Nobody has received the alert, and nobody will. */
+/** True if the alert was not delivered and never will be. */
 export function isUndelivered({ outcome }: AlertRecord): boolean {
   return outcome === 'lost' || outcome === 'failed' || outcome === 'unsent';
 }
 
-/** If no handler wants the event, there is nothing to deliver. That is not a failure. */
+/** If no handler matches the event, there is nothing to deliver. That is not a failure. */
 export function hasFailed(alert: AlertRecord): boolean {
   return isUndelivered(alert) && alert.outcome !== 'unsent';
 }
@@ -127,7 +127,7 @@ export function outcomeText(alert: AlertRecord): string {
   }
 }
 
-/** The one or two sentences above the picture of the alert's life. */
+/** The one or two sentences above the alert's lifecycle diagram. */
 export function alertSentence(host: HostState, history: History, alert: AlertRecord): readonly StoryPart[] {
   switch (alert.outcome) {
     case 'pending':
@@ -203,7 +203,7 @@ function earlier(ms: number): string {
   return `${seconds <= 12 ? `${inWords(seconds)} ${seconds === 1 ? 'second' : 'seconds'}` : duration(ms)} earlier`;
 }
 
-/** The owners that should have acted before the one that handled the event or is holding it, but did nothing. */
+/** Owners that did nothing, although they rank ahead of the owner that handled the event or is holding it. */
 export function silentOwnersOf(
   host: HostState,
   alert: AlertRecord,
@@ -211,10 +211,10 @@ export function silentOwnersOf(
   const tookOver = alert.steps.findLast((step) => step.did === 'took-over');
   const held = alert.outcome === 'pending' ? alert.steps.findLast((step) => step.did === 'waiting') : undefined;
   const acting = tookOver ?? held;
-  // If nobody took over, no owner counts as silent, however late it reported.
+  // If there was no takeover, no owner counts as unresponsive, no matter how late it reported.
   if (alert.inline || acting === undefined) return [];
   const limit = acting.rank ?? alert.owners.indexOf(nameOf(host.members, acting.member));
-  // An owner that learned of the event only after the takeover still counts as silent.
+  // An owner that learned of the event only after the takeover still counts as unresponsive.
   const active = new Set(
     alert.steps
       .filter((step) => tookOver === undefined || (step.did !== 'published' && step.at <= tookOver.at))
@@ -243,8 +243,8 @@ export function alertRows(host: HostState, history: History, alert: AlertRecord)
     at: step.at,
     row: stepRow(host, alert, step, waits, index),
   }));
-  // Members publish within a few milliseconds of each other. A silent owner answered none of these publications, so its
-  // row comes after the last one.
+  // Members publish within a few milliseconds of each other. A silent owner did not respond to any of these
+  // publications, so its row comes after the last one.
   const first = alert.steps.find((step) => step.did === 'published')?.at ?? alert.at;
   const askedAt = alert.steps
     .filter((step) => step.did === 'published' && step.at - first < 500)
@@ -300,7 +300,7 @@ function stepRow(host: HostState, alert: AlertRecord, step: AlertStep, waits: bo
   };
 }
 
-/** Null for a member that only publishes. */
+/** The member's rank as an owner. Null for a member that only publishes. */
 export function rankOf(alert: AlertRecord, member: string): number | null {
   const rank = alert.inline ? -1 : alert.owners.indexOf(member);
   return rank < 0 ? null : rank;
@@ -362,13 +362,13 @@ function stepWords(
     case 'dropped':
       return { did: droppedText(step.note), outcome: 'dropped', tone: 'plain' };
     case 'inline':
-      return { did: `Ran the inline handler of the task${aside}`, outcome: 'delivered', tone: 'warning' };
+      return { did: `Ran the task’s inline handler${aside}`, outcome: 'delivered', tone: 'warning' };
     case 'inhibited':
       return { did: `Held back by an inhibition${note}`, outcome: 'inhibited', tone: 'plain' };
   }
 }
 
-/** Reads a note such as `from kapacitor-3: reason`. Without a reason, the copy was a duplicate. */
+/** Parses a note such as `from kapacitor-3: reason`. If there is no reason, the copy was a duplicate. */
 function droppedText(note: string): string {
   const [, from = '', reason = ''] = /^from ([^:]*)(?:: (.*))?$/.exec(note) ?? [];
   const copy = from === '' ? 'its copy' : `${from}'s copy`;

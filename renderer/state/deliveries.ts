@@ -1,6 +1,6 @@
 /**
- * Decides who delivers a topic's alerts: the owner that did so in the last ten seconds, or else the first live owner.
- * In a split this is decided for each side, since each side delivers. The caller passes the time.
+ * Determines who delivers a topic's alerts: the owner that did so in the last ten seconds, or else the first live
+ * owner. In a split this is determined per side, since each side delivers. The caller passes in the current time.
  */
 import type { AlertRecord, HostState } from '../../electron/contract/state.ts';
 import { allMembers, type MemberFacts } from './members.ts';
@@ -14,7 +14,7 @@ export const justMs = 10_000;
 const quietWaitMs = 400;
 
 /**
- * `silent`: the owner's process does not answer. `standby`: the owner would deliver if those before it were silent.
+ * `silent`: the owner's process is not responding. `standby`: the owner would deliver if those ahead of it were silent.
  * `idle`: the topic has no handlers, so nobody delivers.
  */
 export type OwnerRole = 'delivers' | 'waits' | 'standby' | 'silent' | 'idle';
@@ -28,13 +28,15 @@ export interface Owner {
   readonly tookOver: string | null;
 }
 
-/** The newest event of the topic that has reached its receiver or is about to. */
+/** The topic's latest event that has reached its receiver or is about to. */
 export interface Arrival {
   /** The alert's key. */
   readonly key: string;
   readonly event: string;
   readonly at: number;
-  /** The owners that delivered the alert, the first one first. If there are two or more, the alert arrived more than once. */
+  /**
+   * The owners that delivered the alert, earliest first. If there are two or more, the alert arrived more than once.
+   */
   readonly from: readonly string[];
   /** Owners that took over because an earlier owner did not deliver in time. */
   readonly takenOverBy: readonly string[];
@@ -98,8 +100,8 @@ function isAsked(host: HostState, name: string): boolean {
 }
 
 /**
- * The owners that deliver: at most one for each side. If an owner doesn't answer, the others wait for it until it is
- * declared dead (rule D18). Until then, no owner after it delivers.
+ * The owners that deliver: at most one per side. If an owner doesn't respond, the others wait for it until it is
+ * declared dead (rule D18). Until then, no owner ranked after it delivers.
  */
 function sendersOf(host: HostState, owners: readonly MemberFacts[], arrival: Arrival | null): ReadonlySet<string> {
   const senders = clusterSides(host).sides.flatMap((side) => {
@@ -117,7 +119,7 @@ function sendersOf(host: HostState, owners: readonly MemberFacts[], arrival: Arr
 
 /** Only this many of the newest alerts are searched. Anything worth drawing is among them. */
 const recentAlerts = 100;
-/** After a cut, both sides deliver separately for some seconds before they declare each other dead. */
+/** After a cut, both sides deliver independently for several seconds before they declare each other dead. */
 const beforeSplitMs = 15_000;
 
 function newestDouble(host: HostState, topic: string | null): Arrival | null {
@@ -155,7 +157,7 @@ function arrivalOf(host: HostState, alert: AlertRecord): Arrival | null {
   return { key: alert.key, event: alert.event, at: last.at, from: names(sent), takenOverBy };
 }
 
-/** How many sides have an owner of the topic. An alert may arrive that many times. */
+/** The sides of a split that contain one of the topic's owners. An alert may be delivered once per such side. */
 export function sidesWithOwner(host: HostState, topic: string | null): readonly (readonly string[])[] {
   const ranks = ranksOf(host, host.topics.find((each) => each.topic === topic) ?? null);
   return clusterSides(host).sides.filter((side) => side.some((name) => ranks[name] !== undefined));

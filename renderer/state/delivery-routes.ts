@@ -14,12 +14,12 @@ export interface DeliveryRoute {
   readonly isTakeover: boolean;
   /** The line ends at the inbox, so it has an arrow head. Spokes end at the topic and have none. */
   readonly hasHead: boolean;
-  /** The line crosses links, and leaves a gap around itself so that no link looks like part of it. */
+  /** The line crosses links, so it is drawn with a gap around it to keep it distinct from them. */
   readonly clearsWay: boolean;
   readonly word: { readonly text: string; readonly at: Point } | null;
 }
 
-/** Where a line starts outside a ring: beyond the arc of an owner that waits or has taken over. */
+/** Where a line starts outside a ring: beyond the arc of an owner that is waiting or has taken over. */
 function outside(owner: Owner, radius: number): number {
   const hasArc = owner.role === 'waits' || owner.tookOver !== null;
   return radius + (hasArc ? 14 : 10) + (radius > 50 ? 3 : 0);
@@ -76,8 +76,8 @@ function fromRing(
     return [route(owner, `M${at.x + out} ${at.y}H${inbox.x - 5}`, word)];
   }
   const isBelow = at.y > inbox.y;
-  // If the member is only slightly below the inbox, the line leaves the ring further down, to pass under the text of
-  // the member beside it.
+  // If the member is only slightly below the inbox, the line leaves the ring further down, to pass under the
+  // neighbouring member's label.
   const dip = isBelow ? Math.max(0, Math.min(30, 112 - (at.y - inbox.y))) : 0;
   const from = { x: at.x + Math.sqrt(out * out - dip * dip), y: at.y + dip };
   const x = inbox.x + card.width / 2;
@@ -163,8 +163,8 @@ function fromAreas(
 }
 
 /**
- * Where a link's sign is drawn: in the middle of the link, or else at the nearest point that is at least 26 px away
- * from the topic's lines.
+ * Where a link's fault icon is drawn: in the middle of the link, or else at the nearest point that is at least 26 px
+ * away from the topic's lines.
  */
 export function signPlace(a: Point, b: Point, avoid: readonly (readonly [Point, Point])[]): Point {
   const at = (part: number): Point => ({ x: a.x + (b.x - a.x) * part, y: a.y + (b.y - a.y) * part });
@@ -180,7 +180,10 @@ function distance(point: Point, from: Point, to: Point): number {
   return Math.hypot(point.x - from.x - part * dx, point.y - from.y - part * dy);
 }
 
-/** The topic's lines on a circle, for `signPlace`. */
+/**
+ * The segments that `signPlace` must avoid in the circle layout: from each owner to the topic in the centre, and from
+ * there to the inbox.
+ */
 export function topicLines(
   { spots, center, inbox }: MapPlaces,
   owners: readonly Owner[],

@@ -36,7 +36,7 @@ export function faultGroups(faults: readonly FaultSpan[], members: readonly stri
   });
 }
 
-/** Two faults of the same member are never combined: it may have been crashed, started and crashed again. */
+/** Two faults on the same member are never combined: it may have been crashed, restarted and crashed again. */
 function areTogether(a: FaultSpan, b: FaultSpan): boolean {
   if (a.members.join() === b.members.join()) return false;
   const isEndNear = a.to === null || b.to === null ? a.to === b.to : Math.abs(a.to - b.to) < togetherMs;

@@ -1,4 +1,4 @@
-/** Saves a lab's past as one compressed file that opens without the lab, and reads such files. */
+/** Saves a lab's history as one compressed file that can be opened without the lab, and reads such files. */
 import { filmLine, filmTitle, type FilmTitle } from '../../electron/contract/film.ts';
 import { hostState } from '../../electron/contract/state.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
@@ -10,7 +10,7 @@ const textLimit = 1_000_000_000;
 
 export interface SavedFilm {
   readonly file: Blob;
-  /** What was left out to keep the file small, in words. Null if nothing was left out. */
+  /** Describes what was omitted to keep the file small. Null if nothing was omitted. */
   readonly without: string | null;
 }
 
@@ -19,7 +19,7 @@ export interface OpenedFilm {
   readonly film: Film;
 }
 
-/** What is left out if the film of a busy cluster is too large. Tried in this order. */
+/** What to omit if a busy cluster's film is too large. The options are tried in this order. */
 const savings: readonly (readonly [without: string | null, line: RegExp | null])[] = [
   [null, null],
   ['probes', /"kind":"probe-(?:started|acked)"/],
@@ -44,9 +44,7 @@ export async function savedFilm(
     const file = await new Response(stream).blob();
     if (file.size <= limitBytes) return ok({ file, without });
   }
-  return err(
-    `The last hour of this lab is too large to save: it needs more than ${Math.round(limitBytes / 1_000_000)} MB.`,
-  );
+  return err(`This film is too large to save: it needs more than ${Math.round(limitBytes / 1_000_000)} MB.`);
 }
 
 export async function openFilm(file: Blob): Promise<Result<OpenedFilm, string>> {
@@ -66,7 +64,7 @@ export async function openFilm(file: Blob): Promise<Result<OpenedFilm, string>> 
   return unpacked.end();
 }
 
-/** Reads a film's text in pieces of any length. */
+/** Reads a film's text in chunks of any length. */
 export class FilmReader {
   private readonly film = new Film();
   private rest = '';
@@ -80,7 +78,7 @@ export class FilmReader {
     this.lines(text.slice(0, end));
   }
 
-  /** Validates the film, because the file may come from anybody. */
+  /** Validates the film, because the file is untrusted. */
   end(): Result<OpenedFilm, string> {
     const { film, title } = this;
     if (title === null) return err('It is damaged, or not a film.');

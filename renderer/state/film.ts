@@ -1,7 +1,7 @@
 /**
- * The page's copy of a lab's past. It reads text in the format of contract/film.ts, and returns the world as it was at
- * a given moment. So every screen that draws a world can also draw the past. The returned world must always equal the
- * live world that a page had at that moment.
+ * The page's copy of a lab's history. It parses the format defined in contract/film.ts and returns the lab's state (a
+ * `World`) at a given time, so any screen that draws this state can also draw history. The result must always equal the
+ * live state that a page had at that time.
  */
 import { withDifference } from '../../electron/contract/difference.ts';
 import type { FilmEntry } from '../../electron/contract/film.ts';
@@ -11,7 +11,7 @@ import { emptyWorld, takeObservations, takeStateNotice, type World } from './wor
 
 type Recorded = Extract<FilmEntry, { readonly kind: 'state' | 'change' | 'observation' }>;
 
-/** A world, and how many entries led to it. */
+/** A snapshot of the lab's state, and the number of entries applied to reach it. */
 interface Kept {
   readonly count: number;
   readonly world: World;
@@ -19,27 +19,24 @@ interface Kept {
 
 const nothing: Kept = { count: 0, world: emptyWorld };
 /**
- * A copy of the world is stored each time this many entries have been played. Any moment can then be reached quickly
- * from the copy before it.
+ * The number of entries between state snapshots. Seeking is fast because it starts from the nearest earlier snapshot.
  */
 const keepEvery = 400;
-/**
- * A running lab records something every two seconds. If nothing was recorded for this long, nobody knows what happened.
- */
+/** A running lab records something every two seconds. During a gap this long, the lab's state is unknown. */
 const silenceMs = 10_000;
 
 export class Film {
   /** All log lines, oldest first. */
   readonly lines: LogLine[] = [];
-  /** Everything that members have noticed, oldest first. */
+  /** All the members' observations, oldest first. */
   readonly notices: ObservationNotice[] = [];
-  /** The whole past has arrived. */
+  /** True once the full history has loaded. */
   isWhole = false;
   private readonly entries: Recorded[] = [];
   private readonly kept: Kept[] = [];
   private last: Kept = nothing;
 
-  /** The first moment that can be shown. Null while the film is empty. */
+  /** The earliest time that can be shown. Null while the film is empty. */
   get from(): number | null {
     return this.entries[0]?.at ?? null;
   }
@@ -49,7 +46,8 @@ export class Film {
   }
 
   /**
-   * Returns how many lines could not be read. There may be one if the host was killed while it was writing the journal.
+   * Returns the number of lines that could not be parsed. One line may be truncated if the host was killed while
+   * writing the journal.
    */
   append(text: string): number {
     let unread = 0;
@@ -76,7 +74,7 @@ export class Film {
     return world;
   }
 
-  /** False if the lab was not running at this moment, or if its host had been killed. */
+  /** False if the lab was not running at the given time, or if its host had been killed. */
   isRecordedAt(at: number): boolean {
     const last = this.entries[countUntil(this.entries, at) - 1];
     return last !== undefined && at - last.at < silenceMs && this.worldAt(at).host?.lab.status === 'running';
@@ -89,7 +87,7 @@ export class Film {
     return null;
   }
 
-  /** What members noticed after `from`, up to and including `to`. */
+  /** The members' observations in the time range between `from` (exclusive) and `to` (inclusive). */
   noticedBetween(from: number, to: number): readonly ObservationNotice[] {
     return this.notices.slice(countUntil(this.notices, from), countUntil(this.notices, to));
   }
@@ -105,7 +103,7 @@ export class Film {
     else if (entry.kind === 'now') this.isWhole = true;
     else if (entry.kind === 'log') insert(this.lines, entry.line);
     else if (this.entries.length > 0 || entry.kind === 'state') {
-      // The wall clock may be set back. Entries stay in the order in which they were written.
+      // The wall clock can jump backwards, so timestamps are clamped to keep entries in write order.
       this.entries.push({ ...entry, at: Math.max(entry.at, this.to ?? 0) });
       if (entry.kind === 'observation') insert(this.notices, noticeOf(entry));
     }
@@ -133,7 +131,7 @@ function insert<T extends { readonly at: number }>(list: T[], item: T): void {
   else list.splice(countUntil(list, item.at), 0, item);
 }
 
-/** The number of items up to and including this moment. */
+/** The number of items up to and including the given time. */
 export function countUntil(sorted: readonly { readonly at: number }[], at: number): number {
   return search(sorted.length, (index) => (sorted[index]?.at ?? 0) <= at);
 }
@@ -142,7 +140,7 @@ function countUpTo(kept: readonly Kept[], count: number): number {
   return search(kept.length, (index) => (kept[index]?.count ?? 0) <= count);
 }
 
-/** Binary search: counts the indices that fulfil the condition. They must all come before those that do not. */
+/** Binary search: counts the indices that satisfy the condition. They must all come before those that do not. */
 function search(length: number, isBefore: (index: number) => boolean): number {
   let [low, high] = [0, length];
   while (low < high) {
@@ -154,8 +152,8 @@ function search(length: number, isBefore: (index: number) => boolean): number {
 }
 
 /**
- * Plays entries by the same rules as live notices. Consecutive observations are applied together, as they are when they
- * arrive live.
+ * Replays entries using the same rules as live notices. Consecutive observations are applied together, just as when
+ * they arrive live.
  */
 function played(before: World, entries: readonly Recorded[]): World {
   let world = before;
@@ -178,6 +176,6 @@ function played(before: World, entries: readonly Recorded[]): World {
 
 function stateAfter({ host }: World, entry: Extract<Recorded, { kind: 'state' | 'change' }>): HostState | null {
   if (entry.kind === 'state') return entry.state;
-  // The difference was computed between two states, so applying it gives a state.
+  // The cast is safe: the diff was computed between two states, so applying it yields a state.
   return host === null ? null : (withDifference(host, entry.change) as unknown as HostState);
 }

@@ -1,34 +1,34 @@
 /**
- * What observations say about gossip: how fast each direction of a link answers, which direction gets no answer, and
- * why a member is suspected. Objects are replaced only when something visible changes, so that frequent observations
- * don't cause redraws.
+ * Gossip facts derived from observations: the round-trip time for each direction of a link, which direction gets no
+ * reply, and why a member is suspected. Objects are replaced only when something visible changes, so that frequent
+ * observations don't cause redraws.
  */
 import type { LabMember } from '../../electron/contract/state.ts';
 import type { ObservationNotice } from '../../electron/contract/notices.ts';
 import { nameOf } from './names.ts';
 import { readNumber, readText, readTexts } from './observation-fields.ts';
 
-/** One direction: what `from` knows about its probes of `to`. */
+/** One direction of a link: the results of probes sent by the `from` member to the `to` member. */
 interface LaneFacts {
   readonly roundTripMs: number | null;
   readonly answeredAt: number;
-  /** When the last probe failed, if there has been no answer since. */
+  /** When the last probe failed, if there has been no reply since. */
   readonly failedAt: number | null;
 }
 
 interface WhyLine {
   readonly at: number;
   readonly text: string;
-  /** This observation changed the belief. */
+  /** True if this observation changed what the observer believes about the member. */
   readonly strong: boolean;
 }
 
 export interface GossipFacts {
-  /** Key: `from>to`, by member names. */
+  /** Keyed by `from>to`, using member names. */
   readonly lanes: Readonly<Record<string, LaneFacts>>;
-  /** By member name: why the others suspect this member, or why they last did. The oldest reason comes first. */
+  /** The reasons for each member's current or most recent suspicion, oldest first. Keyed by member name. */
   readonly why: Readonly<Record<string, readonly WhyLine[]>>;
-  /** Number of probes begun in each second of the last two minutes. Keys are whole seconds since 1970. */
+  /** Number of probes started in each second of the last two minutes. Keys are whole seconds since 1970. */
   readonly probes: Readonly<Record<number, number>>;
   /** The incarnation with which a member last refuted a suspicion, and when. */
   readonly refuted: Readonly<Record<string, { readonly incarnation: number; readonly at: number }>>;
@@ -36,7 +36,7 @@ export interface GossipFacts {
 
 export const emptyFacts: GossipFacts = { lanes: {}, why: {}, probes: {}, refuted: {} };
 
-/** The displayed round trip is updated this often, or at once if it changes by more than a third. */
+/** The displayed round-trip time is updated this often, or immediately if it changes by more than a third. */
 const roundTripRefreshMs = 1_000;
 const whyLimit = 40;
 const rateWindowSeconds = 120;

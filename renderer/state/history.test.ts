@@ -93,7 +93,7 @@ test('a page that opens late learns what happened before, without gap or overlap
     { at: 4_800, change: { part: 'faults', value: [crash] } },
     ...changesTo(5_000, seen('suspect', 4_900)),
     ...changesTo(9_000, seen('dead', 8_900)),
-    // This change arrived while the page was requesting the past, so the page has seen it itself.
+    // This change arrived while the page was fetching the history, so the page has already seen it live.
     { at: 12_500, change: { part: 'faults', value: [] } },
   ];
   const opened = { ...seen('dead', 8_900), faults: [crash] };
@@ -107,7 +107,7 @@ test('a page that opens late learns what happened before, without gap or overlap
   ]);
   expect(history.faults).toEqual([{ id: 'crash:2', kind: 'crash', members: [two], from: 4_800, to: 12_500 }]);
   expect(history.since).toBe(1_000);
-  // After a reconnection the journal is read again, and gives the same history.
+  // After a reconnect, the journal is reread and yields the same history.
   expect(withPast(history, opened, past, 12_000)).toEqual(history);
 });
 

@@ -1,7 +1,7 @@
 /**
- * Records how each member's status changed over time, and when each fault was active. The timeline and the alert
- * pictures need this. The page records it from the states that it receives. For the time before the page was opened, it
- * reads the lab's journal.
+ * Records how each member's status changed over time, and when each fault was active, for the timeline and the alert
+ * diagrams. The page builds this history from the states that it receives. Anything from before the page was opened
+ * comes from the lab's journal.
  */
 import { applyChange } from '../../electron/contract/apply-change.ts';
 import type { PastChange } from '../../electron/contract/notices.ts';
@@ -11,7 +11,7 @@ import { memberFacts, type MapStatus } from './members.ts';
 export interface StatusSpan {
   readonly status: MapStatus;
   readonly from: number;
-  /** Null while the span continues. */
+  /** Null while the span is ongoing. */
   readonly to: number | null;
 }
 
@@ -64,8 +64,8 @@ function recordStatuses(history: History, host: HostState, at: number): History[
 function withStatus(spans: readonly StatusSpan[], status: MapStatus, since: number, at: number): readonly StatusSpan[] {
   const last = spans.at(-1);
   if (last !== undefined && last.to === null && last.status === status) return spans;
-  // Usually a status begins with the belief that caused it, shortly before the notice arrives. But a belief that is
-  // older than the last status was only hidden by other beliefs. The new status then begins now.
+  // A status usually dates from the belief that caused it, shortly before the notice arrives. But if that belief
+  // predates the previous status, other beliefs were masking it, so the new status starts now.
   const from = last !== undefined && since <= last.from ? at : Math.min(at, Math.max(since, last?.to ?? 0));
   return [...closed(spans, from), { status, from, to: null }].slice(-spanLimit);
 }
@@ -89,7 +89,7 @@ function recordFaults(known: readonly FaultSpan[], active: readonly ActiveFault[
   );
 }
 
-/** Replays these changes by the same rules as live ones. */
+/** Replays these changes using the same rules as live changes. */
 function replayed(host: HostState, changes: readonly PastChange[]): History {
   let state: HostState = { ...host, members: [], faults: [] };
   let history = emptyHistory;
@@ -102,8 +102,8 @@ function replayed(host: HostState, changes: readonly PastChange[]): History {
 }
 
 /**
- * The journal covers the time up to `seenSince`, when the page received a full state. From then on the page has seen
- * everything itself.
+ * The journal covers the time up to `seenSince`, when the page received a full state. The page has seen everything
+ * since then live.
  */
 export function withPast(live: History, host: HostState, changes: readonly PastChange[], seenSince: number): History {
   const past = replayed(
@@ -138,7 +138,7 @@ function joined(before: readonly StatusSpan[], live: readonly StatusSpan[], seen
   return [...before, { ...first, from: Math.max(first.from, last.to ?? 0) }, ...seen.slice(1)].slice(-spanLimit);
 }
 
-/** The fault in a member's process at this instant. */
+/** The fault affecting a member's process at the given time. */
 export function processFaultAt(history: History, member: string, at: number): ProcessFaultSpan | null {
   const found = history.faults.findLast(
     (fault): fault is ProcessFaultSpan =>
@@ -154,7 +154,7 @@ export function isProcessFault(fault: FaultSpan): fault is ProcessFaultSpan {
   return fault.kind === 'crash' || fault.kind === 'freeze' || fault.kind === 'stop';
 }
 
-/** The status that a member had at this instant; null when nothing was recorded. */
+/** A member's status at the given time; null if nothing was recorded. */
 export function statusAt(history: History, member: string, at: number): StatusSpan | null {
   return history.statuses[member]?.findLast((span) => span.from <= at && (span.to === null || span.to > at)) ?? null;
 }

@@ -1,6 +1,6 @@
 /**
- * The journal that is beside the map when the window shows the past. It lists what members noticed around a moment,
- * what the user broke, and what arrived in the inbox.
+ * The journal shown beside the map in history view. It lists what members observed around the selected time, which
+ * faults the user injected, and what arrived in the inbox.
  */
 import type { ObservationNotice } from '../../electron/contract/notices.ts';
 import type { ActiveFault, HostState, LabMember } from '../../electron/contract/state.ts';
@@ -33,7 +33,7 @@ type Teller = (fields: {
   readonly observer: string;
   /** The member that the observation is about. */
   readonly about: string;
-  /** The observation's other fields, with member names instead of IDs. */
+  /** Reads another field from the observation, converting a member ID to the member's name. */
   readonly name: (field: string) => string;
   readonly names: (field: string) => string;
   readonly number: (field: string) => number;
@@ -132,12 +132,13 @@ export interface JournalSources {
 const linesBefore = 60;
 const linesAfter = 40;
 /**
- * How many observations before and after the moment are searched for lines to show. Most of them are answered probes.
+ * How many observations to search on either side of the selected time for lines to show. Most of them are successful
+ * probes.
  */
 const noticesBefore = 1_500;
 const noticesAfter = 800;
 
-/** The lines around a moment, oldest first. */
+/** The lines around the given time, oldest first. */
 export function journalAround(sources: JournalSources, at: number, hasRoutine: boolean): readonly JournalLine[] {
   const { film, host } = sources;
   const place = countUntil(film.notices, at);
@@ -163,7 +164,7 @@ export function journalAround(sources: JournalSources, at: number, hasRoutine: b
     .filter(isNear(at));
 }
 
-/** Limits the number of lines before and after the moment, whatever their kind. */
+/** Limits the number of lines before and after the given time, regardless of their kind. */
 function isNear(at: number): (line: JournalLine, index: number, all: readonly JournalLine[]) => boolean {
   return (_line, index, all) => {
     const place = countUntil(all, at);

@@ -1,5 +1,5 @@
 /**
- * Finds room for the texts in the picture of an alert's life. Members may act within a few milliseconds of each other, so
+ * Positions the labels in an alert's lifecycle diagram. Members may act within a few milliseconds of each other, so
  * marks are often close together.
  */
 export interface Box {
@@ -24,12 +24,12 @@ export interface Label {
 
 const letterPx = 6;
 const gapPx = 5;
-/** If a text were further away, nobody could tell which mark it belongs to. */
+/** Beyond this distance, it would be unclear which mark a label belongs to. */
 const farthestPx = 130;
 
 /**
- * Moves texts to the right until they cover nothing. A text without room is left out, because the table below the picture
- * says the same. `labels` are sorted by importance.
+ * Shifts labels to the right until they overlap nothing. A label that doesn't fit is omitted, because the table below
+ * the diagram has the same information. `labels` is sorted by importance.
  */
 export function placeLabels(labels: readonly Label[], taken: readonly Box[], right: number): readonly Label[] {
   const boxes = [...taken];

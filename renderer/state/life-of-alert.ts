@@ -1,6 +1,6 @@
 /**
- * Builds the picture of one alert's life as data: a row for the data, one for each member (owners last, by rank) and
- * one for the inbox. Positions are in pixels, and the component only turns them into SVG.
+ * Builds an alert's lifecycle diagram as plain data: one row for the data, one for each member (owners last, by rank)
+ * and one for the inbox. Positions are in pixels, and the component only turns them into SVG.
  */
 import { startOf } from '../../electron/contract/alert-times.ts';
 import type { AlertRecord, AlertStep, HostState, LevelName } from '../../electron/contract/state.ts';
@@ -24,7 +24,7 @@ export type LifeMark =
       readonly label: string | null;
       /** Used if other marks leave no room for the label. */
       readonly short?: string;
-      /** The middle of the label, if it is not the middle of the bar. */
+      /** The label's centre, if it is not centred on the bar. */
       readonly labelX?: number;
     }
   | { readonly kind: 'event'; readonly level: LevelName; readonly x: number; readonly y: number }
@@ -37,7 +37,7 @@ export type LifeMark =
       readonly kind: 'arrow';
       readonly look: 'sent' | 'delivered' | 'unanswered';
       readonly d: string;
-      /** The position of the arrow's vertical part. */
+      /** The position of the arrow's vertical segment. */
       readonly x: number;
       readonly y1: number;
       readonly y2: number;
@@ -142,7 +142,7 @@ function withLabels(marks: readonly LifeMark[], { breakAt }: TimeScale, right: n
 
 type Bar = Extract<LifeMark, { kind: 'bar' }>;
 
-/** Puts the label of a bar into the widest part that no other mark covers. */
+/** Places a bar's label in the widest stretch that no other mark covers. */
 function withFreeLabel(bar: Bar, marks: readonly LifeMark[]): Bar {
   if (bar.label === null || !(bar.look === 'wait' || bar.look === 'suspect')) return bar;
   const covered = marks.flatMap((mark): readonly (readonly [number, number])[] => {
@@ -164,7 +164,7 @@ function withFreeLabel(bar: Bar, marks: readonly LifeMark[]): Bar {
 const thinBars: ReadonlySet<BarLook> = new Set(['alive', 'unknown', 'process', 'left']);
 const pointRadius = { event: 10, takeover: 9, tick: 6, handled: 5, dot: 5, cross: 5, dropped: 5 } as const;
 
-/** The areas that labels must not cover. Thin bars need none, because they run between the rows of text. */
+/** The areas that labels must not cover. Thin bars are excluded, because they run between the rows of text. */
 function boxesOf(mark: Exclude<LifeMark, Label>): readonly Box[] {
   if (mark.kind === 'bar') {
     const { x1: left, x2: right, y } = mark;
@@ -178,7 +178,10 @@ function boxesOf(mark: Exclude<LifeMark, Label>): readonly Box[] {
   return [{ left: x - radius, right: x + radius, top: y - radius, bottom: y + radius }];
 }
 
-/** Members may learn of an event, or drop a copy, long after it. Such steps may be drawn after a break in the axis. */
+/**
+ * Members may learn of an event, or drop a copy, long after the event occurred. Such steps may be drawn after a break
+ * in the axis.
+ */
 function lifeTimes(alert: AlertRecord, now: number): LifeTimes {
   const isAfter = (step: AlertStep): boolean =>
     step.did === 'told' || step.did === 'dropped' || step.did === 'received';
@@ -288,7 +291,7 @@ function memberBars({ history, scale, now, lineOf }: Layout, row: LifeRow): read
   return marks;
 }
 
-/** Members publish within milliseconds of the event. Their dots are spread out, in the order of the rows. */
+/** Members publish within milliseconds of the event, so their dots are spread out in row order. */
 function publishedX({ alert, scale, lineOf }: Layout): ReadonlyMap<string, number> {
   const eventX = scale.x(startOf(alert));
   const steps = alert.steps.filter((step) => step.did === 'published' || step.did === 'inline');
@@ -334,10 +337,10 @@ function dataMarks(layout: Layout): readonly LifeMark[] {
  */
 const waitEnds: ReadonlySet<AlertStep['did']> = new Set(['took-over', 'handled', 'told']);
 
-/** How far above a member's line the baseline of a text is, so that it is clear of bars. */
+/** How far a label's baseline sits above a member's line, so that the label clears the bars. */
 const above = 12;
 
-/** The publication that gets a label. Preferably not one by a waiting owner, whose row has no room for a label. */
+/** The publication to label. Avoids waiting owners if possible, because their rows have no room for a label. */
 function toldPublication({ alert }: Layout): AlertStep | undefined {
   const waiting = new Set(alert.steps.filter((step) => step.did === 'waiting').map((step) => step.member));
   const published = alert.steps.filter((step) => step.did === 'published');

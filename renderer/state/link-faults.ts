@@ -1,11 +1,11 @@
-/** The words that the window uses for each kind of link fault. */
+/** The window's wording for each kind of link fault. */
 import type { LinkFaultKind } from '../../electron/contract/link-faults.ts';
 import type { ActiveFault } from '../../electron/contract/state.ts';
 import type { LinkSettings } from '../../member/api/link-settings.ts';
 import { duration, percent } from './words.ts';
 
 interface LinkFaultWords {
-  /** `slow 1–3` */
+  /** The word used in short labels such as `slow 1–3`. */
   readonly adjective: string;
   /** Completes a sentence that begins with `The link between 1 and 3`. */
   readonly sentence: (settings: LinkSettings) => string;

@@ -19,7 +19,7 @@ export interface Lane {
   readonly state: LaneState;
   readonly fault: LinkFaultState | null;
   readonly roundTripMs: number | null;
-  /** The last probe in this direction got no answer. */
+  /** The last probe in this direction got no reply. */
   readonly isUnanswered: boolean;
 }
 
@@ -29,7 +29,7 @@ export interface LinkFacts {
   readonly b: string;
   readonly there: Lane;
   readonly back: Lane;
-  /** Drawn in the middle instead of the label when both lanes carry the same fault. */
+  /** The fault icon, drawn in the middle of the link instead of the label when both lanes have the same fault. */
   readonly sign: LinkFaultKind | null;
   readonly label: string | null;
   /** The end of the accessible name: `healthy`, `slow 200 ms`, `cut towards kapacitor-3` … */
@@ -84,7 +84,7 @@ function gossipState(from: LabMember, view: string | null, failedAt: number | nu
 
 function signOf(there: Lane, back: Lane): LinkFaultKind | null {
   if (there.state !== back.state) {
-    // If a link is cut in only one direction, its lanes show this, so it needs no sign.
+    // A one-way cut is already visible in the link's lanes, so it needs no fault icon.
     return [linkFaultKind(there.fault), linkFaultKind(back.fault)].find((kind) => kind !== 'cut') ?? null;
   }
   return linkFaultKind(there.fault);
@@ -112,7 +112,7 @@ function wordsOf(there: Lane, back: Lane): string {
   return kinds.includes('not-yet') ? 'not yet' : 'unanswered';
 }
 
-/** A short text for a fault on a link, such as `Cut 1–3` or `slow 1–3`. */
+/** A short label for a link fault, such as `Cut 1–3` or `slow 1–3`. */
 export function shortLink(a: string, b: string): string {
   return `${numberOf(a)}–${numberOf(b)}`;
 }

@@ -1,17 +1,17 @@
-/** Points, lines and areas of the map, in pixels of its canvas. */
+/** Points, lines and areas on the map, in canvas pixels. */
 export interface Point {
   readonly x: number;
   readonly y: number;
 }
 
 export interface Spot extends Point {
-  /** Unit vector away from the middle of the map. */
+  /** Unit vector pointing away from the centre of the map. */
   readonly out: Point;
   /** Where the text outside the ring is placed and which way it extends. Usually the same as `out`. */
   readonly text: Point;
 }
 
-/** The left and right edges of the space between the two cards, and the size of the whole canvas. */
+/** The left and right edges of the space between the data and inbox cards, and the size of the whole canvas. */
 export interface Frame {
   readonly left: number;
   readonly right: number;
@@ -28,22 +28,22 @@ export interface LabelLook {
   readonly lines: 0 | 1 | 2;
   /** With few members, names are bold. With many, they are less prominent. */
   readonly isStrong: boolean;
-  /** A sentence below the name would touch the next ring. */
+  /** True if a sentence below the member's name would touch the next ring. */
   readonly isCrowded?: boolean;
 }
 
-/** One side of a split. */
+/** The map area for one side of a split cluster. */
 export interface Area extends Point {
   readonly width: number;
   readonly height: number;
   readonly side: readonly string[];
   /** Height of the strip with the two lines of text. 0 if there is no room for it. */
   readonly caption: number;
-  /** There is only room for short lines. */
+  /** True if the caption only has room for short lines of text. */
   readonly isShort: boolean;
 }
 
-/** `column` and `blocks` are for a split, with three members or more. */
+/** The `column` and `blocks` layouts are for split clusters with three or more members. */
 export type MapKind = 'triangle' | 'circle' | 'row' | 'rows' | 'column' | 'blocks';
 
 export interface Layout {
@@ -58,7 +58,7 @@ export interface Layout {
 
 /** Half the distance between the two lanes of a link. */
 const laneOffset = 3.5;
-/** From the edge of a ring to the end of a lane. */
+/** The gap between the edge of a ring and the end of a lane. */
 const laneGap = 9;
 
 /** The ends of the lane from `a` to `b`, next to the opposite lane. */

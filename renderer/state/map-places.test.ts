@@ -37,7 +37,7 @@ interface Box {
 
 const grow = (part: number): number => Math.max(-1, Math.min(1, 1.6 * part));
 
-/** The text beside a ring as map-labels.tsx places it, as wide as its longest name. */
+/** The bounding box of a ring's label, positioned as in map-labels.tsx and sized for the longest name. */
 function labelBox(what: string, spot: Spot, { radius, label }: MapPlaces): Box {
   const { x: ux, y: uy } = spot.text;
   const width = what.length * (label.size === 15 ? 7.7 : label.size === 12 ? 6.2 : 5.7);
@@ -55,7 +55,7 @@ function cardBox(what: string, { x, y }: Point, { width, height }: MapPlaces['ca
   return { what, left: x, right: x + width, top: y - height / 2, bottom: y + height / 2 };
 }
 
-/** Lists which rings, texts and cards touch each other. */
+/** Lists which rings, labels and cards touch each other. */
 function overlaps(places: MapPlaces): readonly string[] {
   const { spots, radius, label, data, inbox, card } = places;
   const rings = [...spots].map(([name, spot]) => ({ name, spot }));
@@ -137,7 +137,7 @@ const owner = (name: string, rank: number, role: OwnerRole): Owner => ({
   tookOver: null,
 });
 
-/** The corners of a path. Its bends are small, so their end points are close enough. */
+/** A path's corners. Its curves are small, so their endpoints are a good enough approximation. */
 function corners(d: string): readonly Point[] {
   const points: Point[] = [];
   for (const [, command = '', numbers = ''] of d.matchAll(/([MHVLQ])([^MHVLQ]*)/g)) {

@@ -1,14 +1,13 @@
 /**
- * Places members on the map according to its actual size. Nothing is scaled afterwards, so text keeps its size. Up to
- * three members form a triangle that points at the inbox. More members form a circle with a gap towards the inbox,
- * through which alerts leave. If there is no room for a circle, the members form rows. In a split, each side has its
- * own area.
+ * Lays out members to fit the map's actual size. Nothing is scaled afterwards, so text keeps its size. Up to three
+ * members form a triangle that points at the inbox. More members form a circle with a gap facing the inbox, through
+ * which alerts leave. If there is no room for a circle, the members form rows. In a split, each side has its own area.
  */
 import type { Frame, LabelLook, Layout, Point, Spot } from './map-geometry.ts';
 import { placeSides, type Group } from './split-places.ts';
 
 export interface MapPlaces extends Layout {
-  /** Left edge and vertical middle of the two cards. */
+  /** The left edge and vertical centre of the data and inbox cards. */
   readonly data: Point;
   readonly inbox: Point;
   readonly card: { readonly width: number; readonly height: number };
@@ -73,7 +72,7 @@ export function placeStage(names: readonly string[], { width, height }: MapRoom,
 
 function placeStageTriangle(names: readonly string[], { right, height }: Frame, isSmall: boolean): Layout {
   const radius = height < 430 ? 40 : isSmall ? 52 : 68;
-  // A member's name, and what it does with an event, are written above the upper member and below the lower one.
+  // Space above the upper member and below the lower one, for the member's name and what it is doing with an event.
   const words = isSmall ? 82 : 92;
   const [top, bottom] = [words + radius, height - words - radius];
   const center = { x: right / 2, y: (top + bottom) / 2 };
@@ -125,7 +124,7 @@ function placeTriangle(names: readonly string[], { left, right, width, height }:
   };
 }
 
-/** The widest name at each size, `kapacitor-20`, including the gap to the cards. */
+/** The width of the widest name, `kapacitor-20`, at each font size, including the gap to the cards. */
 const nameRoom: Readonly<Record<LabelLook['size'], number>> = { 15: 108, 12: 88, 11: 82 };
 
 /** Null if rings would touch each other, or names would touch the cards. */
@@ -149,8 +148,8 @@ function placeCircle(names: readonly string[], { left, right, height }: Frame): 
     const angle = (Math.PI / count) * (2 * (index - first) + 1);
     const [ux, uy] = [Math.cos(angle), Math.sin(angle)];
     const out = { x: ux, y: uy };
-    // The arrow from the data ends at the left of the ring. A name there goes below the ring, or above the arrow if the
-    // next ring is too close.
+    // The data arrow ends on the left of the ring. A name that would go there moves below the ring, or above the arrow
+    // if the next ring is too close.
     const text = ux > -0.99 ? out : hasRoomBelow ? below : { x: -1, y: -0.4 };
     return { x: center.x + around * ux, y: center.y + around * uy, out, text };
   });
@@ -166,7 +165,7 @@ function placeCircle(names: readonly string[], { left, right, height }: Frame): 
 
 const perRow = 8;
 
-/** One row with names, or several rows without. Rings are as large as possible. */
+/** Lays out members in one row with name labels, or in several rows without labels. Rings are as large as possible. */
 function placeRows(names: readonly string[], { left, right, height }: Frame): Layout {
   const rows = Math.ceil(names.length / perRow);
   const columns = Math.ceil(names.length / rows);

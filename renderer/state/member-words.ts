@@ -1,4 +1,4 @@
-/** The text under a member's name, and its accessible name. The caller passes the time. */
+/** The text under a member's name, and its accessible name. The caller passes in the current time. */
 import type { Owner } from './deliveries.ts';
 import type { MemberFacts } from './members.ts';
 import { shortEvent } from './topics.ts';
@@ -8,7 +8,7 @@ import { age, countdown, listed, numberOf } from './words.ts';
 export function statusWord({ status, process }: Pick<MemberFacts, 'status' | 'process'>): string {
   switch (status) {
     case 'unknown':
-      // A member on another computer may still be running, even if it does not answer.
+      // A member on another computer may still be running even if it does not respond.
       return process === 'running' || process === 'frozen' || process === 'unreachable' ? 'no answer' : 'not running';
     case 'ghost':
       return 'not started';
@@ -51,10 +51,10 @@ export function ownerLabel(facts: MemberFacts, owner: Owner | undefined, topic: 
   return topic === null ? name : `${name}, rank ${owner.rank} for ${topic}`;
 }
 
-/** Views that have not been refreshed for this long are marked as old. */
+/** Views that have not been refreshed for this long are marked as stale. */
 const staleAfterMs = 10_000;
 
-/** The age of a member's own views if it is worth mentioning, otherwise null. */
+/** How old a member's views of the others are. Null unless they are stale enough to mention. */
 export function staleness(
   seenAt: number | null,
   process: string,
@@ -68,7 +68,7 @@ export function staleness(
   return last > 0 && now - last > staleAfterMs ? now - last : null;
 }
 
-/** What a member on one side of a split believes about the others: `thinks 2 is dead`. Null without a split. */
+/** What a member on one side of a split believes about the others: `thinks 2 is dead`. Null if there is no split. */
 export function beliefAcross(sides: readonly (readonly string[])[], name: string): string | null {
   const own = sides.find((side) => side.includes(name));
   const lost = sides.filter((side) => side !== own).flatMap((side) => side.map(numberOf));

@@ -22,8 +22,8 @@ import {
 import { numberOf } from './words.ts';
 
 /**
- * `unknown`: no member answers, so the status can't be known. `ghost`: a place on the map whose process has never been
- * started.
+ * `unknown`: no member is responding, so the status can't be determined. `ghost`: a slot on the map whose process has
+ * never been started.
  */
 export type MapStatus = RingStatus | 'starting' | 'ghost';
 
@@ -38,16 +38,16 @@ export interface MemberFacts {
   readonly process: ProcessState;
   readonly badge: Badge | null;
   readonly byFault: boolean;
-  /** The members that believe this status. Only members whose view counts are included (see `witnessesOf`). */
+  /** The members that report this status. Only members whose view counts are included (see `witnessesOf`). */
   readonly believedBy: readonly string[];
   /**
    * When the status began, in wall-clock milliseconds. `suspect` and `dead` begin when the first member believes it,
    * `alive` when the last member agrees.
    */
   readonly since: number;
-  /** While suspect: the earliest instant at which a member will declare it dead. */
+  /** For a suspect: the earliest time at which another member will declare it dead. */
   readonly deadAt: number | null;
-  /** When the suspicion that ends at `deadAt` began. */
+  /** The start time of the suspicion that ends at `deadAt`. */
   readonly suspectSince: number | null;
 }
 
@@ -56,7 +56,7 @@ interface ViewOf {
   readonly view: MemberView;
 }
 
-/** What each member that answers believes about this one. */
+/** What each responding member believes about this one. */
 function viewsAbout(host: HostState, name: string): readonly ViewOf[] {
   const found: ViewOf[] = [];
   for (const observer of host.members) {
@@ -99,8 +99,8 @@ export function allMembers(host: HostState): readonly MemberFacts[] {
 }
 
 /**
- * After a restart, the others may still believe that the member is dead. Until they notice it, its status is
- * `starting`.
+ * After a restart, the others may still believe that the member is dead. Its status is `starting` until they detect
+ * that it is back.
  */
 function statusOf(member: LabMember, ring: RingStatus, views: readonly ViewOf[]): MapStatus {
   if (member.process === 'starting') return ring === 'alive' || ring === 'suspect' ? ring : 'starting';
@@ -138,15 +138,15 @@ interface MatrixRow {
 export interface Matrix {
   /** Rows and columns are in the same order, grouped by the sides of a split. */
   readonly rows: readonly MatrixRow[];
-  /** `agreed`: every member was asked, and all have the same beliefs. Null: some do not answer. */
+  /** `agreed`: every member was queried, and all have the same beliefs. Null: some are not responding. */
   readonly verdict: 'agreed' | 'differs' | 'split' | null;
-  /** When they began to agree or to differ, or when the cluster split. Null without views. */
+  /** When the members began to agree or disagree, or when the cluster split. Null if there are no views. */
   readonly since: number | null;
-  /** Members about which the views differ. */
+  /** The members whose status is disputed. */
   readonly disputed: readonly string[];
 }
 
-/** What each member believes. Only observers that answer can disagree, including one that is cut off. */
+/** What each member believes. Only responding observers can disagree, including one that is cut off. */
 export function beliefMatrix(host: HostState): Matrix {
   const { sides } = clusterSides(host);
   const disputed = host.members
@@ -166,7 +166,7 @@ export function beliefMatrix(host: HostState): Matrix {
   return { rows, verdict, since: splitSince(host) ?? matrixSince(host, disputed, stamps), disputed };
 }
 
-/** Members that are on no side come last. */
+/** Members that are not on any side of a split are sorted last. */
 function placeIn(order: readonly string[], name: string): number {
   const place = order.indexOf(name);
   return place < 0 ? order.length : place;

@@ -1,6 +1,6 @@
 import type { LabMember } from '../../electron/contract/state.ts';
 
-/** The lab's name for a member, given its name or member ID. Returns the text itself if it is neither. */
+/** The lab's name for a member, given its name or member ID. Returns the input unchanged if it is neither. */
 export function nameOf(members: readonly LabMember[], nameOrId: string): string {
   const known = members.find((member) => member.id === nameOrId || member.name === nameOrId);
   return known?.name ?? nameOrId;

@@ -1,4 +1,4 @@
-/** The first sentence about a connection: which members answer, and what is known about the others. */
+/** The opening sentence about a connection: which members are responding, and what is known about the others. */
 import type { HostState } from '../../electron/contract/state.ts';
 import { age, clock, counted, listed } from './words.ts';
 
@@ -36,5 +36,5 @@ export function remoteStory(host: HostState, now: number): RemoteStory {
   );
   const verb = away.length === 1 ? 'has' : 'have';
   const gossip = isAlive ? ` The others still see ${away.length === 1 ? 'it' : 'them'} alive, so alerts continue.` : '';
-  return { text: `The API of ${names} ${verb} not answered since ${since}.${gossip}`, isWrong: true };
+  return { text: `The API on ${names} ${verb} not answered since ${since}.${gossip}`, isWrong: true };
 }

@@ -12,7 +12,7 @@ beforeEach(() => void vi.useFakeTimers({ now: start }));
 afterEach(() => void vi.useRealTimers());
 
 const wait = 10_000;
-/** The process of kapacitor-1 at four moments. */
+/** kapacitor-1's process state at four points in time. */
 const states = (['running', 'frozen', 'running', 'crashed'] as const).map((process) =>
   aHost({ members: [aMember(1, { process })] }),
 );
@@ -27,7 +27,7 @@ const filmText = states
   })
   .join('');
 
-/** A lab whose past is sent when the test says so. */
+/** A lab that sends its history only when the test tells it to. */
 function openFeed() {
   const sent: { state?: (notice: StateNotice) => void; film?: (text: string) => void } = {};
   let filmsRead = 0;
@@ -60,10 +60,10 @@ test('shows the world of the chosen moment once the past has been read, and then
   expect([replay.moment.getState().isReading, process()]).toEqual([false, 'frozen']);
   replay.goTo(start + 2_500);
   expect(process()).toBe('running');
-  // Earlier than anything that was recorded.
+  // Seek to a time before the recording began.
   replay.goTo(0);
   expect([replay.moment.getState().at, process()]).toEqual([start, 'running']);
-  // After a lost connection, the host sends the past again.
+  // After a lost connection, the host resends the history.
   sendPast();
   replay.goTo(start + 1_000);
   expect([replay.film?.to, process()]).toEqual([start + 3_000, 'frozen']);
@@ -95,7 +95,7 @@ test('plays what members noticed in its true order, up to a hundred times slower
   const { replay } = feed;
   replay.goTo(start + 2_000);
   sendPast();
-  // The second member was the first to notice something, but reported it late.
+  // The second member made the earliest observation, but reported it late.
   send(
     noticed(start + 2_030, 'probe-acked') + noticed(start + 2_010, 'probe-started') + noticed(start + 2_020, 'status'),
   );
@@ -112,7 +112,7 @@ test('plays what members noticed in its true order, up to a hundred times slower
   replay.setSpeed(1);
   vi.advanceTimersByTime(1_000);
   expect(replay.isPast).toBe(true);
-  // A replay at normal speed never catches up with the present, so the user has to move it there.
+  // A replay at normal speed never catches up with the present, so the user has to skip ahead.
   replay.goTo(Date.now() + 1);
   vi.advanceTimersByTime(100);
   expect(replay.isPast).toBe(false);
@@ -126,7 +126,7 @@ test('a step goes to the next thing that was worth noticing, also one that was a
   replay.step(-1);
   sendPast(['probe-indirect', 'probe-acked'].map((kind, index) => noticed(start + 2_000 + index * 500, kind)).join(''));
   expect(replay.moment.getState().at).toBe(start + 2_000);
-  // The step skips the answered probe.
+  // Stepping skips the successful probe.
   replay.step(1);
   expect(replay.moment.getState().at).toBe(start + 2_000);
 });

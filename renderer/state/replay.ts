@@ -1,6 +1,7 @@
 /**
- * Which moment the window shows. At first it shows the lab as it is now. When the user chooses a moment, it reads the
- * lab's past and shows the world as it was then, until the user returns to the present. A film has no present.
+ * Controls which point in time the window shows, starting with the live lab. When the user picks a time, the window
+ * loads the lab's history and shows its state at that time, until the user returns to the live view. A saved film has
+ * no live view.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { startOf } from '../../electron/contract/alert-times.ts';
@@ -15,11 +16,11 @@ import type { World } from './world.ts';
 export type Speed = 1 | 0.1 | 0.01;
 
 export interface Moment {
-  /** The moment on screen, in wall-clock milliseconds. Null for the present. */
+  /** The time being shown, in wall-clock milliseconds. Null in the live view. */
   readonly at: number | null;
   readonly isPlaying: boolean;
   readonly speed: Speed;
-  /** The past is still being read, so the window shows the last known state. */
+  /** The history is still loading, so the window shows the last known state. */
   readonly isReading: boolean;
 }
 
@@ -27,16 +28,16 @@ export interface ReplayOptions {
   readonly bridge: Pick<LabBridge, 'subscribe'>;
   readonly live: StoreApi<World>;
   readonly now: () => number;
-  /** Called with the world at the chosen moment, or with null for the present. */
+  /** Called with the lab's state at the selected time, or with null for the live view. */
   readonly onWorld: (world: World | null) => void;
-  /** Called with the members' observations while the past is being played. */
+  /** Called with the members' observations during playback. */
   readonly onNotices: (notices: readonly ObservationNotice[]) => void;
   /** A saved film is shown instead of a lab. */
   readonly film?: Film;
 }
 
 const frameMs = 40;
-/** The host learns of an alert, and writes it to the journal, shortly after it happened. */
+/** The host learns of an alert and writes it to the journal shortly after it happens. */
 const recordedWithinMs = 5_000;
 
 export class Replay {
@@ -50,7 +51,7 @@ export class Replay {
   private read: Film | null;
   private stopReading: (() => void) | null = null;
   private timer: ReturnType<typeof setInterval> | null = null;
-  /** What the user requested while the past was still being read. */
+  /** An action that the user requested while the history was still loading. */
   private waiting: (() => void) | null = null;
   private shown: { readonly past: World; readonly world: World } | null = null;
 
@@ -59,7 +60,7 @@ export class Replay {
     this.read = options.film ?? null;
   }
 
-  /** The past that has been read. Null while the window shows the present. */
+  /** The loaded history. Null in the live view. */
   get film(): Film | null {
     return this.read;
   }
@@ -68,12 +69,12 @@ export class Replay {
     return this.moment.getState().at !== null;
   }
 
-  /** A saved film has no present to return to. */
+  /** A saved film has no live view to return to. */
   get isFilm(): boolean {
     return this.options.film !== undefined;
   }
 
-  /** The period that can be shown. */
+  /** The time range that can be shown. */
   range(): { readonly from: number; readonly to: number } {
     const { film, live, now } = this.options;
     if (film !== undefined) return { from: film.from ?? 0, to: film.to ?? 0 };
@@ -82,15 +83,15 @@ export class Replay {
   }
 
   goTo(at: number): void {
-    // A cluster that runs elsewhere has no journal, and therefore no past to show.
+    // A remote cluster has no journal, and therefore no history to show.
     if ((this.options.live.getState().host?.connection ?? null) !== null) return;
     if (this.read === null) this.open();
-    // Until the past has been read, nobody knows how far it reaches.
+    // The history's time range is unknown until it has loaded.
     this.moment.setState(({ isReading }) => ({ at: isReading ? at : this.recorded(at) }));
     this.show();
   }
 
-  /** Goes to the moment at which the alert got its current outcome, for example its delivery. */
+  /** Jumps to the time when the alert reached its current outcome, such as delivery. */
   showAlert(alert: AlertRecord): void {
     const from = startOf(alert);
     this.pause();
@@ -111,7 +112,7 @@ export class Replay {
     this.goTo((this.moment.getState().at ?? this.options.now()) + ms);
   }
 
-  /** Shows the present again. A film jumps to its end. */
+  /** Returns to the live view. A film jumps to its end instead. */
   leave(): void {
     this.pause();
     if (this.isFilm) return this.goTo(this.range().to);
@@ -147,7 +148,7 @@ export class Replay {
     this.moment.setState({ speed });
   }
 
-  /** Goes to the previous or next observation of a member. Answered probes are skipped. */
+  /** Jumps to the previous or next observation by any member. Successful probes are skipped. */
   step(direction: 1 | -1): void {
     const { at, isReading } = this.moment.getState();
     const notices = this.read?.notices ?? [];
@@ -168,7 +169,7 @@ export class Replay {
     this.stopReading?.();
   }
 
-  /** The recorded moment that is closest to this one. */
+  /** The recorded time closest to the given one. */
   private recorded(at: number): number {
     const { from, to } = this.range();
     return Math.min(to, Math.max(from, at));
@@ -194,7 +195,7 @@ export class Replay {
     this.stopReading = this.options.bridge.subscribe('film', null, (text) => {
       film.append(text);
       if (!film.isWhole || !this.moment.getState().isReading) return;
-      // Without a journal, for example because the disk is full, there is no past.
+      // If there is no journal, for example because the disk is full, there is no history to show.
       if (film.from === null) return this.leave();
       const at = this.recorded(this.moment.getState().at ?? this.options.now());
       this.moment.setState({ isReading: false, at });
@@ -211,7 +212,7 @@ export class Replay {
     const isRecorded = this.read.isRecordedAt(at);
     if (this.shown?.past === past && isRecorded === (this.shown.world.host?.lab.status === 'running')) return;
     const { host } = past;
-    // The journal holds no commands, and a scenario can't be continued in the past.
+    // The journal does not record commands, and a scenario can't be resumed in history view.
     const commands = this.options.live.getState().host?.commands.filter((command) => command.at <= at) ?? [];
     const status = isRecorded ? host.lab.status : 'stopped';
     const world = { ...past, host: { ...host, commands, scenario: null, lab: { ...host.lab, status } } };

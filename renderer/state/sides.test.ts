@@ -97,7 +97,7 @@ test('every answering member is on exactly one side, and the sides have lost eac
 
 const two = memberName(2);
 
-/** kapacitor-2 and the other two have believed each other dead since the given instants. */
+/** kapacitor-2 and the other two have considered each other dead since the given times. */
 function cutOff(part: Partial<LabMember> = {}): HostState {
   const members = agreeingMembers(3).map((member) => ({
     ...member,

@@ -1,26 +1,26 @@
 /**
- * Decides who is alive. The map, sidebar, status bar, timeline and story line all use this result. A ring shows what
- * the member's own side of the cluster believes. So a member that is cut off but still runs stays green. What the other
- * side believes is in that side's caption.
+ * Determines who is alive. The map, sidebar, status bar, timeline and story line all use this result. A ring shows what
+ * the member's own side of the cluster believes, so a member that is cut off but still running stays green. The other
+ * side's belief appears in that side's caption.
  */
 import type { HostState, LabMember, MemberStatusName, MemberView } from '../../electron/contract/state.ts';
 import { ranksOf, shownTopic, type Ranks } from './topics.ts';
 
-/** `unknown`: no member answers, so the status can't be known. */
+/** `unknown`: no member is responding, so the status can't be determined. */
 export type RingStatus = MemberStatusName | 'unknown';
 
-/** What each asked member believes about the others: observer → member → status. */
+/** What each queried member believes about the others: observer → member → status. */
 export type Beliefs = ReadonlyMap<string, ReadonlyMap<string, MemberStatusName>>;
 
 export interface Sides {
-  /** Members that answer, grouped by who still sees whom, the largest group first. Two or more groups are a split. */
+  /** Responding members, grouped by who can still see whom, largest group first. Two or more groups mean a split. */
   readonly sides: readonly (readonly string[])[];
   readonly rings: ReadonlyMap<string, RingStatus>;
 }
 
 const order: Readonly<Record<MemberStatusName, number>> = { alive: 0, suspect: 1, dead: 2, left: 3 };
 
-/** `members` are sorted by number. The `ranks` of the selected topic's owners decide between sides of equal size. */
+/** `members` is sorted by number. The `ranks` of the selected topic's owners break ties between sides of equal size. */
 export function sidesAndRings(members: readonly string[], beliefs: Beliefs, ranks: Ranks = {}): Sides {
   const sides = sidesOf(members, beliefs, ranks);
   const rings = members.map((member) => [member, ringOf(member, sides, beliefs)] as const);
@@ -41,22 +41,25 @@ function sidesOf(members: readonly string[], beliefs: Beliefs, ranks: Ranks): re
     sides.push(asked.filter((member) => side.has(member)));
   }
   const best = (side: readonly string[]): number => Math.min(...side.map((member) => ranks[member] ?? Infinity));
-  // The sort is stable, so if ranks don't decide a tie, the side with the lowest member number wins.
+  // The sort is stable, so if ranks don't break a tie, the side with the lowest member number wins.
   return sides.toSorted((a, b) => b.length - a.length || (best(a) < best(b) ? -1 : best(a) > best(b) ? 1 : 0));
 }
 
-/** Whether one of the two believes that the other is dead. Suspicion is not enough, because it may be refuted. */
+/** Whether either member believes that the other is dead. Suspicion is not enough, because it may be refuted. */
 function haveLostEachOther(beliefs: Beliefs, a: string, b: string): boolean {
   return beliefs.get(a)?.get(b) === 'dead' || beliefs.get(b)?.get(a) === 'dead';
 }
 
-/** The members whose view of `member` counts: its own side, or the largest side if it is on none. */
+/**
+ * The members whose views determine the status of `member`: those on its side of a split, or on the largest side if it
+ * has no side.
+ */
 export function witnessesOf(member: string, sides: Sides['sides']): readonly string[] {
   const side = sides.find((each) => each.includes(member)) ?? sides[0] ?? [];
   return side.filter((other) => other !== member);
 }
 
-/** The median of what the witnesses believe. If there are two middle values, the better one. */
+/** The median of the witnesses' beliefs. If there are two middle values, the healthier one wins. */
 function ringOf(member: string, sides: Sides['sides'], beliefs: Beliefs): RingStatus {
   const said = witnessesOf(member, sides)
     .flatMap((witness) => beliefs.get(witness)?.get(member) ?? [])
@@ -65,19 +68,22 @@ function ringOf(member: string, sides: Sides['sides'], beliefs: Beliefs): RingSt
   return said[Math.floor((said.length - 1) / 2)] ?? (beliefs.has(member) ? 'alive' : 'unknown');
 }
 
-/** Whether the member's API answers the window. Crashed and frozen members are not asked, so they are on no side. */
+/**
+ * Whether the member's API responds to the window. Crashed and frozen members are not queried, so they are not on any
+ * side.
+ */
 export function answers(member: LabMember): boolean {
   return member.process === 'running';
 }
 
-/** False while the only views known from this member come from an earlier run of its process. */
+/** False while this member's only known views come from an earlier run of its process. */
 export function hasAnswered(member: LabMember): boolean {
   return answers(member) && (member.seenAt === null || member.seenAt >= member.processSince);
 }
 
 /**
- * Beliefs about an earlier run of a process say nothing about the current one. Without this check, each restart and
- * each thaw would look like a split until the others have noticed.
+ * Beliefs about an earlier run of a process say nothing about the current one. Without this check, each restart or thaw
+ * would look like a split until the other members detected it.
  */
 export function isOutdated(view: MemberView, target: LabMember): boolean {
   return answers(target) && (view.status === 'dead' || view.status === 'left') && view.since < target.processSince;
@@ -122,7 +128,10 @@ function beliefsOf(host: HostState, observer: LabMember): ReadonlyMap<string, Me
 
 const known = new WeakMap<HostState['members'], { readonly topics: HostState['topics']; readonly sides: Sides }>();
 
-/** Derived from the host's state. Cached while members and topics stay the same, because many components ask for it. */
+/**
+ * The cluster's sides, derived from the host's state. Many components need the result, so it is cached until members or
+ * topics change.
+ */
 export function clusterSides(host: HostState): Sides {
   const last = known.get(host.members);
   if (last?.topics === host.topics) return last.sides;
@@ -139,7 +148,7 @@ export function clusterSides(host: HostState): Sides {
 }
 
 /**
- * When the cluster split: the moment when the last pair of members on different sides lost each other. Null without a
+ * When the cluster split, which is when the last pair of members on different sides lost contact. Null if there is no
  * split.
  */
 export function splitSince(host: HostState): number | null {

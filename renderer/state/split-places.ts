@@ -1,20 +1,20 @@
 /**
- * The layout of a split: an area for each side, the largest first. Above the rings there is room to say which members
- * carry on, and which ones they believe dead. If there are only three members, they move as little as possible.
+ * The layout for a split: an area for each side, largest first. Above the rings there is room to say which members keep
+ * running, and which ones they consider dead. If there are only three members, they move as little as possible.
  */
 import { present } from '../../member/base/assert.ts';
 import type { Area, Frame, Layout, Point, Spot } from './map-geometry.ts';
 
 export interface Group {
-  /** The members on this side, which answer and see each other. */
+  /** The members on this side. They are responding and can see each other. */
   readonly side: readonly string[];
-  /** The members drawn in this area: the side itself, and in the first area also the members that are on no side. */
+  /** The members drawn in this area: those on this side plus, in the first area, any that have no side. */
   readonly members: readonly string[];
 }
 
 /**
- * The members that are drawn together. Those that do not answer are on no side. They are drawn with the largest side,
- * whose view their rings show.
+ * Groups the members that are drawn together. Unresponsive members have no side. They are drawn with the largest side,
+ * and their rings show that side's view.
  */
 export function mapGroups(
   members: readonly { readonly name: string }[],
@@ -26,7 +26,7 @@ export function mapGroups(
   const rest = names.filter((name) => !sides.some((side) => side.includes(name)));
   const groups = sides.map((side, index) => ({ side, members: index === 0 ? [...side, ...rest] : side }));
   if (names.length > 3) return groups;
-  // With three members, the owner on the larger side is at the bottom, where its line to the inbox is free.
+  // With three members, the owner on the larger side goes at the bottom, where its line to the inbox is unobstructed.
   const rankOf = (name: string): number => -(ranks[name] ?? names.length);
   return groups.map((group) => ({ ...group, members: group.members.toSorted((a, b) => rankOf(a) - rankOf(b)) }));
 }
@@ -99,8 +99,8 @@ const tight = { gap: 36, hasNames: true, least: 116, caption } as const;
 const bare = { gap: 28, hasNames: false, least: 116, caption } as const;
 
 /**
- * Best first: all words, then shorter captions, then no names. If there is not much height, one row is tried first,
- * otherwise two.
+ * In order of preference: full text, then shorter captions, then no names. A short map tries one row first; a taller
+ * one tries two.
  */
 function fitsFor(isLow: boolean): readonly Fit[] {
   const rows = isLow ? [1, 2, 3, 4, 5] : [2, 3, 1, 4, 5];
@@ -138,7 +138,10 @@ function boxesOf(groups: readonly Group[], fit: Fit): readonly Box[] {
 const widthOf = (boxes: readonly Box[], gap: number): number =>
   boxes.reduce((sum, box) => sum + box.width, gap * (boxes.length - 1));
 
-/** Space between an area and the cards, and above it for the lines from sides that are not next to the inbox. */
+/**
+ * Space between an area and the cards. There is also space above the area, for lines from sides that are not next to
+ * the inbox.
+ */
 const margin = 44;
 
 function placeBlocks(groups: readonly Group[], frame: Frame): Layout {

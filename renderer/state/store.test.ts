@@ -4,7 +4,7 @@ import type { PastChange, StateNotice } from '../../electron/contract/notices.ts
 import { aHost, aLab, aPlan, memberName } from '../../electron/contract/testing/states.ts';
 import { feedWorld } from './store.ts';
 
-/** A host for which the test provides the answers to `lab.past`. */
+/** A host whose `lab.past` responses are supplied by the test. */
 function openFeed() {
   const answers: ((changes: PastChange[]) => void)[] = [];
   let send = (_notice: StateNotice): void => undefined;
@@ -32,7 +32,7 @@ test('a page that opens late learns what happened before, and again when another
   const other = aLab({ plan: aPlan(3, { dir: '/labs/other' }) });
   send({ kind: 'changes', seq: 2, changes: [{ part: 'lab', value: other }] });
   expect(answers).toHaveLength(2);
-  // The response about the first lab arrives too late and is ignored.
+  // The response for the first lab arrives too late and is ignored.
   answers[1]?.([crashed('other')]);
   answers[0]?.([crashed('first')]);
   await settle();

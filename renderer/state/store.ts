@@ -1,6 +1,6 @@
 /**
- * Keeps the page's copy of the lab up to date, using the host's notices. What the user has opened or selected is in the
- * session instead.
+ * Keeps the page's copy of the lab up to date, using the host's notices. UI state, such as what is open or selected,
+ * lives in the session instead.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { LabBridge } from '../../electron/contract/bridge.ts';
@@ -12,13 +12,13 @@ import { emptyWorld, takeLoss, takeObservations, takePast, takeStateNotice, type
 type WorldStore = StoreApi<World>;
 
 export interface Feed {
-  /** What the window shows: the lab as it is now, or as it was at the moment that the user has chosen. */
+  /** What the window shows: the lab as it is now, or as it was at the selected time. */
   readonly store: WorldStore;
   /** The lab as it is now. */
   readonly live: WorldStore;
   readonly replay: Replay;
   /**
-   * Calls the listener with observations as they arrive or are played again, for the pulses on links. Returns a
+   * Calls the listener with observations as they arrive or are replayed, to drive the pulses on links. Returns a
    * function that removes the listener.
    */
   watchObservations(listener: (notices: readonly ObservationNotice[]) => void): () => void;
@@ -65,7 +65,7 @@ export function feedWorld(bridge: LabBridge, now: () => number): Feed {
   return {
     ...shown,
     setConnected(isConnected) {
-      // When the host answers again, it sends a snapshot with the current state.
+      // Once the host is reachable again, it sends a snapshot of the current state.
       if (!isConnected) live.setState(takeLoss(live.getState(), now()), true);
     },
     close() {
@@ -76,7 +76,7 @@ export function feedWorld(bridge: LabBridge, now: () => number): Feed {
   };
 }
 
-/** Shows a saved film instead of a lab, from the given moment or else from its start. */
+/** Shows a saved film instead of a lab, starting at the given time or else at the beginning. */
 export function feedFilm(bridge: LabBridge, film: Film, now: () => number, at: number | null): Feed {
   const end = film.worldAt(film.to ?? 0);
   const shown = showMoments(

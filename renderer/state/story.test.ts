@@ -48,7 +48,7 @@ test('never says that a lab is well if it does not answer', () => {
   const { world } = takeStateNotice(emptyWorld, { kind: 'snapshot', seq: 1, state: aHost() }, now);
   const lost = takeLoss(world, now);
   expect(storyText(storyLine(lost, now + 12_000))).toBe(
-    'Connection to the lab lost. Showing data from 12 s ago. The window connects again by itself.',
+    'Connection to the lab lost. Showing data from 12 s ago. The window reconnects automatically.',
   );
   const planned = aHost({ lab: { ...aHost().lab, status: 'planned' } });
   const ended = takeStateNotice(lost, { kind: 'snapshot', seq: 1, state: planned }, now + 2_000).world;
@@ -64,7 +64,7 @@ const held = anAlert({
 });
 
 test('before the first snapshot, says what is being read', () => {
-  expect(storyText(storyLine(emptyWorld, now))).toBe('Reading the state of the lab.');
+  expect(storyText(storyLine(emptyWorld, now))).toBe('Connecting to the lab.');
 });
 
 describe('rule 2: the lab is not up', () => {
@@ -99,7 +99,7 @@ describe('nobody runs', () => {
   });
 });
 
-/** Members of different groups believe each other dead. */
+/** Members of different groups consider each other dead. */
 function apart(...groups: readonly (readonly number[])[]): LabMember[] {
   const groupOf = (name: string) => groups.findIndex((group) => group.some((number) => memberName(number) === name));
   return agreeingMembers(groups.flat().length).map((member) => ({
@@ -297,7 +297,9 @@ describe('rule 8: all is well', () => {
   });
 
   test('with one or two members', () => {
-    expect(told({ members: [aMember(1)], lab: aLab({ plan: aPlan(1) }) })).toBe('One member runs alone. No alert yet.');
+    expect(told({ members: [aMember(1)], lab: aLab({ plan: aPlan(1) }) })).toBe(
+      'Only one member is running. No alert yet.',
+    );
     expect(told({ members: agreeingMembers(2) })).toBe('Both members agree. No alert yet.');
   });
 });

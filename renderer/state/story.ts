@@ -1,6 +1,6 @@
 /**
- * The story line: one sentence that says what is happening now, in words that can be read aloud to an audience. The
- * first rule that applies wins. The caller passes the time.
+ * The story line: one sentence that says what is happening now, worded so that it can be read aloud to an audience. The
+ * first rule that applies wins. The caller passes in the current time.
  */
 import type { AlertRecord, HostState } from '../../electron/contract/state.ts';
 import { linkFaultKind } from '../../electron/contract/link-faults.ts';
@@ -40,7 +40,7 @@ export interface Story {
 export interface StoryRoom {
   /** The topic selected in the header, or null for the first one. */
   readonly topic?: string | null;
-  /** The alert whose moment the user has asked for. */
+  /** The alert that the user has jumped to. */
   readonly alertKey?: string | null;
   /** There is only room for a short sentence. */
   readonly isShort?: boolean;
@@ -82,7 +82,7 @@ export function storyLine(
   now: number,
   { topic = null, alertKey = null, isShort = false }: StoryRoom = {},
 ): Story {
-  if (world.host === null) return { tone: 'calm', glyph: 'starting', parts: ['Reading the state of the lab.'] };
+  if (world.host === null) return { tone: 'calm', glyph: 'starting', parts: ['Connecting to the lab.'] };
   const { host } = world;
   if (world.connection === 'lost') return lost(world, now);
   const scene: Scene = {
@@ -101,7 +101,7 @@ export function storyLine(
   return allWell(scene);
 }
 
-/** The host does not answer, so nothing else is known about the present. The map shows the last known state. */
+/** The host is not responding, so the current state is unknown. The map shows the last known state. */
 function lost(world: World, now: number): Story {
   const ago = age(now - world.connectionSince);
   return hasEnded(world)
@@ -111,7 +111,7 @@ function lost(world: World, now: number): Story {
       ])
     : wrong('unknown', [
         strong('Connection to the lab lost.'),
-        ` Showing data from ${ago} ago. The window connects again by itself.`,
+        ` Showing data from ${ago} ago. The window reconnects automatically.`,
       ]);
 }
 
@@ -120,7 +120,7 @@ export function storyText(story: Story): string {
   return story.parts.map((part) => (typeof part === 'string' ? part : part.strong)).join('');
 }
 
-/** A connection whose members have not been reached yet, or don't know each other. */
+/** Describes a remote cluster whose members have not been reached yet, or are unaware of each other. */
 function elsewhere({ host, now }: Scene): Story | null {
   const { connection, members } = host;
   if (connection === null) return null;
@@ -128,7 +128,7 @@ function elsewhere({ host, now }: Scene): Story | null {
   const knowsMembers = !connection.lacks.includes('members');
   if (isReached && knowsMembers) return null;
   const { text, isWrong } = remoteStory(host, now);
-  const alone = members.length > 1 ? " They don't know each other, so each one sends its own alerts." : '';
+  const alone = members.length > 1 ? ' They are not in a cluster, so each one sends its own alerts.' : '';
   if (isWrong) return wrong('unknown', [text]);
   return { tone: 'calm', glyph: knowsMembers ? 'starting' : 'alive', parts: [knowsMembers ? text : `${text}${alone}`] };
 }
@@ -158,14 +158,16 @@ function labNotUp({ host, members }: Scene): Story | null {
   return null;
 }
 
-/** If no member is running, nobody can agree, so the line must not be green. */
+/** With no members running there is no agreement to report, so the story line must not be green. */
 function nobodyRuns({ host }: Scene): Story | null {
   if (host.members.some((member) => member.process === 'running' || member.process === 'starting')) return null;
   if (host.members.length === 0) return null;
   return wrong('dead', [strong('No member is running.'), ' Alerts are neither raised nor delivered until one starts.']);
 }
 
-/** The user has asked for the moment of an alert, so the line is about that alert, whatever else has just happened. */
+/**
+ * If the user has jumped to an alert, the story line describes that alert, regardless of what else has just happened.
+ */
 function shownAlert(scene: Scene): Story | null {
   const { host, alertKey, now } = scene;
   const alert = host.alerts.find(({ key }) => key === alertKey);
@@ -218,7 +220,7 @@ interface Consequence {
   readonly short: string;
 }
 
-/** What a split does to alerts depends on how many sides have an owner of the topic. */
+/** How a split affects alerts depends on how many sides have an owner of the topic. */
 function splitConsequence(host: HostState, topic: string | null): Consequence {
   const [owning, ...others] = sidesWithOwner(host, topic);
   if (topic === null) return { follows: false, parts: [], short: '' };
@@ -350,7 +352,7 @@ function withOthersGone(story: Story, { members }: Scene): Story {
   return { ...story, parts: [...story.parts, ...added] };
 }
 
-/** A process is gone or frozen, and no other member has noticed. */
+/** Describes a process that is down or frozen, before any other member has detected the failure. */
 function unnoticed({ host, members }: Scene): Story | null {
   const { disputed } = beliefMatrix(host);
   const missed = members.filter(
@@ -407,7 +409,7 @@ function gone({ members, now }: Scene): Story | null {
 function othersCarryOn(members: readonly MemberFacts[], out: number): string {
   const well = members.filter(carriesOn).length;
   if (well !== members.length - out)
-    return `${well} of ${members.length} ${well === 1 ? 'members carries' : 'members carry'} on.`;
+    return `${well} of ${members.length} members ${well === 1 ? 'carries' : 'carry'} on.`;
   return well === 1 ? 'The other one carries on.' : `The other ${inWords(well)} carry on.`;
 }
 
@@ -478,7 +480,7 @@ function allAgree(count: number): string {
   return count === 2 ? 'Both members agree.' : `All ${inWords(count)} members agree.`;
 }
 
-/** Used when no other rule applies. It may say that all members agree only if every one of them was asked. */
+/** Used when no other rule applies. It can only claim that all members agree if every one of them was queried. */
 function allWell({ host, members }: Scene): Story {
   const silent = host.members.filter((member) => !answers(member)).map((member) => member.name);
   if (members.length === 0) return { tone: 'calm', glyph: 'unknown', parts: ['No member is running.'] };
@@ -487,7 +489,7 @@ function allWell({ host, members }: Scene): Story {
   const awaited = host.members.filter((member) => !hasAnswered(member)).map((member) => member.name);
   if (awaited.length > 0)
     return { tone: 'calm', glyph: 'starting', parts: ['Waiting for ', strong(listed(awaited)), ' to answer.'] };
-  const head = members.length === 1 ? 'One member runs alone.' : allAgree(members.length);
+  const head = members.length === 1 ? 'Only one member is running.' : allAgree(members.length);
   if (host.connection?.lacks.includes('alerts') === true) return { tone: 'calm', glyph: 'alive', parts: [head] };
   const last = host.alerts.find((alert) => alert.outcome !== 'pending');
   if (last === undefined) return { tone: 'calm', glyph: 'alive', parts: [`${head} No alert yet.`] };

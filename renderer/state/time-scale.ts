@@ -1,6 +1,6 @@
 /**
- * Converts times into pixels for the picture of an alert's life. The axis is linear. If something happened much later,
- * for example because an owner came back, the axis has a break and then a second linear part.
+ * Converts times to pixels for an alert's lifecycle diagram. The axis is linear. If something happened much later, for
+ * example because an owner came back, the axis has a break followed by a second linear segment.
  */
 interface Piece {
   readonly from: number;
@@ -17,14 +17,17 @@ export interface TimeScale {
   readonly x: (at: number) => number;
 }
 
-/** If an alert's life was shorter than this, it is drawn as if it had lasted this long. */
+/** The minimum lifetime to draw. Shorter-lived alerts are drawn as if they had lasted this long. */
 const shortestMs = 12;
-/** The break comes this long after the last delivery, as a multiple of the alert's life. */
+/** The time from the last delivery to the axis break, as a multiple of the alert's lifetime. */
 const lateLives = 1.5;
 const breakPx = 34;
 const latePart = 0.16;
 
-/** `life` holds the times up to the last delivery or the current wait. Times in `after` may come after a break. */
+/**
+ * The `life` list holds timestamps up to the last delivery or the current wait. Timestamps in the `after` list may be
+ * drawn beyond a break in the axis.
+ */
 export interface LifeTimes {
   readonly event: number;
   readonly life: readonly number[];
@@ -56,7 +59,7 @@ function place({ from, to, left, right }: Piece, at: number): number {
   return Math.min(right, Math.max(left, x));
 }
 
-/** Where the first part ends: after the alert's life and anything that follows closely. */
+/** Where the first segment ends: after the alert's lifetime and anything that closely follows it. */
 function coreEnd(event: number, lifeEnd: number, sorted: readonly number[]): number {
   const reach = Math.max(shortestMs * 4, lifeEnd - event) * lateLives;
   return Math.max(lifeEnd, ...sorted.filter((at) => at <= lifeEnd + reach));
@@ -69,7 +72,7 @@ export interface Tick {
   readonly offsetMs: number;
 }
 
-/** About eight ticks at round distances from the event. */
+/** About eight ticks, at round-number offsets from the event. */
 export function ticksOf(event: number, { main, x }: TimeScale): readonly Tick[] {
   const step = roundStep((main.to - main.from) / Math.max(3, (main.right - main.left) / 105));
   const ticks: Tick[] = [];

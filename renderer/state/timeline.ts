@@ -1,7 +1,7 @@
 /**
  * What the live timeline shows, as data: lanes for faults, members and the selected topic, with bars, points and
- * labels. Upcoming deadlines are to the right of the current time. Positions are pixels relative to a fixed instant, so
- * the drawing only has to be moved as time passes.
+ * labels. Upcoming deadlines are to the right of the current time. Positions are in pixels relative to a fixed anchor
+ * time, so the drawing only needs to be shifted as time passes.
  */
 import type { AlertStep, HostState } from '../../electron/contract/state.ts';
 import { startOf } from '../../electron/contract/alert-times.ts';
@@ -34,7 +34,7 @@ export type TimelineMark =
       readonly label: string | null;
       /** Set only if the kind of mark does not determine the height. */
       readonly height?: number;
-      /** For a span that has not ended: the current time, which decides where its label goes. */
+      /** For an ongoing span: the current time, which determines where its label goes. */
       readonly seenTo?: number;
     }
   | {
@@ -63,10 +63,10 @@ export interface TimelineScene {
 }
 
 export interface TimelineFrame {
-  /** The instant at x = 0. */
+  /** The time at x = 0. */
   readonly anchor: number;
   readonly pxPerMs: number;
-  /** The part to draw, in milliseconds from the anchor. It is slightly wider than the visible part. */
+  /** The range to draw, in milliseconds from the anchor. It is slightly wider than the visible range. */
   readonly fromMs: number;
   readonly toMs: number;
 }
@@ -75,7 +75,7 @@ const axisPx = 26;
 /** With two rows of faults, the bars are thinner. More rows would push the other lanes out of sight. */
 const faultRows = 2;
 const faultLooks = { 1: { height: 17, pitch: 0 }, 2: { height: 13, pitch: 15 } } as const;
-/** Height of the dock's pane when it opens. As many lanes as possible fit without scrolling. */
+/** The dock pane's initial height. Lanes are sized so that as many as possible fit without scrolling. */
 const panePx = 176;
 const laneLimits = { least: 18, most: 28 };
 /**
@@ -143,10 +143,10 @@ interface Draw {
   readonly laneY: (key: string) => number;
 }
 
-/** Up to this many members each have their own lane. */
+/** With up to this many members, each gets its own lane. */
 const fewMembers = 4;
 
-/** Owners of the topic come first, then all members that have done more than stay alive. */
+/** The topic's owners come first, then any members with something to show besides being alive. */
 function membersWithNews(host: HostState, history: History, topic: string | null, from: number): readonly string[] {
   const names = host.members.map((member) => member.name);
   if (names.length <= fewMembers) return names;
@@ -168,10 +168,13 @@ function membersWithNews(host: HostState, history: History, topic: string | null
   return shown.length === names.length - 1 ? [...shown, ...names.filter((name) => !shown.includes(name))] : shown;
 }
 
-/** Drawn as thin lines, so labels may cover them. */
+/** These span styles are drawn as thin lines, so labels may overlap them. */
 const thinLooks: ReadonlySet<SpanLook> = new Set(['alive', 'starting', 'left', 'ghost']);
 
-/** The label of a point ends before the next mark in its lane. Among points close together, only the last has a label. */
+/**
+ * A point's label must end before the next mark in its lane. If points are close together, only the last one is
+ * labelled.
+ */
 function withoutCrowdedLabels(marks: readonly TimelineMark[]): readonly TimelineMark[] {
   const startX = (mark: TimelineMark): number => (mark.kind === 'span' ? mark.x1 : mark.x);
   const nextX = new Map<number, number>();
@@ -259,7 +262,7 @@ function faultMarks(
   });
 }
 
-/** In a split, marks the smaller sides: who is alone, and who is with whom. */
+/** In a split, marks the smaller sides to show which members are alone and which are together. */
 function sideMarks({ host, shown, x, frame, now, laneY }: Draw): readonly TimelineMark[] {
   const since = splitSince(host);
   if (since === null) return [];
@@ -291,7 +294,7 @@ function memberMarks({ host, history, shown, x, isSeen, frame, laneY, from, now 
     const spans = history.statuses[name] ?? [];
     const recorded = Math.max(history.since ?? frame.anchor, 0);
     const begun = Math.min(spans[0]?.from ?? recorded, recorded);
-    // If the member's start was recorded, there was nothing before it.
+    // If the member's startup was recorded, there is no unrecorded period before it.
     const ranBefore = spans[0] !== undefined && spans[0].from <= recorded && !isYetToRun(spans[0].status);
     const marks: TimelineMark[] =
       begun > from && host.lab.status === 'running' && ranBefore
@@ -324,7 +327,7 @@ function waitMarks({ host, x, laneY, frame }: Draw): readonly TimelineMark[] {
   }));
 }
 
-/** For each member that took over, the first step that says so. */
+/** The first takeover step for each member that took over. */
 function firstTakeovers(steps: readonly AlertStep[]): readonly AlertStep[] {
   const takeovers = steps.filter(isTakeover);
   return takeovers.filter((step, index) => takeovers.findIndex((other) => other.member === step.member) === index);
@@ -384,7 +387,7 @@ export interface AxisTick {
   readonly isLabelled: boolean;
 }
 
-/** Grid lines at round times, with room for their labels. */
+/** Grid lines at round time intervals, with room for their labels. */
 export function axisTicks(from: number, to: number, pxPerMs: number): readonly AxisTick[] {
   const steps = [1_000, 2_000, 5_000, 10_000, 20_000, 60_000, 120_000, 300_000];
   const step = steps.find((each) => each * pxPerMs >= 62) ?? 300_000;

@@ -69,14 +69,14 @@ function waitsOf(host: HostState, alert: AlertRecord): readonly Waiting[] {
 }
 
 /**
- * Whether an owner other than the first one delivers. Usually the owner reports a takeover when its wait is over. If it
- * asked the other owners first, it only reports that it handled the event, so its rank decides.
+ * Whether an owner other than the first one delivers. Usually the owner reports a takeover when its wait ends. If it
+ * asked the other owners first, it only reports that it handled the event, so the takeover is inferred from its rank.
  */
 export function isTakeover(step: AlertStep): boolean {
   return step.did === 'took-over' || (step.did === 'handled' && (step.rank ?? 0) > 0);
 }
 
-/** Whether anything has happened to the alert since then. Steps and deliveries are sorted by time. */
+/** Whether anything has happened to the alert since the given time. Steps and deliveries are sorted by time. */
 export function isActive(alert: AlertRecord, since: number): boolean {
   return (alert.steps.at(-1)?.at ?? 0) >= since || (alert.deliveries.at(-1)?.at ?? 0) >= since;
 }
@@ -87,9 +87,7 @@ export function shortEvent(event: string): string {
   return tail === undefined || tail === '' ? event : tail;
 }
 
-/**
- * How often the newest alert has arrived, no matter through which task or handler: `web-03, twice`. For an audience.
- */
+/** How many times the latest alert has arrived, through any task or handler: `web-03, twice`. Meant for an audience. */
 export function newestArrivals(alerts: readonly AlertRecord[]): string {
   const [newest] = alerts;
   if (newest === undefined) return 'nothing yet';

@@ -1,17 +1,17 @@
 /**
- * How the window writes figures and times: durations with at most two units, clock times in the zone that the user
- * chose, a real minus sign, and a thin space between thousands.
+ * How the window formats numbers and times: durations with at most two units, clock times in the user's chosen time
+ * zone, a true minus sign, and a thin space as the thousands separator.
  */
 const thin = '\u2009';
 
 let isUtc = (): boolean => false;
 
-/** Until this is called, times are in this computer's zone. */
+/** Until this is called, times use the local time zone. */
 export function chooseUtc(read: () => boolean): void {
   isUtc = read;
 }
 
-/** A date whose UTC parts are what a clock in the chosen zone shows. */
+/** A date shifted so that its UTC fields give the time in the chosen time zone. */
 function shownDate(at: number): Date {
   return new Date(at - offsetMinutes(at) * 60_000);
 }
@@ -20,13 +20,16 @@ function offsetMinutes(at: number): number {
   return isUtc() ? 0 : new Date(at).getTimezoneOffset();
 }
 
-/** Hours, minutes and seconds in the chosen zone. */
+/** Hours, minutes and seconds in the chosen time zone. */
 export function clockParts(at: number): readonly [number, number, number] {
   const date = shownDate(at);
   return [date.getUTCHours(), date.getUTCMinutes(), date.getUTCSeconds()];
 }
 
-/** `38 ms`, `0.4 ms`, `2.03 s`, `12 s`, `4 min 12 s`, `2 h 4 min`. Negative durations read as zero. */
+/**
+ * Formats a duration: `38 ms`, `0.4 ms`, `2.03 s`, `12 s`, `4 min 12 s`, `2 h 4 min`. Negative durations are shown as
+ * zero.
+ */
 export function duration(ms: number): string {
   const length = Math.max(0, ms);
   if (length < 10) return `${trim(length, 1)} ms`;
@@ -74,7 +77,7 @@ export function coarseAge(ms: number): string {
   return minutes < 60 ? `${minutes} min` : `${Math.floor(minutes / 60)} h`;
 }
 
-/** A countdown: with tenths below ten seconds, otherwise in seconds. */
+/** A countdown: in tenths of a second below ten seconds, otherwise in whole seconds. */
 export function countdown(ms: number): string {
   const left = Math.max(0, ms);
   return left < 10_000 ? `${(Math.ceil(left / 100) / 10).toFixed(1)} s` : `${Math.ceil(left / 1000)} s`;
@@ -89,7 +92,7 @@ export function offset(ms: number): string {
   return `${sign}${longDuration(length)}`;
 }
 
-/** `14:32:09` with up to three decimals, in the chosen zone. */
+/** `14:32:09` with up to three decimals, in the chosen time zone. */
 export function clock(at: number, digits = 0): string {
   const base = clockParts(at).map(two).join(':');
   if (digits === 0) return base;
@@ -108,7 +111,7 @@ export function dayName(at: number, now: number): string {
   return { 0: 'Today', 1: 'Yesterday' }[days] ?? dateText(at, now);
 }
 
-/** The year is left out if it is this one. */
+/** The year is omitted for dates in the current year. */
 function dateText(at: number, now: number): string {
   const [date, year] = [shownDate(at), shownDate(now).getUTCFullYear()];
   const day = `${date.getUTCDate()} ${months[date.getUTCMonth()] ?? ''}`;
@@ -134,12 +137,12 @@ export function hourMinute(at: number): string {
   return clock(at).slice(0, 5);
 }
 
-/** The chosen zone: `UTC`, `UTC+1`, `UTC−3:30`. */
+/** The chosen time zone: `UTC`, `UTC+1`, `UTC−3:30`. */
 export function zone(at: number): string {
   return zoneName(-offsetMinutes(at));
 }
 
-/** This computer's zone, whatever the user chose. */
+/** The local time zone, regardless of the user's choice. */
 export function localZone(at: number): string {
   return zoneName(-new Date(at).getTimezoneOffset());
 }
@@ -165,7 +168,7 @@ export function counted(count: number, one: string, many = `${one}s`): string {
 
 const small = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten', 'eleven', 'twelve'];
 
-/** Writes numbers up to twelve as words, for sentences. */
+/** Spells out numbers up to twelve, for use in sentences. */
 export function inWords(count: number): string {
   return small[count] ?? figure(count);
 }
@@ -186,7 +189,7 @@ export function capital(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-/** The last digits of a member's name, or the whole name if it has none. */
+/** The trailing digits of a member's name, or the whole name if it has none. */
 export function numberOf(name: string): string {
   return /\d+$/.exec(name)?.[0] ?? name;
 }
@@ -195,7 +198,7 @@ export function percent(fraction: number): string {
   return `${Math.round(fraction * 100)} %`;
 }
 
-/** `0.8 %` below ten per cent, otherwise without a fraction. */
+/** Formats a percentage: with one decimal below ten per cent (`0.8 %`), otherwise as a whole number. */
 export function finePercent(fraction: number): string {
   return `${fraction < 0.0995 ? (fraction * 100).toFixed(1) : Math.round(fraction * 100)} %`;
 }

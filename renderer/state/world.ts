@@ -9,7 +9,7 @@ import type { ObservationNotice, PastChange, StateNotice } from '../../electron/
 import { emptyFacts, observe, type GossipFacts } from './gossip-facts.ts';
 import { emptyHistory, recordState, withPast, type History } from './history.ts';
 
-/** `lost`: the last state stays on screen, with its age. */
+/** While the connection status is `lost`, the last known state stays on screen, labelled with its age. */
 export type Connection = 'connecting' | 'live' | 'lost';
 
 export interface World {
@@ -17,9 +17,9 @@ export interface World {
   /** When `connection` last changed, in wall-clock milliseconds. */
   readonly connectionSince: number;
   readonly host: HostState | null;
-  /** What the host reports now. It differs from `host` only when the lab on screen has ended, see `hasEnded`. */
+  /** What the host reports now. It differs from `host` only when the lab on screen has stopped (see `hasEnded`). */
   readonly latest: HostState | null;
-  /** Number of the last notice applied. */
+  /** Sequence number of the last notice applied. */
   readonly seq: number;
   /**
    * When the last snapshot arrived or another lab was opened. Since then, the page has received everything about this
@@ -41,7 +41,7 @@ export const emptyWorld: World = {
   history: emptyHistory,
 };
 
-/** If `gap` is true, a notice is missing. The world is then unchanged, and the caller must ask for a new snapshot. */
+/** If `gap` is true, a notice was missed. The state is then unchanged, and the caller must request a new snapshot. */
 export function takeStateNotice(
   world: World,
   notice: StateNotice,
@@ -61,7 +61,7 @@ export function takeObservations(world: World, notices: readonly ObservationNoti
   return facts === world.facts ? world : { ...world, facts };
 }
 
-/** Applies the answer to `lab.past`. */
+/** Applies the response to `lab.past`. */
 export function takePast(world: World, changes: readonly PastChange[]): World {
   const { host, history, seenSince } = world;
   return host === null ? world : { ...world, history: withPast(history, host, changes, seenSince) };
@@ -74,8 +74,8 @@ export function takeLoss(world: World, at: number): World {
 }
 
 /**
- * A host answers, but it is a new one, and the lab on screen ended with the previous host. The lab can be started
- * again.
+ * True if a new host is responding, and the lab on screen stopped along with the previous host. The lab can be
+ * restarted.
  */
 export function hasEnded(world: World): boolean {
   return world.latest !== world.host;

@@ -16,14 +16,14 @@ import { openScene } from './scenes.ts';
 
 const query = new URLSearchParams(location.search);
 const isStill = query.get('still') !== null;
-/** 14:36:04 on the day shown in the design, in this computer's time zone. */
+/** The frozen time: 14:36:04 on the date used in the UI design, in this computer's time zone. */
 const stillAt = new Date(2026, 10, 25, 14, 36, 4).getTime();
 if (isStill) holdClock(() => stillAt);
 document.documentElement.dataset['still'] = isStill ? 'yes' : 'no';
 
 const host = openScene(query.get('scene') ?? 'topology', wallNow(), isStill ? 3_900 : 0);
 const hosts = new Map([[host.cluster.state.lab.plan.name, host]]);
-// A connection stands beside a lab, so that changes can be copied between them.
+// Add a lab alongside the remote cluster, so that changes can be copied between them.
 if (host.cluster.state.connection !== null) hosts.set('triangle-mon', openScene('topology', wallNow()));
 const links = new FakeLinks(hosts, wallNow);
 const tabs = new ClusterTabs(links, wallNow);
@@ -65,7 +65,7 @@ else links.advanceTo(stillAt);
 
 createRoot(present(document.getElementById('root'), 'the page has no root')).render(<App tabs={tabs} />);
 
-// For scripts that take screenshots: they can move the stopped clock or control the fake host.
+// Lets screenshot scripts move the frozen clock or control the fake host.
 Object.assign(window, {
   demo: { host, feed, session, tabs, advanceBy: (ms: number) => host.advanceTo(host.cluster.now + ms) },
 });

@@ -1,21 +1,21 @@
-/** A fake of the members' HTTP API for tests of the page. It answers by method and path, and ignores the query. */
+/** A fake of the members' HTTP API for page tests. It routes by method and path, and ignores the query string. */
 import type { ApiAnswer } from '../../electron/contract/requests.ts';
 
 export interface FakeRequest {
   readonly member: string;
-  /** The path without its query. */
+  /** The path without its query string. */
   readonly path: string;
   readonly query: URLSearchParams;
   readonly json: unknown;
 }
 
 /**
- * A key is a method and a path, such as `GET /tasks`. A key that ends with `*` matches all calls that begin with the
- * text before it. Each function returns the JSON of the answer.
+ * A key is a method and a path, such as `GET /tasks`. A key ending in `*` is a prefix match. Each function returns the
+ * response JSON.
  */
 export type FakeAnswers = Readonly<Record<string, (request: FakeRequest) => unknown>>;
 
-/** Throw this to answer with an error. */
+/** Throw this to respond with an error. */
 export class FakeApiError extends Error {
   readonly status: number;
   constructor(status: number, message: string) {

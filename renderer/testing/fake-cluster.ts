@@ -70,7 +70,8 @@ export class FakeCluster {
   }
 
   /**
-   * Continues what the initial state has begun, such as suspicions that are about to end and owners that are waiting.
+   * Resumes whatever is in progress in the initial state, such as suspicions that are about to expire and owners that
+   * are waiting.
    */
   resume(): void {
     for (const observer of this.state.members) {
@@ -88,7 +89,7 @@ export class FakeCluster {
     }
   }
 
-  /** Makes every running member start its probes. */
+  /** Starts probing on every running member. */
   begin(): void {
     this.state.members.forEach((member, index) => this.in(120 + index * 290, () => this.probeLoop(member.name)));
   }
@@ -255,7 +256,7 @@ export class FakeCluster {
     this.say(observer, 'warn', `memberlist: marking ${target} as failed, suspect timeout reached`);
   }
 
-  /** When a process starts, it meets all members that it can reach. */
+  /** When a process starts, it discovers all the members that it can reach. */
   meet(name: string): void {
     for (const other of this.state.members.map((member) => member.name)) {
       if (other === name || !this.runs(other) || this.isCut(name, other)) continue;

@@ -1,4 +1,6 @@
-/** Members that differ in a task, a template and an option, for tests and screenshots. They can be made equal. */
+/**
+ * Members that differ in a task, a template and an option, for tests and screenshots. They can be brought into sync.
+ */
 import { itemName, itemsToAlign } from '../../electron/contract/alignment.ts';
 import type { AlignedItem, ComparedItem, Comparison } from '../../electron/contract/configuration.ts';
 import type { RequestInput } from '../../electron/contract/requests.ts';

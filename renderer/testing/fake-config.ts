@@ -1,6 +1,6 @@
 /**
- * Configuration files for tests and screenshots. They are checked only roughly, because the member's own check can't
- * run in the page.
+ * Configuration files for tests and screenshots. They are only loosely validated, because the member's own validation
+ * can't run in the page.
  */
 import type { ConfigCheck, ConfigValue, Measurement, MemberConfigFile } from '../../electron/contract/configuration.ts';
 import type { Fields } from '../../member/base/config-fields.ts';
@@ -57,7 +57,7 @@ const locked = [
   'http.owner-secret',
 ];
 
-/** A cluster that behaves as predicted, with the settings of the files above and these changes. */
+/** A cluster that behaves as predicted, using the settings from the files above plus these changes. */
 export function aMeasurement(at: number, members: number, changes: readonly TomlChange[]): Measurement {
   const settings: Record<string, string> = {
     'alert.redundancy': '2',

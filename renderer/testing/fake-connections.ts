@@ -1,4 +1,4 @@
-/** What the fake host answers about clusters elsewhere. */
+/** The fake host's responses for remote clusters. */
 import type { HostCalls, RequestName, RequestOutput } from '../../electron/contract/requests.ts';
 import type { HostState } from '../../electron/contract/state.ts';
 

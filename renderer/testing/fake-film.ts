@@ -1,4 +1,4 @@
-/** Records the fake cluster as a lab's journal does, so that the window can show its past. */
+/** Records the fake cluster as a lab's journal would, so that the window can show its history. */
 import { differenceOf } from '../../electron/contract/difference.ts';
 import { filmLine, type FilmEntry } from '../../electron/contract/film.ts';
 import type { HostState } from '../../electron/contract/state.ts';
@@ -13,7 +13,7 @@ export class FakeFilm {
     this.lines.push(filmLine({ at, kind: 'state', state: this.state }));
   }
 
-  /** Call this after each change of the state. */
+  /** Call this after each state change. */
   take(shown: HostState, at: number): void {
     const state = { ...shown, commands: [] };
     const change = differenceOf(this.state, state);

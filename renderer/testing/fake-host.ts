@@ -1,4 +1,4 @@
-/** Implements the contract on top of the in-memory cluster. Like the real hosts, it has all calls and all streams. */
+/** Implements the contract on top of the in-memory cluster. Like the real hosts, it supports every call and stream. */
 import type { Answer, LabBridge } from '../../electron/contract/bridge.ts';
 import {
   requests,
@@ -52,16 +52,16 @@ type LinkFault = RequestInput<'link.fault'>['links'][number] & Pick<RequestInput
 export interface FakeHostOptions {
   readonly state?: HostState;
   readonly now?: number;
-  /** Makes one call fail, to see how the screen reports this. */
+  /** Makes one call fail, to test how the screen reports the failure. */
   readonly failing?: Partial<Record<RequestName, HostError>>;
-  /** These calls are never answered, so a screen that needs them keeps loading. */
+  /** These calls never get a response, so a screen that needs them keeps loading. */
   readonly unanswered?: readonly RequestName[];
-  /** All calls take this long, to see how a screen changes from loading to loaded. */
+  /** Delays every call by this long, to show how a screen goes from loading to loaded. */
   readonly answerAfterMs?: number;
-  /** This member fails to start with the lab. */
+  /** This member fails to come up when the lab starts. */
   readonly brokenMember?: string;
   readonly settings?: Record<string, unknown>;
-  /** What the members' HTTP API answers. */
+  /** The responses from the members' HTTP API. */
   readonly api?: FakeAnswers;
   /** Deliveries in the lab's inbox, oldest first. */
   readonly inbox?: InboxDelivery[];
@@ -147,8 +147,8 @@ export class FakeHost {
         error: { code: 'invalid-input', message: `${name}: ${checked.error.message}`, details: null },
       };
     try {
-      // The mapped type proves that the handler of `name` takes this input. TypeScript can't see that from the index
-      // type.
+      // The mapped type guarantees that the handler for `name` accepts this input. TypeScript can't infer that from the
+      // index type.
       const handler = this.calls[name] as (input: RequestInput<R>) => Promise<RequestOutput<R>>;
       return { ok: true, value: copy(await handler(input)) };
     } catch (error) {

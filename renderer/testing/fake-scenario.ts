@@ -1,4 +1,7 @@
-/** The failover lesson on the in-memory cluster. Its steps act, wait for the effect, and let the trainer continue. */
+/**
+ * The failover lesson on the in-memory cluster. Each step performs an action, waits for its effect, and lets the
+ * trainer continue.
+ */
 import type { HostState, ScenarioRun } from '../../electron/contract/state.ts';
 import type { FakeCluster } from './fake-cluster.ts';
 

@@ -1,4 +1,4 @@
-/** A shell that knows a few commands, to try terminals without processes. */
+/** A shell that supports a few commands, for trying out terminals without real processes. */
 import type { HostState } from '../../electron/contract/state.ts';
 
 const gap = (text: string, width: number): string => text.padEnd(width);

@@ -1,4 +1,4 @@
-/** Subscriptions in every state, as in an InfluxDB whose lab has changed several times. */
+/** Subscriptions in every state, as InfluxDB would have them after a lab has changed several times. */
 import type { ShownSubscription } from '../../electron/contract/requests.ts';
 import { clusterId, idOf } from '../../electron/contract/testing/states.ts';
 

@@ -141,7 +141,7 @@ http_out5 [avg_exec_time_ns="4µs" errors="0" working_cardinality="6" ];
 type Store = Map<string, Map<string, ListedTask>>;
 
 /**
- * Answers `GET /tasks` and all changes made on the Tasks screen. Each call of this function creates a separate set of
+ * Handles `GET /tasks` and all changes made on the Tasks screen. Each call to this function creates a separate set of
  * tasks.
  */
 export function fakeTasks(members = ['kapacitor-1', 'kapacitor-2', 'kapacitor-3']): FakeAnswers {

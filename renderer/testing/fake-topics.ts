@@ -1,5 +1,5 @@
 /**
- * Topics with handlers for scenes and tests. Like real members, they keep changes, and refuse them while an owner is
+ * Topics with handlers for scenes and tests. As on real members, changes are stored, or rejected while an owner is
  * down.
  */
 import type { AlertRecord, HostState, TopicOwners } from '../../electron/contract/state.ts';

@@ -1,6 +1,6 @@
 import type { TroubleFacts } from '../../electron/contract/requests.ts';
 
-/** What a host finds in a lab where one port was taken and a member has crashed. */
+/** Troubleshooting data for a lab in which one port was already in use and a member has crashed. */
 export function fakeTrouble(now: number): TroubleFacts {
   return {
     tookMs: 38,

@@ -1,6 +1,6 @@
 /**
- * Replaces the layout functions that jsdom lacks: every element has the same size, observers report nothing, and there
- * is no canvas.
+ * Stubs the layout functions that jsdom lacks: every element has the same size, observers report nothing, and there is
+ * no canvas.
  */
 export interface WindowSize {
   readonly width: number;

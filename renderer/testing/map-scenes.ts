@@ -1,4 +1,4 @@
-/** Cluster states that the map draws in a special way: splits, takeovers, many members, nobody running. */
+/** Cluster states that need special drawing on the map: splits, takeovers, many members, no running members. */
 import type { AlertRecord, HostState, LabMember } from '../../electron/contract/state.ts';
 import {
   agreeingMembers,
@@ -28,7 +28,7 @@ function withOwners(count: number, owners: readonly number[]): Pick<HostState, '
   };
 }
 
-/** Groups that have believed each other dead for 32 s. An alert has arrived from both sides. */
+/** Groups that have considered each other dead for 32 s. An alert has arrived from both sides. */
 export const split =
   (groups: readonly (readonly number[])[], owners: readonly [number, number]): Part =>
   (now) => {

@@ -1,4 +1,4 @@
-/** Connections to clusters elsewhere, for screenshots and tests. */
+/** Connections to remote clusters, for screenshots and tests. */
 import type { ProbeReport, ProbeStep, RolloutState } from '../../electron/contract/connections.ts';
 import { probeStepNames } from '../../electron/contract/connections.ts';
 import { aLab, aPlan, memberName } from '../../electron/contract/testing/states.ts';
@@ -29,7 +29,7 @@ function figures(before: number, now: number | null): RolloutState['members'][nu
   };
 }
 
-/** The second member has the changes and is watched; the third one waits. */
+/** The second member has been updated and is being monitored; the third is waiting. */
 export const rollingOut: Part = (now) => {
   const state = remote({ isReadOnly: false }, 'all answer')(now);
   const at = (ago: number, text: string): { at: number; text: string } => ({ at: now - ago, text });
@@ -52,7 +52,10 @@ export const rollingOut: Part = (now) => {
   return { ...state, ...(state.connection ? { connection: { ...state.connection, rollout } } : {}) };
 };
 
-/** kapacitor-2 reported a new error after the changes, so they were rolled back. `stuck`: it then stopped answering. */
+/**
+ * kapacitor-2 reported a new error after the changes, so they were rolled back. In the `stuck` variant, it then stopped
+ * responding.
+ */
 export const rolledBack =
   (status: 'rolled-back' | 'stuck'): Part =>
   (now) => {
@@ -80,7 +83,7 @@ export const rolledBack =
     return { ...state, connection: { ...state.connection, rollout: { ...rollout, ...ended } } };
   };
 
-/** Thirty members. The last five do not answer, and the others do not say anything about them. */
+/** Thirty members. The last five are not responding, and the others report nothing about them. */
 export const remoteMany: Part = (now) => {
   const isSilent = (name: string): boolean => Number(name.split('-')[1]) > 25;
   return {
@@ -99,7 +102,7 @@ export const remoteMany: Part = (now) => {
 
 const answering = { 'all answer': 3, 'one is away': 2, 'none answers': 0 };
 
-/** Three members; the API of the third has not answered for four minutes, unless `all answer`. */
+/** Three members. The third member's API has not responded for four minutes, unless `all answer` is passed. */
 export const remote =
   (
     part: Partial<NonNullable<HostState['connection']>['settings']> = {},

@@ -1,6 +1,6 @@
 /**
- * Renders the whole window with a fake host and a clock that only the test moves. Layout functions that jsdom lacks are
- * replaced.
+ * Renders the whole window with a fake host and a clock that only the test advances. Layout functions that jsdom lacks
+ * are stubbed.
  */
 import { giveLayout, type WindowSize } from './layout-stand-in.ts';
 import { act, cleanup, configure, render } from '@testing-library/react';
@@ -29,14 +29,14 @@ export interface RenderedLab {
   readonly tabs: ClusterTabs;
   readonly feed: Feed;
   readonly user: UserEvent;
-  /** Lets time pass for the lab, the window and their timers. */
+  /** Advances time for the lab, the window and their timers. */
   readonly pass: (ms: number) => Promise<void>;
   readonly asked: () => readonly string[];
 }
 
 export async function renderLab(scene: string, part: Partial<Session> = {}, size?: WindowSize): Promise<RenderedLab> {
   giveLayout(size);
-  // Testing Library looks for this name to advance fake timers between two events.
+  // Testing Library looks for the `jest` global to advance fake timers between events.
   vi.stubGlobal('jest', { advanceTimersByTime: (ms: number) => vi.advanceTimersByTime(ms) });
   vi.stubGlobal('Worker', WorkerStandIn);
   vi.useFakeTimers({ now: new Date(2026, 10, 25, 14, 36, 4) });
@@ -50,7 +50,8 @@ export async function renderLab(scene: string, part: Partial<Session> = {}, size
       // Each step runs in a separate turn of the event loop, so that whatever it starts has begun before the next step.
       await act(async () => {
         await vi.advanceTimersByTimeAsync(Math.min(stepMs, left));
-        // A test that has timed out continues in the background. With the real date, its lab would simulate weeks.
+        // A timed-out test keeps running in the background. On the real clock, its lab would simulate weeks of
+        // activity.
         if (!vi.isFakeTimers()) throw new Error('the test has ended');
         links.advanceTo(wallNow());
       });

@@ -1,6 +1,6 @@
 import type { RecentWrite } from '../../electron/contract/requests.ts';
 
-/** CPU data from three hosts. All are calm, except that web-03 was hot from 100 to 60 seconds ago. */
+/** CPU data from three hosts. All are quiet, except that web-03 ran hot from 100 to 60 seconds ago. */
 export function sampleWrites(now: number, seconds: number): RecentWrite[] {
   const last = Math.floor(now / 1_000);
   return Array.from({ length: seconds }, (_, index) => {

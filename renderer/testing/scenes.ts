@@ -39,7 +39,7 @@ interface Scene {
 
 const minute = 60_000;
 
-/** Fourteen events from the last quarter of an hour, as in a lab that somebody has tried out. */
+/** Fourteen events from the last fifteen minutes, as if someone had been trying out the lab. */
 function sampleAlerts(now: number): AlertRecord[] {
   const base = now - 2.3 * minute;
   const row = (ago: number, host: string, level: AlertRecord['level'], latency: number): AlertRecord =>
@@ -77,7 +77,7 @@ function sampleAlerts(now: number): AlertRecord[] {
   ].map((alert) => (alert.event === 'cpu_high:web' ? { ...alert, event: 'deploy:web' } : alert));
 }
 
-/** The owner of rank 0 crashed two seconds earlier. The second owner waited and took over. */
+/** The rank 0 owner crashed two seconds earlier. The second owner waited and took over. */
 export function takenOver(at: number): AlertRecord {
   return anAlert({
     key: 'taken',
@@ -107,7 +107,7 @@ function runningHost(now: number, part: Partial<HostState> = {}): HostState {
   });
 }
 
-/** kapacitor-2 was crashed 3.4 s ago: both others suspect it, and kapacitor-3 holds an alert. */
+/** kapacitor-2 was crashed 3.4 s ago: the other two suspect it, and kapacitor-3 is holding an alert. */
 function failoverHost(now: number): HostState {
   const suspectedAt = now - 1_800;
   const deadAt = now + 2_200;
@@ -363,7 +363,7 @@ const scenes: Readonly<Record<string, Scene>> = {
   },
 };
 
-/** `leadMs` lets the cluster gossip for that long first, so that round trips and reasons are known. */
+/** The cluster first gossips for `leadMs`, so that round-trip times and the reasons for suspicions are available. */
 export function openScene(name: string, now: number, leadMs = 0): FakeHost {
   const api = { ...fakeTasks(), ...fakeRecordings() };
   return new FakeHost({ now: now - leadMs, api, ...(scenes[name] ?? scenes['topology'])?.make(now) });

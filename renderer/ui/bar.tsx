@@ -10,7 +10,7 @@ interface BarProps {
   readonly valueText?: string;
 }
 
-/** A progress bar for a known fraction. */
+/** A determinate progress bar. */
 export function Bar({ label, fraction, fill = 'bg-ink-1', className, valueText }: BarProps): ReactElement {
   const percent = Math.round(Math.min(1, Math.max(0, fraction)) * 1000) / 10;
   return (

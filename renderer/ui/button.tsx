@@ -15,11 +15,13 @@ const looks: Readonly<Record<ButtonLook, string>> = {
   danger: 'bg-raised text-dead shadow-line hover:bg-dead-soft',
 };
 
-/** Uses `aria-disabled` instead of `disabled`, so that the control keeps the focus and can say why it is off. */
+/**
+ * Uses `aria-disabled` instead of `disabled`, so that the control keeps the focus and can explain why it is disabled.
+ */
 const off =
   'aria-disabled:bg-transparent aria-disabled:text-ink-3 aria-disabled:hover:bg-transparent aria-disabled:[&_svg]:text-ink-3';
 
-/** Shown only if the call takes long enough to notice. */
+/** The busy style appears only if the call takes a noticeable amount of time. */
 const busy = 'aria-busy:cursor-progress aria-busy:opacity-80 aria-busy:delay-200';
 
 export interface ButtonProps extends Omit<ButtonHTMLAttributes<HTMLButtonElement>, 'onClick'> {
@@ -84,7 +86,7 @@ export function Button({
   );
 }
 
-/** A switch with its label in front, as in the header. */
+/** A switch preceded by its label, as in the header. */
 export function SwitchButton({
   label,
   on,
@@ -95,7 +97,7 @@ export function SwitchButton({
 }: {
   readonly label: string;
   readonly on: boolean;
-  /** The switch can't be changed now. */
+  /** The switch is currently disabled. */
   readonly isOff?: boolean;
   readonly title?: string;
   readonly onChange: (on: boolean) => void;

@@ -78,14 +78,14 @@ export function SeverityChip({ of: shape }: { readonly of: SeverityShape }): Rea
   );
 }
 
-/** A small round number: an owner's rank or a member's number. */
+/** A number in a small circle: an owner's rank or a member's number. */
 export function RoundFigure({
   isHollow = false,
   isDead = false,
   children,
 }: {
   readonly isHollow?: boolean;
-  /** The number stands for a dead member. */
+  /** The number refers to a dead member. */
   readonly isDead?: boolean;
   readonly children: ReactNode;
 }): ReactElement {

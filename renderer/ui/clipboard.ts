@@ -8,7 +8,7 @@ export async function copyText(text: string): Promise<boolean> {
   }
 }
 
-/** The older way to copy, for browsers that refuse the clipboard API. */
+/** Legacy fallback for browsers that block the clipboard API. */
 function copyThroughSelection(text: string): boolean {
   const area = document.createElement('textarea');
   area.value = text;

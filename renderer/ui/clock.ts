@@ -1,4 +1,4 @@
-/** The only place where the page reads the wall clock, so that tests and screenshots can stop it. */
+/** The only place where the page reads the wall clock, so that tests and screenshots can freeze it. */
 let read = (): number => Date.now();
 
 export function wallNow(): number {
@@ -14,7 +14,7 @@ export function holdClock(replacement: () => number): () => void {
   };
 }
 
-/** Hours, minutes and seconds, for the axes of charts. */
+/** Hours, minutes and seconds, for chart axes. */
 let face = (at: number): readonly number[] => {
   const date = new Date(at);
   return [date.getHours(), date.getMinutes(), date.getSeconds()];
@@ -24,7 +24,7 @@ export function clockFace(at: number): readonly number[] {
   return face(at);
 }
 
-/** Makes charts show the zone that the user chose. */
+/** Makes charts use the user's chosen time zone. */
 export function setClockFace(chosen: typeof face): void {
   face = chosen;
 }

@@ -3,7 +3,7 @@ import type { ReactElement, ReactNode } from 'react';
 import { CopyButton } from './copy-button.tsx';
 import { Icon } from './icon.tsx';
 
-/** The last line of a column: the equivalent command line for what is selected above. */
+/** A column's footer: the equivalent command line for the selection above. */
 export function CommandFoot({
   line,
   copied = line,

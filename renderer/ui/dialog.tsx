@@ -19,7 +19,7 @@ interface DialogProps {
   readonly role?: 'dialog' | 'alertdialog';
 }
 
-/** A modal dialog. It keeps the focus inside, returns the focus when it closes, and closes on Escape. */
+/** A modal dialog. It traps focus while open, restores it afterwards, and closes on Escape. */
 export function Dialog({
   label,
   isOpen,

@@ -4,9 +4,9 @@ import { classes } from './class-names.ts';
 
 interface FieldProps {
   readonly label: string;
-  /** What is wrong with the value, in words. */
+  /** A message explaining why the value is invalid. */
   readonly error?: string | null | undefined;
-  /** A short help text. */
+  /** Short help text. */
   readonly hint?: ReactNode;
   readonly className?: string;
 }
@@ -87,7 +87,7 @@ export function TextField({
   );
 }
 
-/** A field for several lines of text. It grows with the text. */
+/** A multiline text field that grows with its content. */
 export function LongTextField({
   label,
   error,
@@ -121,7 +121,7 @@ export function LongTextField({
   );
 }
 
-/** A choice from a list of known values, in the system's own control. */
+/** A native select control for a list of known values. */
 export function SelectField<V extends string>({
   label,
   error,

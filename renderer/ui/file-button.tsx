@@ -22,7 +22,7 @@ export function FileButton({ label, accept, onFile, ...button }: FileButtonProps
         onChange={({ target }) => {
           const file = target.files?.[0];
           if (file !== undefined) void onFile(file);
-          // Otherwise, choosing the same file again would not count as a change.
+          // Reset the input, or choosing the same file again would not fire a change event.
           target.value = '';
         }}
       />

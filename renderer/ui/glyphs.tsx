@@ -169,7 +169,7 @@ const severityPaths: Readonly<Record<SeverityShape, ReactElement>> = {
   ),
 };
 
-/** The diamond of a takeover, as on the timeline. */
+/** The diamond that marks a takeover, as on the timeline. */
 export function TakeoverGlyph({ size = 15 }: { readonly size?: number }): ReactElement {
   return (
     <svg width={size} height={size} viewBox="0 0 14 14" aria-hidden="true">
@@ -187,7 +187,7 @@ export function Mark({ size = 18 }: { readonly size?: number }): ReactElement {
   );
 }
 
-/** Hatching patterns and the arrow head that pictures share. Include this once per SVG. */
+/** The hatching patterns and arrowhead shared by the diagrams. Include this once per SVG. */
 export function PictureDefs({ id }: { readonly id: string }): ReactElement {
   return (
     <defs>

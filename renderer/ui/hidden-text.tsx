@@ -1,13 +1,13 @@
 /** Text in which secrets are shown as dots until the user clicks on them. */
 import { useState, type ReactElement } from 'react';
 
-/** A part of a text, by its offsets. */
+/** A range of text, given by its offsets. */
 export interface Span {
   readonly from: number;
   readonly to: number;
 }
 
-/** Finds the parts of a text that must not be readable at a glance. They are in order and don't overlap. */
+/** Finds the text ranges that must be masked. They are in order and don't overlap. */
 export type FindSecrets = (text: string) => readonly Span[];
 
 export const dots = '••••••••';
@@ -47,7 +47,7 @@ function Secret({ text }: { readonly text: string }): ReactElement {
   );
 }
 
-/** Returns the lines of a text, each with its own secrets. */
+/** Splits text into lines, each with its own secrets. */
 export function hiddenLines(
   text: string,
   find: FindSecrets,

@@ -1,4 +1,4 @@
-/** Read-only code with line numbers, and with colours for JSON. */
+/** Read-only code with line numbers and JSON syntax highlighting. */
 import type { ReactElement } from 'react';
 import { classes } from './class-names.ts';
 
@@ -10,7 +10,7 @@ export function JsonText({
   className,
 }: {
   readonly text: string;
-  /** The text is not JSON, so it has no colours. */
+  /** The text is not JSON, so it is not highlighted. */
   readonly isPlain?: boolean;
   readonly className?: string;
 }): ReactElement {

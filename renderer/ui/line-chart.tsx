@@ -14,7 +14,7 @@ export interface ChartPoint {
 export interface ChartSeries {
   readonly name: string;
   readonly points: readonly ChartPoint[];
-  /** The series that the chart is about. It stands out and has its name beside it. */
+  /** The chart's main series. It is highlighted and labelled with its name. */
   readonly isStrong?: boolean;
   readonly isDashed?: boolean;
 }
@@ -32,7 +32,7 @@ export interface ChartMark {
 }
 
 interface LineChartProps {
-  /** Says in words what the chart shows. */
+  /** A text description of the chart. */
   readonly label: string;
   readonly from: number;
   readonly to: number;
@@ -47,7 +47,7 @@ interface LineChartProps {
   /** Formats the times on the axis. */
   readonly timeText?: (at: number) => string;
   readonly className?: string;
-  /** Additional elements on top of the chart, such as handles for its limits. */
+  /** Additional elements on top of the chart, such as drag handles for its thresholds. */
   readonly children?: (scale: ChartScale) => ReactNode;
 }
 
@@ -67,7 +67,7 @@ const limitTones = { warning: 'var(--kl-suspect)', critical: 'var(--kl-dead)', i
 
 export function LineChart(props: LineChartProps): ReactElement {
   const { label, height, className, children } = props;
-  // Screen readers skip what is inside an image, so a chart with handles is a group.
+  // Screen readers skip an image's contents, so a chart with handles uses the group role.
   const role = children === undefined ? 'img' : 'group';
   const place = useRef<HTMLDivElement>(null);
   const width = useSize(place)?.width ?? 0;
@@ -172,7 +172,7 @@ function crowdOf(limits: readonly ChartLimit[], value: number, y: ChartScale['y'
 
 const markSize = 12;
 
-/** Moves marks apart that would overlap. Their tooltips still have the exact times. */
+/** Spreads out marks that would overlap. Their tooltips still show the exact times. */
 function apart(
   marks: readonly ChartMark[],
   x: ChartScale['x'],
@@ -187,7 +187,7 @@ function apart(
     });
 }
 
-/** The series' name is placed above the first third of the line, where it hides the least. */
+/** The series name goes above the line, a third of the way along, where it is least in the way. */
 function SeriesName({ of: { name, points }, scale }: { readonly of: ChartSeries; readonly scale: ChartScale }) {
   const point = points[Math.floor(points.length / 3)];
   if (point === undefined || point.value === null) return null;
@@ -236,7 +236,7 @@ function pathOf(points: readonly ChartPoint[], { x, y }: ChartScale): string {
   return path;
 }
 
-/** Two to five round values that enclose everything shown. */
+/** Two to five round numbers that span all the values shown. */
 export function valueTicks(series: readonly ChartSeries[], limits: readonly ChartLimit[]): readonly number[] {
   let [low, high] = [Infinity, -Infinity];
   const see = (value: number): void => {

@@ -22,7 +22,7 @@ export interface MenuItem {
   readonly isOff?: boolean;
   readonly isFault?: boolean;
   readonly isChecked?: boolean;
-  /** The equivalent command line, shown below while the pointer is on the item. */
+  /** The equivalent command line, shown below while the item is hovered. */
   readonly command?: string;
   readonly run: () => void;
 }
@@ -45,7 +45,7 @@ interface MenuProps {
 
 const panel = 'rezoomed appear z-50 rounded-md bg-overlay p-[5px] text-sm shadow-menu outline-none';
 
-/** A menu at a point on the page (context menu, letter F). */
+/** A context menu at a given point on the page. The F key also opens it. */
 export function PointMenu({
   at,
   onClose,
@@ -135,7 +135,7 @@ function MenuContent({
   );
 }
 
-/** React mounts this again each time the menu opens, so it forgets which item was highlighted. */
+/** React remounts this component each time the menu opens, which resets the highlighted item. */
 function MenuList({ groups }: Pick<MenuProps, 'groups'>): ReactElement {
   const [pointedAt, setPointedAt] = useState<string | null>(null);
   const items = groups.flat();
@@ -218,8 +218,9 @@ function Item({
 const commandPlace = 'col-start-1 row-start-1 min-w-0 line-clamp-4 break-words';
 
 /**
- * The equivalent command. Selecting it copies it and leaves the menu open. Its height fits the longest of `lines`.
- * Otherwise a menu that opens upwards would move under the pointer, and a click would hit another item.
+ * The equivalent command. Selecting this item copies the command and leaves the menu open. The item is tall enough for
+ * the longest of `lines`. Otherwise a menu that opens upwards would shift under the pointer, and a click would hit the
+ * wrong item.
  */
 function CommandItem({ line, lines }: { readonly line: string; readonly lines: readonly string[] }): ReactElement {
   const [isCopied, setCopied] = useState(false);

@@ -42,7 +42,7 @@ export function LoadingPanel({ what, note }: { readonly what: string; readonly n
   );
 }
 
-/** The message has three parts: what was not done, the original error, and the next step. */
+/** The message has three parts: what failed, the original error, and the next step. */
 export function ErrorPanel({
   title,
   original,

@@ -1,4 +1,4 @@
-/** The lines in which two texts differ, with some unchanged lines around them. */
+/** The lines that differ between two texts, with a few unchanged lines of context. */
 import { structuredPatch } from 'diff';
 import { Fragment, useMemo, type ReactElement } from 'react';
 import { classes } from './class-names.ts';

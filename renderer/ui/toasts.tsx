@@ -1,4 +1,6 @@
-/** Short notes at the edge of the window: what was just done, with Undo, or what failed and why. */
+/**
+ * Toasts (called notes in the code) at the edge of the window: what was just done, with Undo, or what failed and why.
+ */
 import { X } from 'lucide-react';
 import type { LucideIcon } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
@@ -20,18 +22,18 @@ export interface Note {
     readonly look?: 'ghost' | 'fault' | 'plain';
     readonly run: () => void;
   }[];
-  /** Infinity keeps it open until the user closes it. */
+  /** How long the toast is shown. Infinity keeps it open until the user dismisses it. */
   readonly durationMs?: number;
 }
 
 const inks = { plain: 'text-ink-2', fault: 'text-fault', bad: 'text-dead' } as const;
 
-/** The note that the next one will replace. */
+/** The ID of the current temporary toast, which the next toast will replace. */
 let passing: string | number | null = null;
 
 /**
- * A new note replaces the previous one, so notes never pile up. Only errors, and notes that ask the user to act, stay.
- * The same error is shown once.
+ * A new toast replaces the previous one, so they never pile up. Only errors and toasts that ask the user to act stay
+ * open. A repeated error is shown only once.
  */
 export function showNote(note: Note): void {
   const stays = note.tone === 'bad' || note.durationMs === Infinity;
@@ -48,8 +50,8 @@ export function clearNotes(): void {
 }
 
 /**
- * Notes appear at this edge of the surrounding element. In the main window they cover the status bar, because nobody
- * needs its buttons right after an action.
+ * Toasts appear at the given edge of the surrounding element. In the main window they cover the status bar, because
+ * nobody needs its buttons right after an action.
  */
 export function Notes({ edge }: { readonly edge: 'top' | 'bottom' }): ReactElement {
   return (
@@ -63,7 +65,7 @@ export function Notes({ edge }: { readonly edge: 'top' | 'bottom' }): ReactEleme
         expand
         toastOptions={{
           unstyled: true,
-          // Clicks beside the note still reach the status bar behind it.
+          // Clicks outside the toast still reach the status bar behind it.
           style: {
             width: 'auto',
             left: 0,

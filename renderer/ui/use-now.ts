@@ -4,8 +4,7 @@ import { wallNow } from './clock.ts';
 interface Ticker {
   readonly listeners: Set<() => void>;
   /**
-   * Must be the same function at each render. If it changed, React would subscribe again and read a different time each
-   * time.
+   * Must be the same function on every render. Otherwise React would resubscribe and get a different time on each read.
    */
   readonly subscribe: (listener: () => void) => () => void;
   readonly look: () => number;
@@ -22,7 +21,7 @@ function tickerFor(stepMs: number): Ticker {
   const made: Ticker = {
     listeners: new Set(),
     subscribe: (listener) => subscribeTo(made, stepMs, listener),
-    // Stays the same between two ticks, as React requires for an external store.
+    // Returns the same value between ticks, as React requires for an external store.
     look: () => (made.last ??= wallNow()),
     timer: null,
     last: undefined,
@@ -52,7 +51,7 @@ export function useWallNow(stepMs: 100 | 250 | 1000): number {
   return useSyncExternalStore(ticker.subscribe, ticker.look);
 }
 
-/** The moment that the window shows instead of the present. `at` is null while it shows the present. */
+/** The time that the window shows in history view. `at` is null in the live view. */
 export interface HeldTime {
   readonly subscribe: (listener: () => void) => () => void;
   readonly getState: () => { readonly at: number | null };
@@ -60,16 +59,19 @@ export interface HeldTime {
 
 const never: HeldTime = { subscribe: () => () => undefined, getState: () => ({ at: null }) };
 
-/** Everything inside shows a past moment, so its clock shows that moment too. */
+/** Everything inside this context shows an earlier point in time, so its clock is set to that time too. */
 export const HeldTimeContext = createContext<HeldTime>(never);
 
-/** The past moment that is shown, or null. */
+/** The time shown in history view, or null. */
 export function useHeldTime(): number | null {
   const held = useContext(HeldTimeContext);
   return useSyncExternalStore(held.subscribe, () => held.getState().at);
 }
 
-/** The time that the content belongs to: the wall clock, updated at fixed intervals, or the past moment. */
+/**
+ * The time that the content refers to: the wall clock, updated at fixed intervals, or the time selected in history
+ * view.
+ */
 export function useNow(stepMs: 100 | 250 | 1000): number {
   const now = useWallNow(stepMs);
   return useHeldTime() ?? now;

@@ -1,4 +1,4 @@
-/** Turns two answers from a server into an expectation. Values that differ between the two become placeholders. */
+/** Builds an expectation from two server responses. Values that differ between the two become placeholders. */
 import { isObject } from '../../../member/base/shape.ts';
 import type { ApiStep, Expectation, Seen } from './api-recording.ts';
 import { anyUuid, onlyTime, shown } from './difference.ts';
@@ -9,9 +9,7 @@ export interface Answered {
   readonly names: Names;
 }
 
-/**
- * Returns the step with the recorded answer. Throws if the two answers differ in values that should always be the same.
- */
+/** Returns the step with the recorded response. Throws if the two responses differ in values that should be stable. */
 export function recorded(
   step: ApiStep,
   first: Answered,
@@ -75,7 +73,8 @@ function withoutRaces(step: ApiStep, json: unknown): unknown {
   const kindOf = (value: unknown): string =>
     typeof value === 'number' ? '@NUM@' : typeof value === 'string' ? '@STR@' : '@ANY@';
   const loose = (step.loose ?? []).filter((name) => name in json).map((name) => [name, kindOf(json[name])]);
-  // Right after a start, the node statistics are still incomplete. During a replay, points are still being processed.
+  // Right after a task starts, its node statistics are still incomplete. During a replay, points are still being
+  // processed.
   const isStarting = step.method !== 'GET' && json['executing'] === true && 'dot' in json;
   const isReplay = step.path?.includes('/replays/') === true && isObject(json['stats']);
   return {
@@ -89,7 +88,7 @@ function withoutFigures(stats: unknown): unknown {
   return JSON.parse(JSON.stringify(stats), (_key, value) => (typeof value === 'number' ? '@NUM@' : value));
 }
 
-/** Replaces values that differ in each run: current times, UUIDs and speeds. */
+/** Replaces values that vary between runs: current timestamps, UUIDs and speeds. */
 function softened(value: unknown): unknown {
   return JSON.parse(JSON.stringify(value), (key, inner) => {
     if (

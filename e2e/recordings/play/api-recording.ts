@@ -1,4 +1,4 @@
-/** Recorded calls to the HTTP API: the requests, and what a real kapacitord answered. */
+/** Recorded HTTP API calls: the requests, and the responses from a real kapacitord. */
 import type { Call } from './exchange.ts';
 import type { Need } from './servers.ts';
 import type { LogLine } from './shapes.ts';
@@ -13,13 +13,13 @@ export interface ApiRecording {
 
 /** A request, a log session, or a check of what handlers have posted. */
 export interface ApiStep extends Partial<Call> {
-  /** Sends the request to this server instead. */
+  /** Sends the request to this server instead of the default member. */
   readonly target?: 'influx' | 'auth';
   readonly sleep?: number;
-  /** Repeats the request until the answer contains these values, for at most `pollMs`. `status:` is the HTTP status. */
+  /** Polls for up to `pollMs` until the response contains these values. `status:` is the HTTP status. */
   readonly poll?: Readonly<Record<string, string>>;
   readonly pollMs?: number;
-  /** Saves values from the answer, or headers as `header:<name>`. Later steps refer to them as `@name@`. */
+  /** Saves values from the response, or headers given as `header:<name>`. Later steps refer to them as `@name@`. */
   readonly save?: Readonly<Record<string, string>>;
   /** What handlers posted to `@OUT@/<label>`. */
   readonly collect?: { readonly label: string; readonly count: number; readonly ms?: number };
@@ -30,11 +30,11 @@ export interface ApiStep extends Partial<Call> {
   /** Compares only the type of these values. */
   readonly loose?: readonly string[];
   readonly unordered?: boolean;
-  /** The answer may contain more than was recorded. */
+  /** The response may contain more than was recorded. */
   readonly subset?: boolean;
-  /** The answer is not compared, because it varies in the original too. */
+  /** The response is not compared, because it varies in the original too. */
   readonly any?: boolean;
-  /** Checks only that the body is not empty and has the length that its header states. */
+  /** Checks only that the body is not empty and that its length matches the header. */
   readonly binary?: boolean;
   /** Also compares the wording of an error, because people or scripts rely on it. */
   readonly exact?: boolean;
@@ -47,9 +47,9 @@ export interface LogSession {
   readonly headers?: Readonly<Record<string, string>>;
   /** Requests that produce log lines. */
   readonly during?: readonly ApiStep[];
-  /** How long to listen. */
+  /** How long to keep reading the log stream. */
   readonly ms?: number;
-  /** Compares only lines that have the values in `where`, and only these `keys` of each line. The order matters. */
+  /** Compares only lines that match the `where` filter, and only the fields listed in `keys`. The order matters. */
   readonly where?: Readonly<Record<string, string>>;
   readonly keys: readonly string[];
   /** Every log line must have these values. */
@@ -65,7 +65,7 @@ export interface Expectation {
   readonly lines?: readonly LogLine[];
   readonly posts?: readonly unknown[];
   readonly bytes?: boolean;
-  /** The original's error text. Not compared, only there for readers. */
+  /** The original's error message. For reference only; it is not compared. */
   readonly wording?: string;
 }
 

@@ -3,7 +3,7 @@ import { comesTrue } from './comes-true.ts';
 
 /** How long to wait for unexpected extra posts once everything recorded has arrived. */
 const briefMs = 100;
-/** How long a busy machine may take to send what is still missing. */
+/** How long to wait for missing items, allowing for a busy machine. */
 export const patienceMs = 3000;
 /** Some tasks never stop posting. */
 const limitMs = 20_000;

@@ -37,9 +37,9 @@ export interface CaseRecording {
    * The behaviour depends on real time. Current times and durations are not compared, and identical posts count once.
    */
   readonly wallClock?: boolean;
-  /** The case is over once nothing has arrived for this long. Set this only if the default is too short. */
+  /** The case ends once nothing has arrived for this long. Set this only if the default is too short. */
   readonly settleMs?: number;
-  /** Waits for this fixed time instead. */
+  /** A fixed time to wait, instead of waiting for the output to stop. */
   readonly waitMs?: number;
   readonly expected?: Outcome;
 }

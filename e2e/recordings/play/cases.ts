@@ -27,7 +27,7 @@ export const casePlayer: Player<CaseRecording> = {
     const { expected = {}, unordered = false } = recording;
     const differs = (outcome: Outcome) => compare(expected, outcome, unordered);
     const playOnce = async () => differs(await play(recording, servers, (outcome) => differs(outcome) === null));
-    // A busy machine may miss deadlines that depend on real time, so such a case gets a second try.
+    // A busy machine may miss wall-clock deadlines, so cases that depend on them are retried once.
     if (recording.wallClock === true && (await playOnce()) === null) return null;
     return await playOnce();
   },
@@ -75,7 +75,7 @@ interface Post {
   readonly body: unknown;
 }
 
-/** The resources that one run of a case has opened. The placeholders in `recording` have been replaced. */
+/** The resources opened by one run of a case. The placeholders in `recording` have been replaced. */
 interface Stage {
   readonly recording: CaseRecording;
   readonly id: string;
@@ -86,7 +86,10 @@ interface Stage {
   readonly mark: (mark: string) => void;
 }
 
-/** Checks repeatedly until `isEnough` returns true, because a busy machine may still be working. */
+/**
+ * Plays one case, and polls its outcome until `isEnough` returns true, because results may be delayed on a busy
+ * machine.
+ */
 async function play(
   unfilled: CaseRecording,
   servers: Servers,
@@ -168,7 +171,7 @@ function api({ servers }: Stage, method: string, path: string, body?: unknown): 
   });
 }
 
-/** Defines the task and its templates. Returns false if the server refused. */
+/** Defines the task and its templates. Returns false if the server rejected them. */
 async function prepare(stage: Stage, outcome: Outcome): Promise<boolean> {
   const { recording, id } = stage;
   const { type, given, vars, dbrps = [{ db: 'db', rp: 'rp' }] } = recording;
@@ -229,7 +232,7 @@ async function influxQuery(influx: string, q: string, db = ''): Promise<unknown>
   return (await exchange(influx, { method: 'POST', path: `/query?db=${db}`, form: { q } })).json;
 }
 
-/** Plays the input and the steps after it. Returns false if the server refused to replay. */
+/** Plays the input and the subsequent steps. Returns false if the server rejected the replay. */
 async function feed(stage: Stage, outcome: Outcome): Promise<boolean> {
   const { recording } = stage;
   const { replay, dbrps = [{ db: 'db', rp: 'rp' }], waitMs } = recording;
@@ -283,8 +286,8 @@ function write(stage: Stage, { db, rp }: Dbrp, lines: string): Promise<Answer> {
 }
 
 /**
- * Waits until nothing more arrives. The wait is short if the number of posts is enough to tell when the case is over.
- * It is not enough if the case also writes files, or if the number depends on real time.
+ * Waits until nothing more arrives. The wait is short when the post count alone shows that the case has finished. That
+ * doesn't work if the case also writes files, or if the count depends on real time.
  */
 async function settleLast({ recording, posts, streams }: Stage): Promise<void> {
   const { expected, settleMs, wallClock = false, files } = recording;
@@ -403,7 +406,7 @@ async function clear({ id, recording, servers }: Stage): Promise<void> {
     await influxQuery(servers.influx, `DROP DATABASE "${database.db}"`);
 }
 
-/** Removes what differs between two runs on the same server. */
+/** Removes anything that varies between runs on the same server. */
 function comparable(outcome: Outcome, isWallClock: boolean): Outcome {
   const text = JSON.stringify(outcome)
     .replaceAll(anyUuid, '@UUID@')
@@ -421,7 +424,7 @@ function comparable(outcome: Outcome, isWallClock: boolean): Outcome {
   };
 }
 
-/** Whether the server refused the request. If so, this is recorded in the outcome. */
+/** Whether the server rejected the request. A rejection is recorded in the outcome. */
 function isRefused(
   answer: Answer,
   outcome: Outcome,

@@ -1,4 +1,4 @@
-/** Plays recorded sessions with the command line `kapacitor`, and compares exit codes and output. */
+/** Replays recorded `kapacitor` CLI sessions, and compares exit codes and output. */
 import { existsSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -32,18 +32,18 @@ interface CliStep {
   readonly args?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
   /**
-   * For commands that run until interrupted: sends the requests in `during` while the command runs, and interrupts it
-   * after this time.
+   * For commands that run until interrupted: how long to let the command run. The requests in the `during` list are
+   * sent in the meantime.
    */
   readonly forMs?: number;
   readonly during?: readonly Past[];
   readonly http?: Past;
-  /** Repeats the request to `path` until the answer's value at `until` equals `is`. */
+  /** Polls `path` until the response field named by `until` has the expected value (`is`). */
   readonly wait?: { readonly path: string; readonly until: string; readonly is: string | number };
 
   /**
-   * The output consists of log lines. Compares only the lines that have the values in `where`, and only these `keys` of
-   * each line.
+   * Treats the output as log lines. Compares only lines that match the `where` filter, and only the fields listed in
+   * `keys`.
    */
   readonly logfmt?: { readonly keys: readonly string[]; readonly where?: Readonly<Record<string, string>> };
   /** The output is a JSON object that has these keys. Their values are not compared. */
@@ -139,7 +139,7 @@ async function* play(recording: CliRecording, servers: Servers): AsyncGenerator<
   }
 }
 
-/** Null if the step did not run the command line. */
+/** Null if the step did not run the CLI. */
 async function playStep(stage: Stage, step: CliStep): Promise<Outcome | null> {
   const { servers, folder } = stage;
   if (step.http !== undefined) await sendPast(servers, step.http);
@@ -169,7 +169,7 @@ async function call({ servers, folder }: Stage, step: CliStep, args: readonly st
   const program = step.forMs === undefined ? start(servers.url) : await listenFor(step.forMs, servers, step, start);
   const code = await program.ended;
   const stderr = program.stderr();
-  // The original panics after about one interrupt in a hundred, when its work is already done.
+  // The original panics on about one in a hundred interrupts, after it has finished its work.
   const hasSlipped = step.forMs !== undefined && stderr.startsWith('panic: send on closed channel');
   return { code: hasSlipped ? 0 : code, stdout: program.stdout(), stderr };
 }

@@ -18,7 +18,7 @@ import type { Player, Servers } from './servers.ts';
 
 interface ConfigRecording {
   readonly note: string;
-  /** Settings that every start needs are added if they are missing (see `basics`). */
+  /** Settings required for startup are added if missing (see `basics`). */
   readonly toml: string;
   readonly env?: Readonly<Record<string, string>>;
   readonly expect?: Expectation;
@@ -26,7 +26,7 @@ interface ConfigRecording {
 
 interface Expectation {
   readonly starts: boolean;
-  /** If it does not start, standard error must at least contain this text, which names the wrong setting. */
+  /** If startup fails, standard error must contain this text, which names the invalid setting. */
   readonly stderrHas?: string;
   /** Some of the values that `kapacitord config` prints. Null means missing or empty. */
   readonly config?: unknown;
@@ -69,7 +69,7 @@ function missingWord({ starts = false, stderrHas = '' }: Partial<Expectation> = 
   return isNamed ? null : `standard error does not name ${stderrHas}: ${stderr.slice(-300)}`;
 }
 
-/** Selects the keys that `wanted` has. Missing and empty values become null. */
+/** Selects the keys present in `wanted`. Missing and empty values become null. */
 function chosen(wanted: unknown, got: unknown): unknown {
   if (isObject(wanted) && Object.keys(wanted).length > 0) {
     const valueOf = (key: string): unknown => (isObject(got) ? got[key] : undefined);
@@ -81,7 +81,7 @@ function chosen(wanted: unknown, got: unknown): unknown {
   return got;
 }
 
-/** Added to configurations that lack these sections, so that each start uses its own folder and ports. */
+/** Added to configurations that lack these sections, so that each run uses its own folder and ports. */
 const basics = {
   http: 'bind-address = "127.0.0.1:@PORT@"',
   replay: 'dir = "@DIR@/replay"',

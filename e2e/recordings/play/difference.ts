@@ -1,4 +1,6 @@
-/** Compares an answer with the recorded one. Placeholders in recorded strings say what kind of value is expected. */
+/**
+ * Compares a response with the recorded one. Placeholders in recorded strings specify what kind of value is expected.
+ */
 import { isObject } from '../../../member/base/shape.ts';
 
 export interface Leeway {
@@ -13,7 +15,7 @@ const time = String.raw`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d:\d
 export const anyUuid = new RegExp(uuid, 'g');
 export const onlyTime = new RegExp(`^${time}$`);
 
-/** The pattern that each placeholder matches inside a longer text. */
+/** The pattern that each placeholder matches inside a longer string. */
 const kinds: Readonly<Record<string, string>> = {
   '@TIME@': time,
   '@UUID@': uuid,

@@ -1,4 +1,4 @@
-/** Sends one HTTP request exactly as given, and returns the answer without following redirects or decoding. */
+/** Sends one HTTP request exactly as given, and returns the response without decoding it or following redirects. */
 import { request, type ClientRequest, type IncomingHttpHeaders, type IncomingMessage } from 'node:http';
 import { gunzipSync, gzipSync } from 'node:zlib';
 
@@ -33,7 +33,7 @@ export async function exchange(base: string, call: Call): Promise<Answer> {
   return { status: response.statusCode ?? 0, headers: response.headers, raw, text, json: parsed(text) };
 }
 
-/** For answers that never end: resolves once the headers have arrived. */
+/** For streaming responses that never end: resolves once the headers have arrived. */
 export function open(base: string, call: Call): Promise<{ response: IncomingMessage; request: ClientRequest }> {
   const { hostname, port } = new URL(base);
   const method = call.method ?? 'GET';
@@ -46,8 +46,8 @@ export function open(base: string, call: Call): Promise<{ response: IncomingMess
   if (call.gzip === true) headers['content-encoding'] ??= 'gzip';
   if (body.length > 0 || !['GET', 'HEAD', 'OPTIONS'].includes(method)) headers['content-length'] ??= `${body.length}`;
   return new Promise((resolve, reject) => {
-    // Keeps characters that a recording has already escaped, and sends brackets unescaped, as browsers and command
-    // lines do.
+    // Preserves characters that a recording has already escaped, and sends brackets unescaped, as browsers and
+    // command-line tools do.
     const path = encodeURI(call.path).replaceAll('%5B', '[').replaceAll('%5D', ']').replaceAll('%25', '%');
     const sent = request({ hostname, port, method, path, headers, agent: false }, (response) =>
       resolve({ response, request: sent }),

@@ -2,11 +2,11 @@ import { connect, createServer } from 'node:net';
 import { listening, type Listening } from './listening.ts';
 
 export interface Gate extends Listening {
-  /** Whether a request that contains this text has been sent, and the server has begun to answer it. */
+  /** Whether a request containing this text has been sent and the server has started responding. */
   hasAnswered(text: string): boolean;
 }
 
-/** Forwards connections to a server, to find out when it has begun to answer a request, for example for its log. */
+/** Proxies connections to a server, to detect when it starts responding to a request, such as a request for its log. */
 export async function openGate(url: string): Promise<Gate> {
   const { hostname, port } = new URL(url);
   const answered: string[] = [];

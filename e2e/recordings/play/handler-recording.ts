@@ -4,7 +4,7 @@ export interface HandlerRecording {
   readonly kind: string;
   /** The service's name in the configuration and in service tests, if it differs from the handler's. */
   readonly service?: string;
-  /** Changes to the configuration that the test needs. They are reverted afterwards. */
+  /** Configuration changes that the test needs. They are reverted afterwards. */
   readonly config?: readonly ConfigChange[];
   /**
    * `topic`: a topic handler with these `options`. `inline`: these `properties` on the alert node. `test`: a service
@@ -13,17 +13,17 @@ export interface HandlerRecording {
   readonly via: 'topic' | 'inline' | 'test';
   readonly options?: unknown;
   readonly properties?: readonly string[];
-  /** The beginning of the script that raises the alerts, if not the default one. */
+  /** Overrides the default beginning of the script that raises the alerts. */
   readonly task?: string;
   readonly points?: readonly string[];
-  /** How the service answers. */
+  /** How the service responds. */
   readonly respond?: { readonly status?: number; readonly body?: string };
-  /** The test is over once nothing has arrived for this long. Set this only if the default is too short. */
+  /** The test ends once nothing has arrived for this long. Set this only if the default is too short. */
   readonly settleMs?: number;
 
-  /** The answer to a service test. */
+  /** The response to a service test. */
   readonly answer?: { readonly status: number; readonly success?: unknown };
-  /** The alerts as a `post` handler for the same topic receives them. */
+  /** The alerts as received by a `post` handler on the same topic. */
   readonly events?: readonly unknown[];
   /** What the service received, in order. */
   readonly requests?: readonly unknown[];

@@ -1,4 +1,4 @@
-/** Lets alert handlers send to fake external services, and compares what arrives. */
+/** Runs alert handlers against fake external services, and compares what those services receive. */
 import { createServer } from 'node:net';
 import { isObject } from '../../../member/base/shape.ts';
 import { kafkaBroker } from '../stand-ins/kafka-broker.ts';
@@ -142,7 +142,7 @@ async function play(unfilled: HandlerRecording, servers: Servers): Promise<Outco
     const answer = recording.via === 'test' ? await testService(servers, recording) : undefined;
     if (recording.via !== 'test') await raiseAlerts(servers, recording, id, standIns.witness);
     await events.settle(settleMs ?? quietMs, wantedEvents?.length);
-    // If nothing should be sent, wait for the full time.
+    // If no requests are expected, wait out the full quiet period.
     await requests.settle(settleMs ?? quietMs, wantedRequests?.length || undefined);
     const seen = { ...(answer === undefined ? { events: events.all } : { answer }), requests: requests.all };
     const address = new RegExp(`https?://[^/":]*:${new URL(servers.url).port}\\b`, 'g');
@@ -182,8 +182,8 @@ async function testService(
 }
 
 /**
- * Defines a task that sends alerts to a topic, adds the tested handler and one that records the alerts, and writes the
- * points.
+ * Defines a task that sends alerts to a topic, adds the handler under test and one that records the alerts, and writes
+ * the points.
  */
 async function raiseAlerts({ url }: Servers, recording: HandlerRecording, id: string, witness: string): Promise<void> {
   const { via, kind, options = {}, properties = [], task = usualTask, points = [] } = recording;

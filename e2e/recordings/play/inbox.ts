@@ -1,11 +1,11 @@
-/** An HTTP server that records what is posted to it and answers as configured. */
+/** An HTTP server that records what is posted to it and responds as configured. */
 import { createServer, type IncomingHttpHeaders } from 'node:http';
 import { parsed } from './exchange.ts';
 import { listening, type Listening } from './listening.ts';
 
 export interface Post {
   readonly method: string;
-  /** The path with its query. */
+  /** The path, including the query string. */
   readonly path: string;
   readonly headers: IncomingHttpHeaders;
   readonly text: string;

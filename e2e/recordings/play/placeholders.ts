@@ -1,9 +1,9 @@
-/** Placeholders in recordings for IDs, addresses and folders, which differ in each run. */
+/** Placeholders in recordings for IDs, addresses and folders, which vary between runs. */
 import { randomBytes } from 'node:crypto';
 
 export type Names = readonly (readonly [placeholder: string, value: string])[];
 
-/** Always eight characters long, because the command line prints columns as wide as their longest value. */
+/** Always eight characters long, because the CLI sizes each column to fit its longest value. */
 export function newId(): string {
   return `c${randomBytes(4).toString('hex').slice(0, 7)}`;
 }
@@ -21,7 +21,7 @@ export function fillAll<T>(value: T, names: Names): T {
   );
 }
 
-/** The reverse: replaces each value with its placeholder. */
+/** Replaces each actual value with its placeholder. */
 export function blankAll<T>(value: T, names: Names): T {
   return JSON.parse(
     fill(

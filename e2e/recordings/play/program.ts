@@ -2,12 +2,12 @@
 import { spawn } from 'node:child_process';
 
 export interface Program {
-  /** Exit code, or the signal that ended it. */
+  /** The exit code, or the signal that terminated the program. */
   readonly ended: Promise<number | string>;
   stdout(): string;
   stderr(): string;
   hasEnded(): boolean;
-  /** Sends the signal, and kills the program if it has not ended after three seconds. */
+  /** Sends the signal, and kills the program if it has not exited within three seconds. */
   stop(signal: NodeJS.Signals): Promise<void>;
 }
 

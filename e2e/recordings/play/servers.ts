@@ -7,7 +7,7 @@ export interface Servers {
   readonly influx: string | null;
   /** A second server that requires credentials. */
   readonly auth: { readonly url: string; readonly secret: string } | null;
-  /** How to run the command line and the daemon: the program, followed by its first arguments if needed. */
+  /** How to run the CLI and the daemon: the program, followed by any leading arguments. */
   readonly kapacitor: readonly string[];
   readonly kapacitord: readonly string[];
   /** Set if the server's configuration file has a Kafka broker on this port. 1.5.4 can't add one through its API. */
@@ -21,6 +21,6 @@ export interface Player<Recording> {
   needs(recording: Recording): readonly Need[];
   /** Returns the first difference from the recording, or null. */
   check(recording: Recording, servers: Servers): Promise<string | null>;
-  /** Returns the recording with these servers' answers. Throws if they answer differently the second time. */
+  /** Returns the recording with these servers' responses. Throws if they respond differently on a second run. */
   record(recording: Recording, servers: Servers): Promise<Recording>;
 }

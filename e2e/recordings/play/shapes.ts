@@ -1,4 +1,4 @@
-/** Removes from the original's output whatever changes from run to run. */
+/** Strips anything that varies between runs from the original's output. */
 
 /** A task's graph in DOT, without the nodes' execution times. */
 export function withoutTimings(dot: string): string {

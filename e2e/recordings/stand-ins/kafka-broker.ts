@@ -55,7 +55,7 @@ function metadata(reader: ByteReader, version: number, port: number): Buffer {
   return Buffer.concat([int32(1), ...broker, int32(topics.length), ...described]);
 }
 
-/** Null if the sender does not want an answer. */
+/** Null if the sender does not expect a response. */
 function produce(reader: ByteReader, version: number, receive: (message: Produced) => void): Buffer | null {
   const acknowledgements = reader.int16();
   reader.skip(4);
@@ -75,7 +75,7 @@ function produce(reader: ByteReader, version: number, receive: (message: Produce
 }
 
 function readMessage(reader: ByteReader): Omit<Produced, 'topic'> {
-  // Offset, length and checksum.
+  // Skips the offset, length and checksum.
   reader.skip(16);
   const hasTime = reader.int8() === 1;
   reader.skip(hasTime ? 9 : 1);

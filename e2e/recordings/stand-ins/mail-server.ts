@@ -1,11 +1,11 @@
-/** Implements only as much of SMTP as a sender without authentication needs. */
+/** Implements just enough SMTP for an unauthenticated sender. */
 import { createServer, type Server, type Socket } from 'node:net';
 
 export interface Mail {
   readonly mailFrom: string | undefined;
   readonly rcptTo: readonly string[];
   readonly headers: Readonly<Record<string, string | undefined>>;
-  /** With the transfer encoding decoded. */
+  /** The body, decoded from its transfer encoding. */
   readonly body: string;
 }
 
@@ -79,7 +79,7 @@ function decoded(text: string, encoding: string): string {
   return /^quoted-printable$/i.test(encoding) ? unquoted(text.replaceAll('=\r\n', '')) : text;
 }
 
-/** Decodes headers with characters beyond ASCII: `=?utf-8?q?…?=`. */
+/** Decodes headers with non-ASCII characters: `=?utf-8?q?…?=`. */
 function decodedWords(text: string): string {
   return text.replaceAll(/=\?utf-8\?([qb])\?([^?]*)\?=\s*/gi, (_, kind: string, word: string) =>
     kind.toLowerCase() === 'b' ? Buffer.from(word, 'base64').toString('utf8') : unquoted(word.replaceAll('_', ' ')),

@@ -65,7 +65,7 @@ function readConnect(body: Buffer): Client {
   const flags = reader.int8();
   reader.skip(2);
   const clientId = text();
-  // Skips the topic and message of the client's will.
+  // Skips the client's Last Will topic and message.
   for (let left = (flags & 4) === 0 ? 0 : 2; left > 0; left--) text();
   return {
     clientId,

@@ -220,7 +220,7 @@ export function aPlannedHost(part: Partial<HostState> = {}): HostState {
   };
 }
 
-/** A read-only connection to a cluster that runs elsewhere. */
+/** A read-only connection to a remote cluster. */
 export function aConnection(part: Partial<ConnectionSettings> = {}): ConnectionSettings {
   return {
     name: 'prod-eu',

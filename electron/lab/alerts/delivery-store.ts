@@ -1,6 +1,6 @@
 /**
- * The deliveries that the inbox shows. They are kept in the lab's folder, so they are still there after a restart. Count
- * and size are limited.
+ * The deliveries that the inbox shows. They are stored in the lab's folder, so they survive a restart. Count and size
+ * are capped.
  */
 import { readFileSync } from 'node:fs';
 import { inboxDelivery, type InboxDelivery, type InboxPage } from '../../contract/inbox.ts';
@@ -26,7 +26,7 @@ export class DeliveryStore {
   private bytes = 0;
   private last = 0;
   private first = 1;
-  /** What `first` was before the inbox was emptied. */
+  /** The value of `first` before the inbox was emptied. */
   private firstBefore = 1;
 
   constructor(path: string) {
@@ -59,7 +59,7 @@ export class DeliveryStore {
     return { first, deliveries: this.kept.filter((delivery) => delivery.seq > seq && delivery.seq >= first) };
   }
 
-  /** Hides all deliveries so far. If `isEmpty` is false, shows those that were hidden last. */
+  /** Hides all deliveries so far. If `isEmpty` is false, restores the most recently hidden ones. */
   empty(isEmpty: boolean): void {
     if (isEmpty) this.firstBefore = this.first;
     this.first = isEmpty ? this.last + 1 : this.firstBefore;
@@ -84,7 +84,8 @@ function linesOf(path: string): readonly string[] {
   try {
     return readFileSync(path, 'utf8').split('\n');
   } catch {
-    // A new lab has neither file. `.1` is only created once the other file is full.
+    // The file may not exist: a new lab has no delivery files, and the rotated file (`.1`) is only created once the
+    // main file is full.
     return [];
   }
 }

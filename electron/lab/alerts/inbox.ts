@@ -33,7 +33,7 @@ export interface InboxOptions {
   readonly onDelivery: (delivery: EventDelivery) => void;
   /** Stores each request as it arrived. If null, requests are not stored. */
   readonly store: DeliveryStore | null;
-  /** The lab's secret, for readers that the system can't identify. */
+  /** The lab's secret, which authenticates readers that the operating system can't identify. */
   readonly secret: string;
 }
 
@@ -91,7 +91,7 @@ export class Inbox {
         deliveries: [...this.received.values()].map((event) => ({ ...event, count: event.by.length })),
       });
     }
-    // Points that httpPost nodes would send elsewhere are accepted but not stored, so that the nodes' tasks continue.
+    // Points that httpPost nodes would send elsewhere are accepted but not stored, so that their tasks keep running.
     if (request.method === 'POST' && path === '/posts') {
       request.resume();
       return answer(response, 200, {});
@@ -131,8 +131,8 @@ export class Inbox {
   }
 
   /**
-   * Deletes thousands of entries at a time. Once a map's first keys have been deleted, it is slow to start iterating
-   * over it.
+   * Deletes thousands of entries at a time, because starting to iterate over a map is slow once its first keys have
+   * been deleted.
    */
   private forgetOldest(): void {
     for (const key of this.received.keys()) {

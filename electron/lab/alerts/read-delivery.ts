@@ -1,6 +1,6 @@
 /**
- * Parses what the inbox received: the alert, and its HTTP request. A member may have caught that request on its way to
- * another service.
+ * Parses what the inbox received: the alert and its HTTP request. A member may have intercepted that request on its way
+ * to another service.
  */
 import type { IncomingMessage } from 'node:http';
 import { z } from 'zod';
@@ -50,7 +50,7 @@ export function readAlert(body: string): ReadAlert | null {
 const secretHeader = /auth|token|secret|password|key|cookie/i;
 
 /**
- * What the user sees of a delivery: the request that a member caught, or the one that was addressed to the inbox
+ * A delivery as shown to the user: either the request that a member intercepted, or the one addressed to the inbox
  * itself.
  */
 export function shownDelivery(

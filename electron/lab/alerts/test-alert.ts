@@ -1,7 +1,7 @@
 /**
- * Sends one test alert to a topic. The API has no call for that. So this defines a task that alerts on every point,
- * writes one point to a database that only this task reads, and deletes the task. The alert itself is treated like any
- * other.
+ * Sends one test alert to a topic. The API has no call for that, so this defines a task that alerts on every point. It
+ * then writes one point to a database that only this task reads, and deletes the task. The alert itself is treated like
+ * any other.
  */
 import { randomBytes } from 'node:crypto';
 import { err, ok, type Result } from '../../../member/base/result.ts';

@@ -103,7 +103,7 @@ export class Generator {
     return [...this.targets.values()].map(({ name, taken }) => ({ name, taken: [...taken] }));
   }
 
-  /** Total seconds of data waiting for targets that do not accept it. */
+  /** The total backlog, in seconds of data, for targets that are not accepting writes. */
   get waiting(): number {
     return Array.from(this.targets.values(), ({ queue }) => queue.length).reduce((sum, count) => sum + count, 0);
   }
@@ -126,7 +126,7 @@ export class Generator {
     return true;
   }
 
-  /** Runs at each full second of the wall clock, so that all members' windows align. */
+  /** Runs on each wall-clock second boundary, so that all members' windows align. */
   private schedule(): void {
     this.timer = setTimeout(
       () => {

@@ -1,6 +1,6 @@
 /**
- * Runs a real influxd 1.x as an additional process of the lab. Provides its configuration, and creates the database
- * that must exist before members start.
+ * Runs a real influxd 1.x as an additional lab process. Provides its configuration, and creates the database that must
+ * exist before members start.
  */
 import { join } from 'node:path';
 import { accessSync, constants } from 'node:fs';

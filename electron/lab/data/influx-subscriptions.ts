@@ -1,6 +1,4 @@
-/**
- * The subscriptions of an InfluxDB from one lab's point of view: which of them its members need, and which it may drop.
- */
+/** InfluxDB subscriptions from one lab's point of view: which ones its members need, and which it may drop. */
 import { readdir, readFile } from 'node:fs/promises';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { RequestInput, RequestOutput } from '../../contract/requests.ts';
@@ -78,7 +76,7 @@ function addressOf(lab: Lab, url: string | null): Result<string, LabError> {
   return failure('invalid-input', 'The address must be a URL such as http://127.0.0.1:8086.');
 }
 
-/** Returns the version of the InfluxDB. The error says what failed: the name, port, login or version. */
+/** Returns the InfluxDB version. The error says what failed: the name, port, login or version. */
 async function versionOf(influx: string): Promise<Result<string, string>> {
   const answer = await httpCall(`${influx}/ping`, { timeoutMs: probeMs });
   const at = withoutLogin(influx);
@@ -125,7 +123,7 @@ async function removedMembers({ dir, members }: Plan): Promise<Surroundings['rem
   return (await Promise.all(found)).flat();
 }
 
-/** Returns null if anything responds at this address, otherwise the reason why nothing does. */
+/** Returns null if anything responds at this address, otherwise the reason for the failure. */
 async function problemOf(destination: string): Promise<string | null> {
   const answer = await httpCall(`${destination}/kapacitor/v1/ping`, { timeoutMs: probeMs });
   return answer.ok ? null : answer.error;

@@ -93,7 +93,7 @@ export class LabData {
     return this.change((generator) => (generator.setIncident(host, incident) ? ok(undefined) : noHost(host)));
   }
 
-  /** Changes the data of one host, or of `all`. */
+  /** Changes the shape of one host's sample data. Pass `all` to change every host. */
   shape(host: string, shape: Shape, afterSeconds: number): Result<void, LabError> {
     return this.change((generator) => {
       const changed = (host === 'all' ? hosts : [host]).map((one) => generator.setShape(one, shape, afterSeconds));
@@ -123,12 +123,12 @@ export class LabData {
     return (this.generator?.taken ?? []).map(({ name, taken }) => ({ name, taken: [...taken] }));
   }
 
-  /** Seconds of sample data waiting for members, and the maximum. */
+  /** The sample data backlog for members, in seconds, and its limit. */
   get waiting(): { readonly value: number; readonly limit: number } {
     return { value: this.generator?.waiting ?? 0, limit: queueLimit * this.context.plan.members.length };
   }
 
-  /** Sends the user's own lines. If any member accepts them, they are added to the recent data. */
+  /** Sends line protocol entered by the user. If any member accepts the lines, they are added to the recent data. */
   async write({ members, db, rp, lines }: RequestInput<'data.write'>): Promise<RequestOutput<'data.write'>> {
     const results = await Promise.all(
       members.map(async (name) => {

@@ -8,9 +8,9 @@ import type { FullSubscription } from './subscriptions.ts';
 
 export interface KnownMember {
   readonly name: string;
-  /** The member ID. Null until the first start has created it. */
+  /** The member ID. Null until the member first starts. */
   readonly id: string | null;
-  /** Where its API listens, without a secret: `http://127.0.0.1:19092`. */
+  /** The member's API address, without a secret: `http://127.0.0.1:19092`. */
   readonly api: string;
   readonly isRunning: boolean;
 }
@@ -29,7 +29,7 @@ export interface Judged {
   readonly member: string | null;
   /** Why the subscription is in this state, as a sentence. */
   readonly reason: string;
-  /** The lab can prove that nobody needs this subscription. */
+  /** True if the lab can prove that this subscription is no longer needed. */
   readonly isSafeToDrop: boolean;
 }
 

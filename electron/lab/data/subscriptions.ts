@@ -1,4 +1,4 @@
-/** Lists and drops subscriptions of an InfluxDB 1.x. Only subscriptions that the caller names are dropped. */
+/** Lists and drops subscriptions on an InfluxDB 1.x server. Only subscriptions that the caller names are dropped. */
 import { z } from 'zod';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { httpCall } from '../../clusters/http-call.ts';
@@ -34,8 +34,8 @@ const answerShape = z.object({
 });
 
 /**
- * Returns the subscriptions whose only destination is `destination`. A subscription that also has other destinations
- * must not be dropped because of this one.
+ * Returns the subscriptions whose only destination is `destination`. Those with other destinations as well must not be
+ * dropped.
  */
 export async function subscriptionsTo(
   influx: string,

@@ -1,7 +1,4 @@
-/**
- * The faults that the lab has caused, in the order in which they can be undone. Only keeps records: the callers cause
- * and undo the faults.
- */
+/** The faults that the lab has injected, in undo order. Bookkeeping only: the callers inject and undo the faults. */
 import { linkSettings, type LinkSettings } from '../../../member/api/link-settings.ts';
 import { linkCommand, linkFaultKind } from '../../contract/link-faults.ts';
 import type { ActiveFault, AlertRecord, HostState, LabMember, LinkFaultState } from '../../contract/state.ts';
@@ -46,7 +43,7 @@ export class FaultBook {
     this.done.push({ kind: 'process', name, fault });
   }
 
-  /** Call this when the member is running again, whoever started it. */
+  /** Call this when the member is running again, no matter who started it. */
   processHealed(name: string): void {
     this.processes.delete(name);
     this.done = this.done.filter((undo) => undo.kind !== 'process' || undo.name !== name);
@@ -105,8 +102,8 @@ export class FaultBook {
 }
 
 /**
- * The command lines that set the same fault, one for each link. If only one direction of a link is affected, its
- * command sets only that direction.
+ * The command lines that apply the same fault, one per link. If only one direction of a link is affected, its command
+ * covers only that direction.
  */
 export function linkCommands(links: readonly Direction[], settings: LinkSettings | null): string {
   const isBack = (link: Direction) => (other: Direction) => other.from === link.to && other.to === link.from;
@@ -116,7 +113,10 @@ export function linkCommands(links: readonly Direction[], settings: LinkSettings
   return lines.join(' && ');
 }
 
-/** What the lab did to one of the alert's owners, if that permits a second delivery (rule D25). Otherwise null. */
+/**
+ * Describes the fault injected into one of the alert's owners, if that fault permits a second delivery (rule D25).
+ * Otherwise null.
+ */
 export function causeOf(
   record: AlertRecord,
   { faults, members }: Pick<HostState, 'faults' | 'members'>,

@@ -35,7 +35,7 @@ const noticed = (observation: object): StampedObservation =>
 
 test('the world at a moment, read from the journal, equals the live world that was seen then', async () => {
   const store = new StateStore(aHost({ commands: [{ at: 1, line: 'curl -u me:pass', outcome: 'done', error: null }] }));
-  // The limit is so small that the journal has to start new files. Only the last one and its predecessor are kept.
+  // The limit is small enough to force the journal to rotate. Only the last two files are kept.
   const journal = openJournal(20_000);
   journal.follow(store);
   const seen: { readonly at: number; readonly state: HostState }[] = [];
@@ -66,7 +66,7 @@ test('the world at a moment, read from the journal, equals the live world that w
   // Go backwards, so that no result can be derived from the previous one.
   for (const { at, state } of covered.toReversed()) expect(film.worldAt(at).host).toEqual({ ...state, commands: [] });
 
-  // A film of only the last part begins with the state at that time.
+  // A film that starts partway through begins with the state at that time.
   const [from] = covered.slice(-20);
   const part = await filmSince(from?.at ?? 0);
   expect(part.from).toBe(from?.at);

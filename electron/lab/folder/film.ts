@@ -1,4 +1,6 @@
-/** Reads the last hour of a lab from its journal and its members' logs, in the format of contract/film.ts. */
+/**
+ * Reads the last hour of history from a lab's journal and its members' logs, in the format defined in contract/film.ts.
+ */
 import { withDifference } from '../../contract/difference.ts';
 import { filmLine, filmMs, type FilmEntry } from '../../contract/film.ts';
 import type { LogLine } from '../../contract/notices.ts';
@@ -20,7 +22,7 @@ export interface FilmListeners {
   readonly log: Set<(line: LogLine) => void>;
 }
 
-/** Sends the last hour of a lab, then new events as they happen. Returns a function that stops this. */
+/** Sends the lab's history for the last hour, then new events as they happen. Returns an unsubscribe function. */
 export function followFilm(
   {
     plan: { dir, members },
@@ -29,7 +31,7 @@ export function followFilm(
   listener: (text: string) => void,
 ): () => void {
   const logs = members.map(({ name }) => ({ member: name, file: labFiles.memberLog(dir, name) }));
-  /** New lines that arrive while the past is still being read. */
+  /** New lines that arrive while the history is still loading. */
   const now: string[] = [];
   let isRead = false;
   let isFollowed = true;
@@ -58,20 +60,20 @@ export function followFilm(
 
 const chunkLength = 256 * 1024;
 /**
- * Matches the journal lines that belong in a film. Leaves out observations about arriving data, because busy members
- * report little else.
+ * Matches the journal lines that belong in a film. Excludes observations about incoming data, which make up most of
+ * what busy members report.
  */
 const shown = /^\{"at":(\d+),"kind":"(?:state|change|observation)"(?!.*"kind":"data-received")/;
 const stateful = /^\{"at":\d+,"kind":"(?:state|change)"/;
 
-/** The journal line without secrets, as a film contains it. Null if the line does not belong in a film. */
+/** The journal line as it appears in a film, with secrets removed. Null if the line does not belong in a film. */
 function filmPart(journalLine: string): string | null {
   return shown.test(journalLine) ? textWithoutSecrets(journalLine) : null;
 }
 
 /**
- * Passes to `onText` everything that the files contain at the time of this call. For later lines, follow the journal
- * from this call on.
+ * Passes the files' current contents to `onText`. To get later lines, start following the journal at the time of this
+ * call.
  */
 export async function readFilm(sources: FilmSources, since: number, onText: (text: string) => void): Promise<void> {
   // Open all files before the first `await`, so that no line is read twice or missed.
@@ -155,7 +157,7 @@ function entryOf(line: string): FilmEntry | null {
   }
 }
 
-/** Reads the log of one member. A line without a time, as in a stack trace, gets the time of the previous line. */
+/** Reads one member's log. A line without a timestamp, as in a stack trace, inherits the previous line's. */
 class LogReader {
   private readonly member: string;
   private readonly since: number;

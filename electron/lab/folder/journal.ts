@@ -1,7 +1,7 @@
 /**
  * The lab's journal: everything that happened, with one JSON line per entry. The file has a size limit, and one older
- * file is kept. A restarted lab, or a page that opens late, reads its history from the journal (past.ts). A page that
- * looks back reads each moment from it (film.ts).
+ * file is kept. A restarted lab, or a page that opens late, reads its history from the journal (past.ts). A page also
+ * uses it to reconstruct earlier moments (film.ts).
  */
 import type { StampedObservation } from '../../../member/base/observation.ts';
 import { differenceOf, type Difference } from '../../contract/difference.ts';
@@ -29,7 +29,7 @@ export type JournalEntry =
   | { readonly kind: 'change'; readonly change: Difference };
 
 export const journalLimitBytes = 32 * 1024 * 1024;
-/** The time resolution of the recorded past. A shorter interval would write more without showing more. */
+/** The time resolution of the recorded history. A shorter interval would write more data with no visible benefit. */
 const stateEveryMs = 100;
 
 export interface JournalOptions {
@@ -49,8 +49,7 @@ export class Journal {
 
   constructor(options: JournalOptions) {
     this.options = options;
-    // If the journal can't be written, only the timeline's history is missing. So the lab continues without reporting
-    // this.
+    // If the journal can't be written, only the timeline's history is lost, so the lab silently ignores the error.
     this.file = new BoundedFile(options.file, options.limitBytes ?? journalLimitBytes, () => undefined);
   }
 
@@ -60,8 +59,8 @@ export class Journal {
   }
 
   /**
-   * Writes entries of the kind `observation`. Copies the JSON that the members sent instead of creating it again,
-   * because a busy lab has thousands of observations a second.
+   * Writes `observation` entries. Reuses the JSON that the members sent instead of serializing it again, because a busy
+   * lab produces thousands of observations a second.
    */
   writeNoticed(noticed: readonly Noticed[]): void {
     const start = `{"at":${Date.now()},"kind":"observation","member":`;
@@ -97,7 +96,7 @@ export class Journal {
   }
 
   private writeState(shown: HostState): void {
-    // Leave out the commands, because they may contain passwords. They are recorded separately when they end.
+    // Leave out the commands, because they may contain passwords. They are recorded separately when they finish.
     const state: HostState = { ...shown, commands: [] };
     const { written } = this;
     const change = written === null ? null : differenceOf(written, state);

@@ -1,4 +1,4 @@
-/** The folder of a lab and the files in it. Everything a lab writes is below this folder. */
+/** A lab's folder and the files in it. Everything a lab writes goes under this folder. */
 import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { chmod, mkdir, readFile, rename, stat, writeFile } from 'node:fs/promises';
@@ -17,7 +17,7 @@ export const labFiles = {
   journal: (dir: string) => join(dir, 'journal.jsonl'),
   inbox: (dir: string) => join(dir, 'inbox.jsonl'),
   control: (dir: string) => join(dir, 'control.json'),
-  /** Exists from the moment a profile is opened until the lab has started once. */
+  /** Exists from the moment a profile is opened until the lab has started for the first time. */
   pendingProfile: (dir: string) => join(dir, 'pending.kaplab'),
   memberConfig: (dir: string, name: string) => join(dir, name, 'kapacitor.conf'),
   memberLog: (dir: string, name: string) => join(dir, name, 'kapacitord.log'),
@@ -82,14 +82,15 @@ export async function readPlan(dir: string): Promise<Result<Plan | null, string>
 
 export async function savePlan(plan: Plan): Promise<void> {
   await mkdir(plan.dir, { recursive: true, mode: 0o700 });
-  // Earlier versions may have left the folder open to other users. Without a plan, the folder isn't ours to change.
+  // Earlier versions may have left the folder accessible to other users. Only change its permissions if it contains a
+  // plan, which shows that it is a lab's folder.
   if (existsSync(labFiles.plan(plan.dir))) await chmod(plan.dir, 0o700);
   await writeWhole(labFiles.plan(plan.dir), `${JSON.stringify(plan, null, 2)}\n`);
 }
 
 /**
- * Replaces a file atomically: after a crash, or for a reader, the file contains either the old text or the new one,
- * never a part.
+ * Replaces a file atomically: readers see either the old contents or the new, never a partial write, even after a
+ * crash.
  */
 export async function writeWhole(file: string, text: string, mode = 0o600): Promise<void> {
   const part = `${file}.${randomBytes(4).toString('hex')}.part`;
@@ -99,9 +100,9 @@ export async function writeWhole(file: string, text: string, mode = 0o600): Prom
 }
 
 /**
- * Returns the lab that `up` and the window open if no folder is given: the one in `home` that was used last, or null. A
- * lab in another folder is opened only if its folder is given. Somebody chose that folder on purpose, for example for a
- * test.
+ * Returns the lab that `up` and the window open if no folder is given: the most recently used one in `home`, or null. A
+ * lab elsewhere is opened only if its folder is specified, because that folder was chosen deliberately, for example for
+ * a test.
  */
 export async function lastLab(home: string): Promise<string | null> {
   const dir = (await readFile(join(home, 'last-lab'), 'utf8').catch(() => '')).trim();
@@ -118,7 +119,7 @@ function isBelow(home: string, dir: string): boolean {
   return dir !== '' && resolve(dir).startsWith(resolve(home) + sep);
 }
 
-/** Names a lab after its shape and weekday: `triangle-mon`. */
+/** Names a lab after its member count (as a shape) and the weekday, such as `triangle-mon`. */
 export function labName(members: number, weekday: number): string {
   const shapes = ['', 'dot', 'pair', 'triangle', 'square', 'pentagon', 'hexagon'];
   const days = ['sun', 'mon', 'tue', 'wed', 'thu', 'fri', 'sat'];

@@ -1,4 +1,7 @@
-/** Chooses a lab's folder if the user names none: the last one used, or a new one named after its shape and weekday. */
+/**
+ * Chooses a lab's folder if the user doesn't specify one: the last one used, or a new one named after the member count
+ * (as a shape) and the weekday.
+ */
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { labName, lastLab, readPlan } from './lab-files.ts';
@@ -20,10 +23,7 @@ export async function folderFor(home: string, members: number, present: string):
   return (await fits(present, members)) ? { dir: present, name: basename(present) } : freshFolder(home, members);
 }
 
-/**
- * Chooses a folder for a new lab. Its name is neither in use nor in `taken`, which lists the names reserved for other
- * new labs.
- */
+/** Chooses a folder for a new lab. Avoids existing names, and names reserved for other new labs (`taken`). */
 export function newFolder(home: string, taken: readonly string[], wanted = labName(3, new Date().getDay())): LabFolder {
   for (let count = 1; ; count++) {
     const name = count === 1 ? wanted : `${wanted}-${count}`;

@@ -38,7 +38,8 @@ test('restores members and faults as they were, starting with the older part of 
   writeFileSync(
     journal(),
     lines(
-      // The second member's first observation links its ID to its name. This also names it in earlier observations.
+      // The second member's first observation links its ID to its name. The name is then applied to earlier
+      // observations too.
       {
         ...status(1_100, 'alive'),
         member: 'kapacitor-2',

@@ -1,6 +1,6 @@
 /**
- * Reads from a lab's journal what happened earlier: its alerts, and how members and faults changed. The journal is read
- * as a stream and only the newest records are kept, so a long journal takes more time but not more memory.
+ * Reads a lab's history from its journal: its alerts, and how members and faults changed. The journal is streamed and
+ * only the newest records are kept, so a long journal takes more time but not more memory.
  */
 import { keptAlerts, newestFirst } from '../../contract/apply-change.ts';
 import { withMark, type Mark } from '../../contract/marks.ts';
@@ -32,7 +32,7 @@ const repeatMs = 100;
 const wanted =
   /^\{"at":\d+,"kind":"(?:lab|process|links|alert|scenario|mark)"|"kind":"(?:status|suspected|suspicion-confirmed|forgotten)"/;
 
-/** Reads the journal and its older part. Unreadable parts are missing from the history and affect nothing else. */
+/** Reads the journal and its rotated file. Unreadable parts are simply omitted from the history. */
 export async function readPast(journal: string): Promise<Past> {
   const alerts = new Map<string, AlertRecord>();
   const scenarios = new Map<string, ScenarioResult>();

@@ -1,4 +1,4 @@
-/** Reads text files of a lab line by line, while the lab may still write to them. */
+/** Reads a lab's text files line by line, even while the lab is still writing to them. */
 import { closeSync, createReadStream, fstatSync, openSync } from 'node:fs';
 
 /** A file as it was when it was opened. It can be read to the end even if it is renamed in the meantime. */
@@ -7,7 +7,7 @@ export interface OpenedFile {
   readonly size: number;
 }
 
-/** Null if there is no such file. For example, a log has no older part (`.1`) until it has been full once. */
+/** Null if there is no such file. For example, a log has no rotated file (`.1`) until it first fills up. */
 export function openPart(file: string): OpenedFile | null {
   try {
     const descriptor = openSync(file, 'r');

@@ -1,4 +1,4 @@
-/** Compares what members define, and gives one member the tasks and templates of another one. */
+/** Compares the members' definitions, and copies tasks and templates from one member to another. */
 import { ok, type Result } from '../../../member/base/result.ts';
 import { cellsOf } from '../../contract/alignment.ts';
 import type { AlignedItem, ComparedItem, Comparison, ConfigValue } from '../../contract/configuration.ts';
@@ -9,7 +9,7 @@ import type { KapacitorApi } from './kapacitor-api.ts';
 export interface MemberContent {
   readonly name: string;
   readonly definitions: Definitions;
-  /** The options by path. Null if the member does not show them. */
+  /** The options by path. Null if the member does not expose them. */
   readonly values: Readonly<Record<string, ConfigValue>> | null;
   /** Whether each member has its own value for this option, such as its address. */
   readonly isOwn: (path: string) => boolean;
@@ -47,8 +47,7 @@ export function comparisonOf(read: readonly ReadContent[], sharesHandlers = true
 }
 
 /**
- * The text of each item, by item name, such as `task/cpu_high`. Spaces at line ends are removed, because they don't
- * matter.
+ * The text of each item, by item name, such as `task/cpu_high`. Trailing spaces are insignificant, so they are removed.
  */
 function textsOf({ definitions, values }: MemberContent): ReadonlyMap<string, string> {
   const { tasks, templates, handlers } = definitions;
@@ -88,7 +87,7 @@ interface Copy {
   readonly items: readonly ComparedItem[];
   readonly own: MemberContent;
   readonly model: MemberContent;
-  /** Reaches the member that will be changed. */
+  /** The API client for the member being changed. */
   readonly api: KapacitorApi;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Copies definitions into the members of a lab, or into a single member that runs elsewhere. Existing definitions are
- * kept unless the user asks to replace them. So an interrupted copy can be completed by running it again.
+ * Copies definitions into a lab's members, or into a single remote member. Existing definitions are kept unless the
+ * user asks to replace them, so an interrupted copy can be completed by running it again.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
@@ -86,8 +86,7 @@ async function busyTopics(api: KapacitorApi): Promise<Result<ReadonlySet<string>
 }
 
 /**
- * Combines the results from all members into the worst one. Names the member that failed, unless all of them failed in
- * the same way.
+ * Reduces all members' results to the worst one. Names the member that failed, unless they all failed in the same way.
  */
 export function together(copies: readonly CopyAt[]): Copied {
   const failed = copies.filter(({ outcome }) => outcome === 'failed');
@@ -102,7 +101,7 @@ export function together(copies: readonly CopyAt[]): Copied {
 
 export const failed = (reason: string): Copied => ({ outcome: 'failed', reason });
 
-/** Connection problems are errors. A refusal by the target is an outcome. */
+/** Connection problems are returned as errors. A rejection by the target is returned as a normal outcome. */
 async function copyItem(
   item: Item,
   api: KapacitorApi,
@@ -156,7 +155,7 @@ async function create(item: Item, api: KapacitorApi): Promise<Result<Created, st
   return ok({ ...failed(isStored ? `copied, but it does not run: ${body.error}` : body.error), isStored });
 }
 
-/** Deletes the old definition, then creates the new one. If the new one is refused, restores the old one. */
+/** Deletes the old definition, then creates the new one. If the new one is rejected, restores the old one. */
 async function recreate(item: Item, old: Body, api: KapacitorApi): Promise<Result<Copied, string>> {
   const removed = await api.call('DELETE', item.path);
   if (!removed.ok) return removed;

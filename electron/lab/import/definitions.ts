@@ -33,7 +33,7 @@ export type TemplateDefinition = z.infer<typeof templateSchema>;
 export type TaskDefinition = z.infer<typeof taskSchema>;
 export type HandlerDefinition = z.infer<typeof handlerSchema> & { readonly topic: string };
 
-/** Identifies one definition, both in text for people and in `--json` output. */
+/** Identifies one definition, in both human-readable and `--json` output. */
 export interface ItemName {
   readonly kind: 'template' | 'task' | 'handler';
   readonly id: string;
@@ -53,8 +53,8 @@ export interface Definitions {
 const pageSize = 100;
 
 /**
- * If the source can't be reached, stops responding or refuses a list, returns a one-line error. There is no partial
- * result.
+ * Returns a one-line error if the source is unreachable, stops responding or rejects a list request. There is no
+ * partial result.
  */
 export async function readDefinitions(source: KapacitorApi, signal: AbortSignal): Promise<Result<Definitions, string>> {
   const reader = new Reader(source, signal);

@@ -1,6 +1,6 @@
 /**
- * Turns definitions into requests to the target: where each one is, what to send, and how to replace an existing one
- * that differs.
+ * Turns definitions into requests to the target: each definition's path, what to send, and how to replace an existing
+ * one that differs.
  */
 import {
   handlerSchema,
@@ -24,7 +24,7 @@ export interface Item {
   readonly read: (answer: unknown) => Body | null;
   /** `DELETE`: the old definition is deleted first, because an update could not remove its variables or databases. */
   readonly replaceWith: 'PATCH' | 'PUT' | 'DELETE';
-  /** Why a new definition may not be created, or null if it may. */
+  /** Why creating a new definition is not allowed, or null if it is allowed. */
   readonly refusal: string | null;
 }
 

@@ -9,7 +9,7 @@ export interface ApiCall {
 
 export interface ApiAnswer {
   readonly status: number;
-  /** The JSON from a successful answer, or the server's error text. */
+  /** The JSON from a successful response, or the server's error message. */
   readonly body: Result<unknown, string>;
 }
 
@@ -41,8 +41,8 @@ export class KapacitorApi {
   }
 
   /**
-   * Credentials are part of the URL, as userinfo or as the parameters `u` and `p`. The error does not repeat the URL,
-   * so it reveals no password.
+   * Credentials are part of the URL, as userinfo or as the parameters `u` and `p`. The error omits the URL, so it can't
+   * leak a password.
    */
   static at(text: string, access: ApiAccess = {}): Result<KapacitorApi, string> {
     const url = URL.canParse(text) ? new URL(text) : null;
@@ -52,8 +52,8 @@ export class KapacitorApi {
   }
 
   /**
-   * Returns the response, whatever its status. If there is none, the error says in one line who did not respond, and
-   * why.
+   * Returns the response, whatever its status. If there is no response, a one-line error names the server and the
+   * cause.
    */
   async call(
     method: NonNullable<HttpCall['method']>,

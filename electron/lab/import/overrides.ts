@@ -12,7 +12,7 @@ const shownSections = z.object({
   ),
 });
 
-/** Null if this is not the answer to `GET /config`. */
+/** Null if this is not a `GET /config` response. */
 export function readSections(answer: unknown): ShownSections | null {
   const shown = shownSections.safeParse(answer);
   if (!shown.success) return null;
@@ -28,9 +28,9 @@ export const namesFile = (option: string): boolean => /^ssl-(ca|cert|key)$|-file
 export async function setOverride(
   api: KapacitorApi,
   path: string,
-  /** As written in TOML. Null removes the override. */
+  /** The new value in TOML syntax. Null removes the override. */
   text: string | null,
-  /** The options of the member, by path. */
+  /** The member's options, by path. */
   values: Readonly<Record<string, ConfigValue>>,
 ): Promise<string | null> {
   const option = optionAt(path);

@@ -8,7 +8,7 @@ import type { Definitions } from './definitions.ts';
 
 export interface CleanDefinitions {
   readonly definitions: Definitions;
-  /** Where something was removed: `handler ops of topic cpu: token`. */
+  /** Where each secret was removed, for example `handler ops of topic cpu: token`. */
   readonly removed: readonly string[];
   /** The values whose names suggest a secret. */
   readonly secrets: readonly string[];
@@ -20,7 +20,7 @@ const tellingName = new RegExp(`(?:${secretNames})$`, 'i');
 const assignment = new RegExp(String.raw`((?:${secretNames})=|authorization: *\w+ +)([^\s'"&\\]+)`, 'gi');
 /** `"token": "…"` in the template for a request body. */
 const jsonValue = new RegExp(String.raw`((?:${secretNames})"\s*:\s*")(?:\\.|[^"{\\])+(?=")`, 'gi');
-/** In a script: `.token('…')`, `.header('Authorization', '…')`, `var token = '…'`. */
+/** Matches secrets in a script: `.token('…')`, `.header('Authorization', '…')`, `var token = '…'`. */
 const scriptValue = new RegExp(
   String.raw`((?:\b[\w-]*(?:${secretNames})(?:'\s*,|\()\s*|\bvar\s+\w*(?:${secretNames})\s*=\s*)'(?:'')?)((?<=''')[^]*?(?=''')|(?:\\'|[^'])+(?='))`,
   'gi',
@@ -42,7 +42,7 @@ export function withoutSecrets(definitions: Definitions): CleanDefinitions {
   }));
   const tasks = definitions.tasks.map((task) => {
     const clean = cleaner(`task ${task.id}`);
-    // If the task has a template, the script is a copy of the template's, so its secrets are reported there.
+    // A templated task's script is a copy of the template's, so its secrets are reported under the template's name.
     const script = (task['template-id'] === '' ? clean : cleaner(`template ${task['template-id']}`)).script(
       task.script,
     );
@@ -70,7 +70,10 @@ export function valueWithoutSecrets(name: string, value: unknown, onRemoved: () 
   return new Cleaner(onRemoved).value(name, value);
 }
 
-/** For text that leaves the lab. JSON stays valid, because only parts of strings are replaced. */
+/**
+ * Removes secrets from text that is exported from the lab. JSON stays valid, because only parts of strings are
+ * replaced.
+ */
 export function textWithoutSecrets(text: string): string {
   return text
     .replace(url, withoutSecretParts)

@@ -40,9 +40,9 @@ export function memberConfig(plan: Plan, member: PlannedMember): Result<string, 
 }
 
 /**
- * Returns the configuration file for the next start. If the user has changed the current file, it is kept, and only two
+ * Returns the configuration file for the next start. If the user has edited the current file, it is kept, and only two
  * kinds of options are updated: those that the lab needs, and those that have changed in the plan. `before` is the plan
- * of the last start.
+ * from the previous start.
  */
 export function keptConfig(
   plan: Plan,
@@ -96,7 +96,7 @@ const lockedPaths = [
   'alert.redirect-only-outside',
 ];
 
-/** The first line contains a checksum of the rest, so that the lab notices any change, whatever program made it. */
+/** The first line contains a checksum of the rest, so that the lab detects edits made by any program. */
 function signed(title: string, body: string): string {
   return `${title} (${checksum(body)})\n\n${body}`;
 }
@@ -142,7 +142,7 @@ function labConfig(plan: Plan, member: PlannedMember): Table {
     replay: { dir: `${dir}/data/replay` },
     task: { dir: `${dir}/data/tasks` },
     load: { enabled: false, dir: `${dir}/load` },
-    // Otherwise the member's own statistics would arrive among the sample data every ten seconds.
+    // Disabled, because the member's own statistics would be mixed into the sample data every ten seconds.
     stats: { enabled: false },
     reporting: { enabled: false },
     influxdb: [influxConfig(plan)],
@@ -184,7 +184,7 @@ export function influxUrl(plan: Plan): string | null {
 }
 
 /**
- * Sets one key. Returns what is wrong with the key's path, or null. A number in the path is an index into a list of
+ * Sets one key. Returns why the key's path is invalid, or null. A number in the path is an index into a list of
  * sections.
  */
 function apply(config: Table, setting: MemberSetting): string | null {

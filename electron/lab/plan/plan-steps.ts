@@ -1,4 +1,4 @@
-/** The steps for starting a lab, as the page lists them before and during the start. Has no side effects. */
+/** A lab's startup steps, as the page lists them before and during startup. Has no side effects. */
 import type { PlanStep } from '../../contract/state.ts';
 import type { Plan } from './plan.ts';
 

@@ -21,7 +21,7 @@ const plannedMember = z.object({
 const dataChoice = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('generator') }),
   z.object({ kind: z.literal('none') }),
-  /** A real influxd that runs as an additional process of the lab. */
+  /** A real influxd that runs as an additional lab process. */
   z.object({ kind: z.literal('spawn') }),
   /** An InfluxDB 1.x that is already running. */
   z.object({ kind: z.literal('url'), url: z.string() }),
@@ -46,8 +46,8 @@ export const planSchema = z.object({
   engine,
   settings: z.array(memberSetting),
   /**
-   * The lab contains definitions copied from another Kapacitor, so all its alerts go to the inbox, whatever their
-   * handlers say. Once on, this stays on. Missing from plans saved by earlier versions.
+   * The lab contains definitions copied from another Kapacitor, so all its alerts go to the inbox, regardless of their
+   * handlers. Once set, this flag is never cleared. Missing from plans saved by earlier versions.
    */
   keepsAlerts: z.boolean().default(false),
   /**
@@ -91,7 +91,7 @@ const firstMemberPort = 19_090;
 const firstInboxPort = 19_080;
 const firstInfluxPort = 19_060;
 
-/** `secret` is used if the lab does not have one yet. The error says why such a lab is impossible. */
+/** `secret` is used if the lab does not have one yet. The error says why the requested lab can't be created. */
 export function makePlan(
   options: PlanOptions,
   saved: Plan | null,
@@ -152,7 +152,7 @@ export function foreignEngineSends(dir: string): string {
 export const foreignEngineCatchesNothing =
   'only the bundled member can send its alerts to the inbox instead; another program always sends them to the real targets';
 
-/** The plan with one more member, and that member. */
+/** Returns the updated plan and the new member. */
 export function addMember(plan: Plan, taken: TakenPorts): Result<{ plan: Plan; member: PlannedMember }, string> {
   if (plan.members.length >= 20) return err('a lab has at most 20 members');
   const ports = portAllocator(plan, taken);

@@ -1,9 +1,10 @@
 /**
- * Records the ports of all running labs of this user. While a member is crashed or stopped, its ports look free. If
- * another lab took them, the member could not come back.
+ * Records the ports used by all of this user's running labs. While a member is crashed or stopped, its ports look free.
+ * If another lab took them, the member could not restart.
  *
- * There is one file per running lab. All of them are in the user's home, wherever the labs are. In the temporary
- * folder, another user could create the files first. A file whose process is gone is ignored and removed.
+ * There is one file per running lab, always in the user's home, regardless of where the lab is. The temporary folder
+ * would be unsafe, because another user could create the files first. A file whose process has exited is ignored and
+ * removed.
  */
 import { createHash } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -20,8 +21,8 @@ function bookFolder(): string {
 }
 
 /**
- * Replaces the ports that this process has reserved for the lab in `dir`. If this fails, the lab still runs, but
- * without this protection.
+ * Replaces the ports that this process has reserved for the lab in `dir`. On failure, the lab still runs, but other
+ * labs may take its ports.
  */
 export function reservePorts(dir: string, ports: readonly number[]): Result<void, string> {
   try {

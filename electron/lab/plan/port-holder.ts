@@ -1,6 +1,6 @@
 /**
- * Finds out which program uses a port, with whatever tools the system has. Returns "unknown process" if that is not
- * possible. Needs no special rights.
+ * Determines which program is using a port, with whatever tools the system has. Falls back to "unknown process". Needs
+ * no special privileges.
  */
 import { execFile } from 'node:child_process';
 import { readFile, readdir, readlink } from 'node:fs/promises';
@@ -48,7 +48,7 @@ export function socketInodes(table: string, port: number, tcp: boolean): string[
 }
 
 async function holdsOne(pid: string, inodes: ReadonlySet<string>): Promise<boolean> {
-  // Processes of other users, and those that have just ended, can't be read and are skipped.
+  // Other users' processes, and those that have just exited, can't be read and are skipped.
   const descriptors = await readdir(`/proc/${pid}/fd`).catch((): string[] => []);
   for (const descriptor of descriptors) {
     const target = await readlink(`/proc/${pid}/fd/${descriptor}`).catch(() => '');
@@ -57,7 +57,7 @@ async function holdsOne(pid: string, inodes: ReadonlySet<string>): Promise<boole
   return false;
 }
 
-/** The program's name. For an interpreter, this includes the script, because `node` alone says little. */
+/** The program's name. For an interpreter, this includes the script, because `node` alone isn't informative. */
 async function processName(pid: string): Promise<string> {
   const words = (await readFile(`/proc/${pid}/cmdline`, 'utf8').catch(() => ''))
     .split('\0')

@@ -1,4 +1,4 @@
-/** Finds out which ports are in use by trying to bind them, and makes plans that avoid these ports. */
+/** Detects which ports are in use by trying to bind them, and creates plans that avoid those ports. */
 import { createServer } from 'node:net';
 import { createSocket } from 'node:dgram';
 import { type Result } from '../../../member/base/result.ts';
@@ -56,7 +56,7 @@ export function memberOnFreePorts(plan: Plan): Promise<Result<{ plan: Plan; memb
 
 type Wanted = readonly { readonly port: number; readonly udp: boolean }[];
 
-/** Makes a plan and checks its ports. Repeats this until none of them is in use. */
+/** Creates a plan and checks its ports, retrying until all of them are free. */
 async function settle<T>(
   dir: string,
   first: Wanted,

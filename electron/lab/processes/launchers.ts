@@ -22,8 +22,8 @@ export function launchersFor(commands: readonly Command[], programs: Programs, i
 }
 
 /**
- * The AppImage that this process runs from, or null. The variables alone don't prove this: if the terminal is an
- * AppImage too, they may be the terminal's.
+ * The AppImage that this process runs from, or null. The environment variables alone aren't proof: they may be
+ * inherited from a terminal that is itself an AppImage.
  */
 export function ownAppImage({ APPIMAGE: image, APPDIR: folder } = process.env): string | null {
   return image !== undefined && folder !== undefined && process.execPath.startsWith(folder + sep) ? image : null;
@@ -44,8 +44,8 @@ function shellText(words: readonly string[]): string {
 }
 
 /**
- * An AppImage mounts its files in a different folder each time it runs. So the path of the script is derived from the
- * path of the running binary. The last word takes the place of the script's name in `process.argv`.
+ * An AppImage mounts its files in a different folder on each run, so the script's path is derived from the running
+ * binary's path. The last argument stands in for the script name in `process.argv`.
  */
 function imageText(image: string, script: string): string {
   const place = JSON.stringify(relative(dirname(process.execPath), script));

@@ -1,7 +1,7 @@
 /**
- * Stores the output of one process in a file of limited size (with one old file beside it). The last lines also stay in
- * memory, and each line is passed on as it arrives. Lines are cut at a maximum length, so that a broken process can't
- * fill the memory.
+ * Stores one process's output in a size-limited file (plus one rotated file). The most recent lines also stay in
+ * memory, and each line is forwarded as it arrives. Long lines are truncated, so that a misbehaving process can't
+ * exhaust memory.
  */
 import { BoundedFile } from '../folder/bounded-file.ts';
 
@@ -31,7 +31,7 @@ export class LogFile {
 
   constructor(options: LogFileOptions) {
     this.options = options;
-    // If the file can't be written, whoever follows this log gets a line that says so.
+    // If the file can't be written, the log's subscribers get a line reporting the error.
     const onTrouble = (text: string): void => options.onLine({ seq: ++this.seq, at: Date.now(), text });
     this.file = new BoundedFile(options.file, options.limitBytes ?? 16 * 1024 * 1024, onTrouble);
   }

@@ -1,6 +1,6 @@
 /**
- * `kapacitor.env` in a member's folder: environment variables for its process, as in the environment file of a service.
- * Each line is `KAPACITOR_SECTION_KEY=value`. Anything else is left out, and so are options that the lab sets itself.
+ * `kapacitor.env` in a member's folder: environment variables for its process, like a service's environment file. Each
+ * line is `KAPACITOR_SECTION_KEY=value`. Anything else is ignored, as are options that the lab sets itself.
  */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -29,7 +29,7 @@ export async function writeLabFiles(plan: Plan, programs: Programs): Promise<Res
   }
   await writeLaunchers(plan.dir, programs);
   const samples = join(plan.dir, 'samples');
-  // Existing samples stay, because the user may have changed them.
+  // Existing samples are kept, because the user may have changed them.
   if (!existsSync(samples)) await copyFolder(join(programs.resources, 'samples'), samples);
   return ok(undefined);
 }
@@ -73,7 +73,7 @@ export async function readMemberConfig(plan: Plan, name: string): Promise<string
 }
 
 /**
- * A new member with the name of an earlier one starts with an empty folder. The old folder is kept under another name.
+ * A new member that reuses an earlier member's name starts with an empty folder. The old folder is renamed and kept.
  */
 export async function setAsideOldFolder(plan: Plan, name: string): Promise<void> {
   const folder = memberDir(plan, name);

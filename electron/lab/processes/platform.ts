@@ -1,6 +1,6 @@
 /**
- * Stops, reloads, freezes, kills and measures processes on each system. Uses signals where they exist. On Windows, and
- * for a clean stop of bundled members on every system, it sends a message on the private channel instead. No other file
+ * Stops, reloads, freezes, kills and measures processes on each platform. Uses signals where available. On Windows, and
+ * to stop bundled members cleanly on any platform, it sends a message on the private channel instead. No other file
  * sends signals.
  */
 import { execFile, type ChildProcess } from 'node:child_process';
@@ -50,7 +50,7 @@ function killGroup(pid: number): boolean {
     process.kill(-pid, 'SIGKILL');
     return true;
   } catch (error) {
-    // ESRCH: already gone or, just after its start, not yet the leader of its own group.
+    // ESRCH: the process has already exited, or has only just started and doesn't lead its own group yet.
     if (error instanceof Error && 'code' in error && error.code === 'ESRCH') return false;
     throw error;
   }
@@ -69,8 +69,8 @@ export interface ProcessUse {
 }
 
 /**
- * CPU time and memory of these processes, by pid. Processes that have ended are left out. On Windows, the result is
- * always empty.
+ * CPU time and memory usage for these processes, by pid. Processes that have exited are omitted. On Windows, the result
+ * is always empty.
  */
 export async function readUse(pids: readonly number[]): Promise<ReadonlyMap<number, ProcessUse>> {
   if (pids.length === 0 || isWindows) return new Map();
@@ -85,7 +85,7 @@ const tickMs = 10;
 async function useFromProc(pid: number): Promise<ProcessUse | null> {
   const read = (name: string): Promise<string> => readFile(`/proc/${pid}/${name}`, 'utf8').catch(() => '');
   const [stat, status] = await Promise.all([read('stat'), read('status')]);
-  // The second field is the program's name in brackets, which may contain spaces and brackets.
+  // The second field is the program's name in parentheses. The name may itself contain spaces and parentheses.
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
   const [user, system] = [Number(fields[11]), Number(fields[12])];
   const memoryKb = Number(/^VmRSS:\s+(\d+) kB$/m.exec(status)?.[1]);
@@ -95,7 +95,7 @@ async function useFromProc(pid: number): Promise<ProcessUse | null> {
 
 function psOutput(pids: readonly number[]): Promise<string> {
   return new Promise((resolve) => {
-    // `ps` returns an error if one of the processes has ended, but still lists the others.
+    // `ps` returns an error if one of the processes has exited, but still lists the others.
     execFile('ps', ['-o', 'pid=,rss=,time=', '-p', pids.join(',')], { timeout: 3_000 }, (_error, output) =>
       resolve(output),
     );

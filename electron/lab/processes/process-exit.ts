@@ -1,4 +1,6 @@
-/** Interprets how a process exited, and what a member says on its private channel. Has no side effects. */
+/**
+ * Interprets how a process exited, and the messages that a member sends on its private channel. Has no side effects.
+ */
 import type { FromMember } from '../../../member/api/private-channel.ts';
 import type { ProcessState } from '../../contract/state.ts';
 
@@ -53,7 +55,7 @@ function reasonOf(exit: Exit): string {
   return line === undefined || line === '' ? how : `${line.replace(/^run: /, '')} (${how})`;
 }
 
-/** Undefined if it is not a valid message. */
+/** Returns undefined if the message is invalid. */
 export function readFromMember(raw: unknown): FromMember | undefined {
   if (typeof raw !== 'object' || raw === null) return undefined;
   const { kind, reason, memberId, clusterId, api, rpc, gossip } = raw as Record<string, unknown>;

@@ -1,4 +1,4 @@
-/** Measures the CPU and memory of the lab's processes and of the host, once a second. */
+/** Measures CPU and memory usage for the lab's processes and the host, once a second. */
 import type { LabProcess } from '../../contract/state.ts';
 import { readUse, type ProcessUse } from './platform.ts';
 import type { ProcessInfo } from './supervisor.ts';

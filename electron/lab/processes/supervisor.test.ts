@@ -144,8 +144,8 @@ describe('supervisor', () => {
 });
 
 /**
- * True once the guard's script has run to its end and handles SIGHUP. SIGINT and SIGTERM can't show this, because Node
- * catches them from the beginning.
+ * True once the guard's script has finished initializing and handles SIGHUP. Checking SIGINT or SIGTERM wouldn't work,
+ * because Node catches them from the start.
  */
 function catchesHangup(pid: number): boolean {
   const [, caught = '0'] = /^SigCgt:\s*([0-9a-f]+)$/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8')) ?? [];

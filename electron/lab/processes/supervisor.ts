@@ -20,7 +20,7 @@ export interface ProcessSpec {
   readonly environment: Readonly<Record<string, string>>;
   /** Bundled members have a private channel, on which they report when they are listening. */
   readonly hasChannel: boolean;
-  /** For processes without a channel: called every 100 ms to find out whether the process serves requests yet. */
+  /** For processes without a channel: polled every 100 ms to check whether the process is serving requests yet. */
   readonly isServing: () => Promise<boolean>;
   readonly logFile: string;
 }
@@ -50,7 +50,7 @@ interface Entry {
   child: ChildProcess | null;
   expected: Expected;
   failure: string | null;
-  /** Called once the process serves requests or has ended. */
+  /** Called once the process is serving requests or has exited. */
   onStarted: ((result: Result<void, string>) => void) | null;
   /** The result of the current or most recent start. */
   started: Promise<Result<void, string>>;
@@ -71,7 +71,7 @@ export class Supervisor {
     return this.table.get(name)?.info ?? null;
   }
 
-  /** Every process that this lab has started, whether it still runs or not. */
+  /** Every process that this lab has started, whether or not it is still running. */
   get infos(): readonly ProcessInfo[] {
     return [...this.table.values()].map(({ info }) => info);
   }
@@ -81,8 +81,8 @@ export class Supervisor {
   }
 
   /**
-   * Resolves when the process serves requests, or with the reason why it does not. A second call waits for the same
-   * start.
+   * Resolves once the process is serving requests, or with the reason it failed to start. A second call waits for the
+   * same attempt.
    */
   async start(spec: ProcessSpec): Promise<Result<void, string>> {
     const known = this.table.get(spec.name);
@@ -137,7 +137,7 @@ export class Supervisor {
     entry.log.close();
   }
 
-  /** Kills everything at once, for when a clean stop is not possible. */
+  /** Kills everything immediately. Used when a clean shutdown is not possible. */
   killAll(): void {
     for (const { child, spec } of this.table.values())
       if (child) platform.kill({ process: child, hasChannel: spec.hasChannel });
@@ -190,7 +190,7 @@ export class Supervisor {
     });
   }
 
-  /** Waits, up to a limit, until the process serves requests. */
+  /** Waits, with a timeout, until the process is serving requests. */
   private watchStart(entry: Entry, child: ChildProcess): void {
     const deadline = Date.now() + startLimitMs;
     const look = async (): Promise<void> => {
@@ -223,7 +223,7 @@ export class Supervisor {
   }
 
   /**
-   * Waits for the end of standard error, which may still contain the reason for the exit. The wait is short, because a
+   * Waits for standard error to close, since it may still contain the reason for the exit. The wait is short, because a
    * grandchild may keep standard error open.
    */
   private afterExit(entry: Entry, child: ChildProcess, code: number | null, signal: NodeJS.Signals | null): void {

@@ -1,4 +1,4 @@
-/** The last step in the first start of a lab that was opened from a profile. */
+/** Applies a profile to the lab created from it. Runs as the last step of that lab's first startup. */
 import { readFile, rm } from 'node:fs/promises';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { causeFault } from '../faults/process-faults.ts';
@@ -17,13 +17,14 @@ export async function applyProfile(running: RunningLab): Promise<Result<string, 
   const file = labFiles.pendingProfile(plan.dir);
   const read = readProfile(await readFile(file, 'utf8'));
   if (!read.ok) return err(`${file}: ${read.error}`);
-  // The plan is the only thing that keeps a stranger's handlers from running programs.
+  // Only the plan's `keepsAlerts` flag prevents handlers in an untrusted profile from running programs.
   if (!plan.keepsAlerts) return err(`this lab was not opened from a profile; delete ${file}`);
   const profile = withReplaced(read.value, inboxPlaceholder, inboxUrl(plan));
   const refused = await define(plan, profile);
   if (!refused.ok) return refused;
   if (refused.value.length > 0) {
-    // The members have stored everything else, so the next start has nothing left to define.
+    // The members have stored all the definitions that they accepted, so remove the definitions from the profile before
+    // the next start.
     await writeWhole(file, profileText({ ...profile, templates: [], tasks: [], handlers: [] }));
     return err(`the members refused ${refused.value.join('; ')}. Start the lab again to run the rest of the profile.`);
   }

@@ -1,4 +1,7 @@
-/** Creates a new lab from a profile. Its definitions, data and faults follow at its first start (apply-profile.ts). */
+/**
+ * Creates a new lab from a profile. The profile's definitions, data and faults are applied when the lab first starts
+ * (apply-profile.ts).
+ */
 import { mkdir } from 'node:fs/promises';
 import { parse } from 'node:path';
 import { err, ok, type Result } from '../../../member/base/result.ts';
@@ -9,7 +12,10 @@ import { soundPlan } from '../plan/sound-plan.ts';
 import { inboxPlaceholder, readProfile, withReplaced } from './profile-file.ts';
 import { withOptions } from './profile-options.ts';
 
-/** The lab is named after the file, and avoids the names in `taken`. Nothing is written if the profile is invalid. */
+/**
+ * Names the lab after the file, avoiding names that are already in use (`taken`). Nothing is written if the profile is
+ * invalid.
+ */
 export async function openProfile(
   file: { readonly name: string; readonly text: string },
   home: string,
@@ -19,7 +25,7 @@ export async function openProfile(
   if (!profile.ok) return profile;
   const { members, redundancy, delayPerMemberMs, data } = profile.value;
   const folder = newFolder(home, taken, parse(file.name).name.slice(0, 40).match(/\w+/g)?.join('-'));
-  // A profile can come from anybody. With `keepsAlerts`, its handlers run no programs and page nobody.
+  // Profiles are untrusted. Setting `keepsAlerts` prevents their handlers from running programs or paging anyone.
   const wanted = { members: members.length, redundancy, delayPerMemberMs, keepsAlerts: true };
   const planned = await soundPlan({ ...folder, ...wanted, data: { kind: data.source } }, null);
   if (!planned.ok) return planned;

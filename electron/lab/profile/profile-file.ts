@@ -16,7 +16,7 @@ const holders = { members: z.array(name) };
 
 const member = z.strictObject({
   name,
-  /** The options that differ from those of a new lab, by their path. */
+  /** The options that differ from a new lab's defaults, keyed by path. */
   options: z.record(z.string(), z.json()).default({}),
   fault: z.enum(['crash', 'freeze', 'stop']).nullable().default(null),
 });
@@ -39,7 +39,7 @@ const profileSchema = z.strictObject({
 
 export type Profile = z.infer<typeof profileSchema>;
 
-/** Stands for the address of the inbox, which differs from lab to lab. */
+/** Placeholder for the inbox address, which differs from lab to lab. */
 export const inboxPlaceholder = '{inbox}';
 
 export function profileText(profile: Profile): string {
@@ -62,7 +62,10 @@ export function readProfile(text: string): Result<Profile, string> {
   return problem === null ? ok(read.data) : err(problem);
 }
 
-/** Replaces a text in every script, variable and option. Neither text may contain quotes or backslashes. */
+/**
+ * Replaces one string with another in every script, variable and option. Neither string may contain quotes or
+ * backslashes.
+ */
 export function withReplaced(profile: Profile, from: string, to: string): Profile {
   return profileSchema.parse(JSON.parse(JSON.stringify(profile).replaceAll(from, to)));
 }
@@ -71,7 +74,7 @@ function readYaml(text: string): Result<unknown, string> {
   try {
     return ok(parse(text));
   } catch (error) {
-    // The lines after the first one quote the file.
+    // Keep only the first line of the parser's error. The rest is an excerpt from the file.
     return err(errorText(error).replace(/:?\n.*/s, ''));
   }
 }

@@ -1,6 +1,6 @@
 /**
- * The options of kapacitor.conf that a profile may carry. A profile can come from anybody, so these options never run a
- * program, open a port, name a file or hold a secret.
+ * The kapacitor.conf options that a profile may set. Profiles are untrusted, so none of these options can run a
+ * program, open a port, refer to a file or hold a secret.
  */
 import toml from '@iarna/toml';
 import { z } from 'zod';
@@ -38,7 +38,10 @@ function portableField(path: string): Field<unknown> | null {
   return isPortable ? option.field : null;
 }
 
-/** The options in `values` that differ from `usual`. `leftOut` has the paths that a profile can't carry in full. */
+/**
+ * Returns the options in `values` that differ from the defaults (`usual`). `leftOut` lists the paths of options that
+ * can't be fully saved in a profile.
+ */
 export function changedOptions(
   values: ExplainedValues,
   usual: ExplainedValues,

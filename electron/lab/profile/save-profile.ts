@@ -1,4 +1,4 @@
-/** Describes a running lab as a profile. */
+/** Exports a running lab as a profile. */
 import { isDeepStrictEqual } from 'node:util';
 import { ok, type Result } from '../../../member/base/result.ts';
 import { explainConfig } from '../../../member/config/config.ts';
@@ -17,7 +17,7 @@ import type { RunningLab } from '../running-lab.ts';
 import { inboxPlaceholder, profileText, withReplaced, type Profile } from './profile-file.ts';
 import { changedOptions } from './profile-options.ts';
 
-/** A part of the profile, and one sentence for each way in which that part differs from the lab. */
+/** One section of the profile, with a one-sentence note for each difference from the actual lab. */
 type Described<K extends keyof Profile> = Result<{ part: Pick<Profile, K>; notes: string[] }, LabError>;
 
 const faults: Partial<Record<ProcessState, ProcessFault>> = { crashed: 'crash', frozen: 'freeze', stopped: 'stop' };
@@ -42,7 +42,7 @@ export async function saveProfile(running: RunningLab): Promise<Result<RequestOu
   return ok({ text: profileText(withReplaced(profile, inboxUrl(plan), inboxPlaceholder)), notes: [...notes] });
 }
 
-/** Spikes and gaps end by themselves, so only lasting incidents are saved. */
+/** Spikes and gaps end automatically, so only open-ended incidents are saved. */
 function describeData({ kind, writing, hosts }: DataSource): Profile['data'] {
   return {
     source: kind === 'url' ? 'none' : kind,

@@ -1,4 +1,4 @@
-/** Checks whether the lab's state meets a scenario's condition, and says why not. Has no side effects. */
+/** Checks whether the lab's state meets a scenario's condition, and if not, explains why. Has no side effects. */
 import type { AlertRecord, HostState, LabMember } from '../../contract/state.ts';
 import { spanText } from '../../clusters/instant.ts';
 import type { Condition } from './scenario-file.ts';
@@ -141,10 +141,10 @@ function otherwiseDelivered(
   const { state, names } = world;
   const running = state.members.filter(({ process }) => process === 'running').map(({ name }) => name);
   const wanted = by === 'everyone' ? running : by.map((name) => fillNames(name, names));
-  // Points may reach the members at different times, so the members' own alerts may have different times. Count the
-  // deliveries of all of them.
+  // Points may reach the members at different times, so each member's own alert may have a different timestamp. Count
+  // deliveries across all these alerts.
   const counted = by === 'everyone' ? alertsOf(condition, world).flatMap((each) => each.deliveries) : deliveries;
-  // A topic may have several handlers, each with its own path. Each of them must deliver as often as expected.
+  // A topic may have several handlers, each with its own path. Each must deliver the expected number of times.
   const seenBy = [...new Set(counted.map(({ path }) => path))].map((path) =>
     counted.filter((each) => each.path === path).map(({ member }) => member ?? 'an unnamed member'),
   );

@@ -1,4 +1,4 @@
-/** Carries out a scenario's actions, and remembers what to restore when the scenario is left. */
+/** Carries out a scenario's actions, and remembers what to restore when the user leaves the scenario. */
 import { healthyLink } from '../../../member/api/link-settings.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
 import { isObject } from '../../../member/base/shape.ts';
@@ -14,7 +14,7 @@ const nothing = Promise.resolve(ok(undefined));
 export class ScenarioDeeds {
   private readonly lab: Lab;
   private readonly added = new Set<string>();
-  /** Whether each task was enabled before the scenario changed that. */
+  /** Whether each task was enabled before the scenario toggled it. */
   private readonly tasks = new Map<string, boolean>();
   private redundancy: number | null = null;
 

@@ -1,7 +1,6 @@
 /**
- * A guided scenario in a YAML file. Each step has a title, a text, and a list of things to do, wait for and expect.
- * This module has no side effects. `resources/docs/scenarios.md` explains the format to people who write their own
- * scenarios.
+ * A guided scenario in a YAML file. Each step has a title, body text, and a list of things to do, wait for and expect.
+ * This module has no side effects. `resources/docs/scenarios.md` explains the format for scenario authors.
  */
 import { LineCounter, parseDocument } from 'yaml';
 import { z } from 'zod';
@@ -21,7 +20,7 @@ const text = z.string().min(1);
 
 /** Conditions about an alert refer to the newest alert with that event and level since the last incident began. */
 export const condition = z.discriminatedUnion('is', [
-  /** Every member runs, and lists all others as alive. */
+  /** Every member is running and lists all the others as alive. */
   z.strictObject({ is: z.literal('members-agree') }),
   z.strictObject({
     is: z.literal('process'),
@@ -35,8 +34,8 @@ export const condition = z.discriminatedUnion('is', [
   /** How many members own the scenario's topic. */
   z.strictObject({ is: z.literal('owners'), count: z.number().int().min(1) }),
   /**
-   * The event's newest alert has this level and was delivered. No alert at all counts as OK. With `by: everyone`, this
-   * must hold for the alerts of each running member, because each sends the alerts of its own inline handlers.
+   * The event's newest alert has this level and was delivered. Having no alert counts as OK. With `by: everyone`, this
+   * must hold for each running member's alerts, because each member runs its own inline handlers.
    */
   z.strictObject({ is: z.literal('level'), event: text, level, by: z.literal('everyone').optional() }),
   z.strictObject({ is: z.literal('published'), event: text, level }),
@@ -63,7 +62,7 @@ export const condition = z.discriminatedUnion('is', [
 ]);
 
 const items = {
-  /** `all` ends every fault and incident, `links` only link faults. */
+  /** `all` clears every fault and incident. `links` clears only link faults. */
   heal: z.strictObject({ heal: z.enum(['all', 'links']) }),
   incident: z.strictObject({
     incident: z.strictObject({ host: text, kind: z.enum(['hot', 'gap', 'flapping', 'none']) }),
@@ -75,11 +74,11 @@ const items = {
   start: z.strictObject({ start: text }),
   /** Cuts the link between two members in both directions. */
   cut: z.strictObject({ cut: z.tuple([text, text]) }),
-  /** Cuts all links of a member. */
+  /** Cuts all of a member's links. */
   isolate: z.strictObject({ isolate: text }),
   add: z.strictObject({ add: z.literal('member') }),
   remove: z.strictObject({ remove: text }),
-  /** Sets the redundancy. This restarts the members if the lab has a different one. */
+  /** Sets the redundancy, restarting the members if the value changes. */
   redundancy: z.strictObject({ redundancy: z.number().int().min(0) }),
   /** Enables or disables a task on every member. */
   enable: z.strictObject({ enable: text }),
@@ -90,7 +89,7 @@ const items = {
 
 export type ScenarioItem = z.infer<(typeof items)[keyof typeof items]>;
 
-/** Chooses the schema by the item's first word, so that an error refers to that kind of item and not to all kinds. */
+/** Chooses the schema by the item's first key, so that an error refers to that kind of item and not to all kinds. */
 const item = z.unknown().transform((value, context): ScenarioItem => {
   const [word = ''] = isObject(value) ? Object.keys(value) : [];
   if (!isItem(word)) {
@@ -132,11 +131,11 @@ export type Condition = z.infer<typeof condition>;
 export type ScenarioAction = Exclude<ScenarioItem, { wait: unknown } | { expect: unknown }>;
 export type Scenario = z.infer<typeof scenarioFile> & { readonly name: string };
 
-/** The placeholders that can be used in braces in texts and member names. */
+/** The placeholders that can appear, in braces, in text and member names. */
 export const placeholders = ['first', 'second', 'third', 'newest', 'delay'] as const;
 const unknownPlaceholder = new RegExp(String.raw`\{(?!(?:${placeholders.join('|')})\})[a-z]+\}`);
 
-/** The error names the line, the place in the file, and what is wrong there. */
+/** The error gives the line, the location in the file, and the problem. */
 export function readScenario(name: string, source: string): Result<Scenario, string> {
   const lines = new LineCounter();
   const document = parseDocument(source, { lineCounter: lines });
@@ -155,10 +154,7 @@ export function readScenario(name: string, source: string): Result<Scenario, str
   return err(`${at(offsetOf(document, path))}: ${path.join('.')}: ${issue?.message ?? 'is not a scenario'}`);
 }
 
-/**
- * The offset in the text at which the value starts. If the value is missing, the offset of the closest element around
- * it.
- */
+/** The value's start offset in the text. If the value is missing, the offset of the nearest enclosing element. */
 function offsetOf(document: ReturnType<typeof parseDocument>, path: readonly PropertyKey[]): number {
   for (let length = path.length; length > 0; length--) {
     const node = document.getIn(path.slice(0, length), true);

@@ -203,12 +203,12 @@ describe('scenario machine', () => {
     expect(
       seen({ is: 'delivered', event: 'e', level: 'CRITICAL', by: ['{second}'], notBefore: 1_900 }, delivered),
     ).toBe('it came after only 1.5 s');
-    // A second handler of the topic sends the same alert somewhere else.
+    // A second handler on the topic sends the same alert somewhere else.
     const twoHandlers = hostState({
       alerts: [alert({ deliveries: ['/a', '/b'].map((path) => ({ member: 'kapacitor-3', at: 9_000, path })) })],
     });
     expect(seen({ is: 'delivered', event: 'e', level: 'CRITICAL', by: ['{second}'] }, twoHandlers)).toBeNull();
-    // The members' own alerts, whose times differ because the points did not reach them at the same time.
+    // The members' own alerts, whose timestamps differ because the points reached the members at different times.
     const inline = ['kapacitor-1', 'kapacitor-2', 'kapacitor-3'].map((member, index) =>
       alert({ key: member, at: 8_000 + index, deliveries: [{ member, at: 9_000, path: '/inline' }] }),
     );
@@ -235,8 +235,8 @@ describe('the way back to how a step began', () => {
   const cut = { ...healthyLink, cut: true, from: 'kapacitor-1', to: 'kapacitor-3' };
 
   /**
-   * Continues from `start`. Each action succeeds immediately, and `after` contains the state of the lab after each one.
-   * Returns the actions.
+   * Continues from `start` and returns the requested actions. Each action succeeds immediately. The `after` array holds
+   * the lab's state following each action.
    */
   function actionsOf(start: Played, after: readonly HostState[]): unknown[] {
     const actions: unknown[] = [];
@@ -255,7 +255,7 @@ describe('the way back to how a step began', () => {
     return actions;
   }
 
-  /** Plays one step for each state. The state is how the lab looks after that step's action. */
+  /** Plays one step per state. Each state describes the lab after that step's action. */
   function afterSteps(...states: readonly HostState[]): Played['machine'] {
     let { machine } = beginScenario(steps, { now: 0, state: calm });
     for (const [index, state] of states.entries()) {

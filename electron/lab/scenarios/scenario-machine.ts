@@ -19,9 +19,7 @@ type Item = ScenarioItem | SetLinks;
 export interface ScenarioMachine {
   readonly scenario: Scenario;
   readonly step: number;
-  /**
-   * First the items that restore the lab to how it was when the step began, if necessary. Then the step's own items.
-   */
+  /** Any items needed to restore the lab to its state at the start of the step, followed by the step's own items. */
   readonly items: readonly Item[];
   readonly item: number;
   readonly phase: 'acting' | 'waiting' | 'fulfilled' | 'failed';
@@ -30,7 +28,7 @@ export interface ScenarioMachine {
   readonly mark: number;
   readonly pausedAt: number | null;
   /**
-   * The members in the state don't list their tasks, so the machine remembers which tasks it has enabled or disabled.
+   * The host state doesn't list the members' tasks, so the state machine tracks which tasks it has enabled or disabled.
    */
   readonly tasks: Tasks;
   readonly error: string | null;
@@ -38,13 +36,13 @@ export interface ScenarioMachine {
   readonly skipped: { readonly step: number; readonly error: string } | null;
   readonly names: Names;
   /**
-   * Titles and texts, with names in place of the placeholders. Those of earlier steps never change, because the
+   * Each step's title and text, with placeholders replaced by names. Earlier steps are never updated, because the
    * audience has already read them.
    */
   readonly words: readonly { readonly title: string; readonly text: string; readonly notes: string }[];
-  /** How the lab was when the step began. Null for the first step, which prepares the lab itself. */
+  /** The lab's state when the step began. Null for the first step, which does its own setup. */
   readonly scene: Scene | null;
-  /** How the lab was when the step was completed, and who owned the topic at that time. */
+  /** The lab's state when the step was completed, and who owned the topic at that time. */
   readonly end: { readonly scene: Scene; readonly names: Names } | null;
 }
 
@@ -100,7 +98,7 @@ export function beginScenario(scenario: Scenario, moment: Moment): Played {
 }
 
 export function playScenario(before: ScenarioMachine, input: ScenarioInput, moment: Moment): Played {
-  // Right after the lab has started, the topic's owners are not known yet. So look again with each input.
+  // Right after the lab starts, the topic's owners are not known yet, so check again on each input.
   const names = before.names.first === undefined ? namesOf(before.scenario.topic, moment.state) : before.names;
   const machine = names === before.names ? before : withWords({ ...before, names });
   switch (input.kind) {
@@ -131,8 +129,8 @@ function next(machine: ScenarioMachine, moment: Moment): Played {
 
 function repeat(machine: ScenarioMachine, moment: Moment): Played {
   const { phase, scene } = machine;
-  // A step can't be repeated while an action is running. Otherwise that action's outcome would count for the repeated
-  // step.
+  // A step can't be repeated while an action is running. Otherwise that action's outcome would be attributed to the
+  // repeated step.
   if (phase === 'acting') return still(machine);
   const now = sceneOf(moment.state, machine.tasks);
   return begin(machine, scene === null || isSame(scene, now) ? [] : wayBack(scene, now), moment);
@@ -205,7 +203,7 @@ function begin(machine: ScenarioMachine, back: readonly Item[], moment: Moment):
   return enter(withWords({ ...machine, end: null, items }), 0, moment);
 }
 
-/** Replaces the placeholders in the titles and texts of this step and all later ones. */
+/** Replaces the placeholders in the title and text of this step and all later ones. */
 function withWords(machine: ScenarioMachine): ScenarioMachine {
   const { scenario, step, names } = machine;
   const words = scenario.steps.map(({ title, text, notes }, index) =>
@@ -216,7 +214,7 @@ function withWords(machine: ScenarioMachine): ScenarioMachine {
   return { ...machine, words };
 }
 
-/** Begins an item: runs an action, starts the timer of a wait, or checks an expectation. */
+/** Begins an item: runs an action, starts a wait timer, or checks an expectation. */
 function enter(machine: ScenarioMachine, index: number, moment: Moment): Played {
   const item = machine.items[index];
   const entered: ScenarioMachine = { ...machine, item: index, since: moment.now, error: null };
@@ -253,14 +251,16 @@ function fail(machine: ScenarioMachine, error: string): Played {
   return still({ ...machine, phase: 'failed', error });
 }
 
-/** The timer of a wait stops while the scenario is paused. */
+/** The wait timer stops while the scenario is paused. */
 function pause(machine: ScenarioMachine, paused: boolean, { now }: Moment): Played {
   if (paused === (machine.pausedAt !== null)) return still(machine);
   if (paused) return still({ ...machine, pausedAt: now });
   return still({ ...machine, pausedAt: null, since: machine.since + (now - (machine.pausedAt ?? now)) });
 }
 
-/** Replaces the placeholders in an action with the members' names. No key or value in it needs escaping. */
+/**
+ * Replaces the placeholders in an action with the members' names. None of the action's keys or values need escaping.
+ */
 function withNames(action: Deed, names: Names): Deed {
   const filled: Deed = JSON.parse(fillNames(JSON.stringify(action), names));
   return filled;

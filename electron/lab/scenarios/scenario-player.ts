@@ -92,8 +92,8 @@ export class ScenarioPlayer {
   }
 
   /**
-   * Ends the scenario. `heal` also ends all faults and restores what the scenario has changed. Does nothing if the
-   * scenario has already been left.
+   * Ends the scenario. `heal` also clears all faults and reverts the scenario's changes. Does nothing if the user has
+   * already left the scenario.
    */
   async leave(heal: boolean): Promise<Result<void, LabError>> {
     const { playing } = this;
@@ -103,7 +103,8 @@ export class ScenarioPlayer {
   }
 
   /**
-   * Plays the scenario to its end without a trainer, then restores the lab. The error says which step failed, and how.
+   * Plays the scenario to completion without a trainer, then restores the lab. The error says which step failed, and
+   * how.
    */
   async runUnattended(
     scenario: Scenario,
@@ -136,7 +137,7 @@ export class ScenarioPlayer {
         if (step?.state === 'failed') return finish(err(`step ${run.current + 1}, ${step.title}: ${run.error ?? ''}`));
         if (step?.state === 'fulfilled') this.give({ kind: 'next' });
       };
-      // Check the state later, so that changes made while listeners are still being notified are seen as well.
+      // Defer the state check, so that it also sees changes made while listeners are still being notified.
       const undo = this.lab.store.watch((_state, changes) => {
         if (changes.some(({ part }) => part === 'scenario')) setImmediate(look);
       });
@@ -154,7 +155,7 @@ export class ScenarioPlayer {
     this.show();
     if (action === null) return;
     void playing.deeds.perform(action).then((result) => {
-      // The scenario may have been left or replaced in the meantime.
+      // The user may have left or switched scenarios in the meantime.
       if (this.playing === playing) this.play({ kind: 'acted', error: result.ok ? null : result.error.message });
     });
   }

@@ -1,7 +1,7 @@
 /**
- * Records how the lab was when a step began, and works out how to restore this. That is needed if the step is repeated,
- * or if the trainer has broken something between two steps. The result is a list of ordinary scenario items. This
- * module has no side effects.
+ * Records the lab's state at the start of a step, and works out how to restore it. That is needed if the step is
+ * repeated, or if the trainer has broken something between two steps. The result is a list of ordinary scenario items.
+ * This module has no side effects.
  */
 import type { HostState, LinkFaultState } from '../../contract/state.ts';
 import type { Incident } from '../../contract/sample-data.ts';
@@ -19,7 +19,7 @@ export interface Scene {
   readonly splitOff: readonly string[];
   /** Tasks that the scenario has enabled or disabled, and whether they were enabled at that time. */
   readonly tasks: Tasks;
-  /** Newest alert of each event: its key, and how often it had been delivered. */
+  /** Each event's newest alert: its key, and how many times it had been delivered. */
   readonly alerts: readonly EventScene[];
 }
 
@@ -68,8 +68,8 @@ function isIncident(incident: string | null): incident is Incident {
 }
 
 /**
- * Whether somebody has broken or healed something since then. Ignores alerts and the members' views of each other,
- * because both also change on their own.
+ * Whether any fault has been injected or healed since the earlier scene (`before`). Ignores alerts and the members'
+ * views of each other, because both also change on their own.
  */
 export function isTouched(before: Scene, now: Scene): boolean {
   const touchable = ({ members, redundancy, down, links, incidents }: Scene): string =>
@@ -83,8 +83,8 @@ export function isSame(before: Scene, now: Scene): boolean {
 }
 
 /**
- * Returns the items that restore the earlier state. They first heal everything and wait until all alerts have ended.
- * Then they recreate the earlier faults, so that the same alerts occur as the first time.
+ * Returns the items that restore the earlier state. They first heal everything and wait until all alerts have cleared.
+ * Then they recreate the earlier faults, so that the same alerts fire again.
  */
 export function wayBack(scene: Scene, now: Scene): readonly (ScenarioItem | SetLinks)[] {
   const says = 'the lab to return to its state before this step';
@@ -95,7 +95,7 @@ export function wayBack(scene: Scene, now: Scene): readonly (ScenarioItem | SetL
   });
   const isHot = (event: string): boolean =>
     scene.incidents.some(({ host, kind }) => kind === 'hot' && event.endsWith(`:${host}`));
-  // An alert that was already there may never end, for example because its task was deleted.
+  // A pre-existing alert may never clear, for example because its task was deleted.
   const isNew = ({ event, key }: Scene['alerts'][number]): boolean =>
     isHot(event) || !scene.alerts.some((before) => before.key === key);
   return [
@@ -104,7 +104,7 @@ export function wayBack(scene: Scene, now: Scene): readonly (ScenarioItem | SetL
     ...scene.members.filter((name) => !now.members.includes(name)).map(() => ({ add: 'member' as const })),
     { redundancy: scene.redundancy },
     wait({ is: 'members-agree' }),
-    // Restore the tasks before waiting for alerts to end, because a disabled task never ends its alerts.
+    // Restore the tasks before waiting for alerts to clear, because a disabled task never clears its alerts.
     ...Object.entries(scene.tasks).map(([task, isEnabled]) => (isEnabled ? { enable: task } : { disable: task })),
     ...now.alerts.filter(isNew).map(({ event }) => wait({ is: 'level', event, level: 'OK' })),
     ...scene.down.map(({ name, process }) =>

@@ -1,7 +1,7 @@
 /**
- * A fake kapacitord for tests of the lab. It has the private channel, the routes that the lab calls, a simple
- * membership based on HTTP probes, and alerts on `usage_idle` with ranks and takeover. It stores its ID and keeps
- * everything else in memory. Run it as `fake-member.cjs -config FILE`.
+ * A fake kapacitord for lab tests. It has the private channel, the routes that the lab calls, simple membership based
+ * on HTTP probes, and alerts on `usage_idle` with ranks and takeover. It persists its ID and keeps everything else in
+ * memory. Run it as `fake-member.cjs -config FILE`.
  */
 import { randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -65,7 +65,7 @@ function setStatus(member: Known, status: Known['status']): void {
 }
 
 /**
- * A crashed member refuses the connection immediately. The time limit is for members that hang, and is long enough for
+ * A crashed member refuses the connection immediately. The timeout is for members that hang, and is long enough for
  * slow members.
  */
 async function call(address: string, path: string, body?: unknown): Promise<unknown> {

@@ -85,7 +85,7 @@ async function folderSize(dir: string): Promise<number> {
   const entries = await readdir(dir, { recursive: true, withFileTypes: true });
   const sizes = entries
     .filter((entry) => entry.isFile())
-    // The file may have been replaced in the meantime.
+    // A file may have been replaced since the folder was listed, so errors are ignored.
     .map((entry) =>
       stat(join(entry.parentPath, entry.name)).then(
         ({ size: bytes }) => bytes,

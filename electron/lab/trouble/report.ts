@@ -1,4 +1,4 @@
-/** The text of a report, and the removal of secrets from it. */
+/** Builds a report's text and removes secrets from it. */
 import { readFile } from 'node:fs/promises';
 import type { TroubleFacts } from '../../contract/requests.ts';
 import type { HostState } from '../../contract/state.ts';
@@ -87,7 +87,7 @@ export function secretRemover(secrets: readonly string[]): (text: string) => str
     );
 }
 
-/** The values of all secrets in these files: TOML and JSON. */
+/** Returns all secret values found in these TOML and JSON files. */
 export async function secretsIn(files: readonly string[]): Promise<readonly string[]> {
   const texts = await Promise.all(files.map((file) => readFile(file, 'utf8').catch(() => '')));
   return texts.flatMap((text) => [

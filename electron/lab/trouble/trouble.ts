@@ -1,4 +1,4 @@
-/** Collects information that helps to find the cause of a problem, and writes it as a report without secrets. */
+/** Collects diagnostic information, and writes it as a report without secrets. */
 import { readdir, stat } from 'node:fs/promises';
 import { release } from 'node:os';
 import type { TroubleFacts } from '../../contract/requests.ts';
@@ -45,7 +45,7 @@ export async function readTrouble(lab: Lab): Promise<TroubleFacts> {
   };
 }
 
-/** Errors that members logged, commands that failed, and processes that exited or started again. */
+/** Errors that members logged, commands that failed, and processes that exited or restarted. */
 async function lastEvents(lab: Lab): Promise<Event[]> {
   const { changes } = await lab.past();
   const states = new Map<string, string>();

@@ -27,7 +27,7 @@ async function listening(server: Server): Promise<number> {
   return (server.address() as AddressInfo).port;
 }
 
-/** Answers like a member with `auth-enabled`: everybody may ping, only one user may read. */
+/** Responds like a member with `auth-enabled`: anyone may ping, but only one user may read. */
 const member: RequestListener = (request, response) => {
   response.setHeader('X-Kapacitor-Version', '1.5.4');
   const login = Buffer.from((request.headers.authorization ?? '').replace('Basic ', ''), 'base64').toString();

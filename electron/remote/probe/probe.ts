@@ -1,6 +1,6 @@
 /**
- * Tries to reach a member step by step, and says at which step it fails and why: name, route, port, TLS, login,
- * Kapacitor. Sends only GET requests. Each step has its own time limit, so the result comes within ten seconds.
+ * Tries to reach a member step by step, and reports which step fails and why: name, route, port, TLS, login, Kapacitor.
+ * Sends only GET requests. Each step has its own timeout, so the probe finishes within ten seconds.
  */
 import { request } from 'node:http';
 import type { Socket } from 'node:net';
@@ -81,7 +81,7 @@ export async function probe(options: ProbeOptions): Promise<ProbeReport> {
 async function reach(ladder: Ladder, options: ProbeOptions, host: string, port: number): Promise<Socket> {
   const { detour, network } = options;
   if (detour !== null) {
-    // The other end of the tunnel looks up the name and connects. Only the overall result is visible here.
+    // The far end of the tunnel resolves the host name and connects. Only the overall result is visible here.
     const socket = await ladder.step(
       'tunnel',
       (signal) => throughDetour(detour, signal),
@@ -131,7 +131,7 @@ interface Greeting {
   readonly body: string;
 }
 
-/** The steps so far. Throws `ProbeFailure` at the first step that fails. */
+/** Runs the probe's steps and records their results. Throws `ProbeFailure` at the first step that fails. */
 class Ladder {
   private readonly done = new Map<ProbeStepName, ProbeStep>();
   private readonly limitMs: number;

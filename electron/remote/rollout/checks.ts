@@ -29,8 +29,8 @@ export function scriptOf({ kind, wanted }: Pick<Change & Step, 'kind' | 'wanted'
 }
 
 /**
- * `received` has the databases and retention policies from which the members have received points, such as
- * `telegraf.autogen`. Null if the members do not report this.
+ * The `received` argument lists the databases and retention policies that the members have received points from, such
+ * as `telegraf.autogen`. It is null if the members don't report them.
  */
 export function databaseChecks(
   { wanted }: Pick<Step, 'wanted'>,
@@ -59,12 +59,12 @@ const statistics = z.object({
   kapacitor: z.record(z.string(), z.object({ name: z.string(), tags: z.record(z.string(), z.string()) })),
 });
 
-/** Reads the answer of `/debug/vars`. Null if it has an unexpected format. */
+/** Parses the `/debug/vars` response. Null if it has an unexpected format. */
 export function receivedPlaces(answer: unknown): readonly string[] | null {
   const read = statistics.safeParse(answer);
   if (!read.success) return null;
   return Object.values(read.data.kapacitor).flatMap(({ name, tags }) =>
-    // Only `main` counts live data. Other task masters replay recordings.
+    // Only the `main` task master counts live data. The others replay recordings.
     name === 'ingress' && tags['task_master'] === 'main' ? [`${tags['database']}.${tags['retention_policy']}`] : [],
   );
 }

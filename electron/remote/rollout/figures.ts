@@ -1,7 +1,7 @@
-/** Measures how much a member has to do, so that a rollout can show what the changes add or save. */
+/** Measures a member's load, so that a rollout can show how much the changes increase or reduce it. */
 import type { MemberFigures } from '../../contract/connections.ts';
 
-/** What a member has counted since it started. */
+/** A member's cumulative counts since it started. */
 export interface MemberCounts {
   readonly at: number;
   readonly points: number;
@@ -9,10 +9,13 @@ export interface MemberCounts {
   readonly failingTasks: number;
 }
 
-/** With less time between two counts, a single alert would look like a flood. */
+/** Over a shorter sampling interval, a single alert would look like a flood. */
 const shortestForAlertsMs = 20_000;
 
-/** Compares two counts of the same member. The rates are null if the time is too short, or if the member restarted. */
+/**
+ * Compares two sets of counts from the same member. The rates are null if the interval is too short, or if the member
+ * restarted.
+ */
 export function figuresBetween(first: MemberCounts | null, last: MemberCounts): MemberFigures {
   const ms = first === null ? 0 : last.at - first.at;
   const rate = (key: 'points' | 'alerts', shortestMs: number, perMs: number): number | null => {

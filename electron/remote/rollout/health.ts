@@ -8,11 +8,11 @@ export interface Health {
   /** The tasks that currently report an error. */
   readonly errors: () => Promise<ReadonlySet<string>>;
   /**
-   * Describes what has gone wrong since the change in one sentence, or returns null. `errorsBefore` contains the tasks
-   * that already reported an error before the change.
+   * Returns a one-sentence description of what has gone wrong since the change, or null. `errorsBefore` contains the
+   * tasks that already reported an error before the change.
    */
   readonly problem: (errorsBefore: ReadonlySet<string>) => Promise<string | null>;
-  /** Null if the member does not answer or does not show its statistics. */
+  /** Null if the member does not respond or does not expose its statistics. */
   readonly counts: () => Promise<MemberCounts | null>;
 }
 
@@ -22,7 +22,7 @@ const topics = z.object({ topics: z.array(z.object({ collected: z.number() })) }
 const silentLimitMs = 10_000;
 const alertsPerMinute = 20;
 
-/** `now` is a wall clock in milliseconds. */
+/** `now` returns the wall-clock time in milliseconds. */
 export function healthOf(name: string, api: KapacitorApi, now: () => number): Health {
   let answeredAt = now();
   /** The total number of events in all topics at the last check, and the time of that check. */

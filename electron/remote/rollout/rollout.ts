@@ -18,7 +18,7 @@ export interface RolloutMember {
   /** The member's definitions before the change. */
   readonly before: Definitions;
   readonly health: Health;
-  /** Counted a while before the rollout, to know the member's usual load. */
+  /** Counts taken some time before the rollout, to establish the member's baseline load. */
   readonly earlier: MemberCounts | null;
 }
 
@@ -127,7 +127,7 @@ export class Rollout {
     return unchanged.ok ? null : `The rollout stopped at ${name}: ${unchanged.error}.`;
   }
 
-  /** Returns why everything must be rolled back, or null. */
+  /** Returns the reason for a full rollback, or null if none is needed. */
   private async changeMember(
     member: RolloutMember,
     own: readonly Step[],
@@ -200,8 +200,8 @@ export class Rollout {
   }
 
   /**
-   * If `areShared`, the changes that the cluster itself passes on to all members. Otherwise those that must be made on
-   * each member.
+   * If `areShared`, returns the changes that the cluster itself propagates to all members. Otherwise returns those that
+   * must be made on each member.
    */
   private changes(areShared: boolean): readonly Change[] {
     const { changes, sharesHandlers } = this.options;

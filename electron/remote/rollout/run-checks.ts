@@ -57,13 +57,13 @@ function compile(
         ),
       );
     });
-    // If the program ends before it has read everything, the callback says why.
+    // If the program exits before reading all its input, the callback reports the cause.
     child.stdin?.on('error', () => undefined);
     child.stdin?.end(JSON.stringify(given));
   });
 }
 
-/** Null if no member shows its statistics. */
+/** Null if no member exposes its statistics. */
 async function receivedBy(members: readonly RolloutMember[]): Promise<ReadonlySet<string> | null> {
   const read = await Promise.all(
     members.map(async ({ api }) => {

@@ -1,6 +1,6 @@
 /**
- * The secret service of a Linux desktop, through `secret-tool` (Debian: libsecret-tools). Secrets go in and out through
- * pipes, never through command lines.
+ * Accesses the Linux desktop's secret service through `secret-tool` (Debian: libsecret-tools). Secrets are passed
+ * through pipes, never on the command line.
  */
 import { spawn } from 'node:child_process';
 import { err, ok } from '../../../member/base/result.ts';
@@ -17,8 +17,8 @@ const limitMs = 30_000;
 /** Null if this system has no secret service. */
 export async function desktopSecrets(): Promise<SecretStore | null> {
   if (process.platform !== 'linux') return null;
-  // If only the secret is missing, the exit code is 1 and there is no error text. Anything else means that there is no
-  // secret service.
+  // If the secret simply doesn't exist, the exit code is 1 with no error output. Any other failure means that there is
+  // no secret service.
   const asked = await secretTool(['lookup', ...attributes('none')]);
   if (asked.code === null || asked.error !== '') return null;
   return {
@@ -47,7 +47,7 @@ function secretTool(words: readonly string[], input = ''): Promise<Ended> {
     tool.stderr.setEncoding('utf8').on('data', (text: string) => (error += text));
     tool.on('error', ({ message }) => resolve({ code: null, out, error: message }));
     tool.on('close', (code) => resolve({ code, out, error: error.trim() }));
-    // If the tool ended early, its exit code says why.
+    // If the tool exited early, its exit code gives the reason.
     tool.stdin.on('error', () => undefined);
     tool.stdin.end(input);
   });

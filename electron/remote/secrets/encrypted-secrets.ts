@@ -48,7 +48,7 @@ export function encryptedSecrets(file: string, cipher: Cipher): SecretStore {
   };
 }
 
-/** A missing or broken file is treated as empty. The user can type the secrets in again. */
+/** A missing or corrupt file is treated as empty. The user can re-enter the secrets. */
 async function readAll(file: string): Promise<Record<string, string>> {
   const text = await readFile(file, 'utf8').catch(() => '{}');
   try {

@@ -1,8 +1,8 @@
-/** Stores the secrets of connections. They are never written to a file in readable form. */
+/** Stores connection secrets. They are never written to a file in plain text. */
 import type { Result } from '../../../member/base/result.ts';
 
 export interface SecretStore {
-  /** `memory`: secrets are forgotten when the app ends, so the user is asked for them again. */
+  /** `memory`: secrets are lost when the app exits, so the user is asked for them again. */
   readonly kind: 'system' | 'memory';
   get(name: string): Promise<string | null>;
   /** Null deletes the secret. */

@@ -1,7 +1,7 @@
 /**
  * The program that ssh calls to ask for a password, or whether to trust an unknown host. Trusts only the host key that
- * the user has confirmed. The password comes through a named pipe, because other programs of this user can read the
- * command line and the environment of ssh for as long as the tunnel is open.
+ * the user has confirmed. The password is passed through a named pipe, because the user's other programs can read ssh's
+ * command line and environment while the tunnel is open.
  */
 import { execFile } from 'node:child_process';
 import { open, writeFile } from 'node:fs/promises';
@@ -55,7 +55,7 @@ export async function askpass(
 /** The text exists only in memory, and only while the returned handle is open. */
 async function answerPipe(file: string, text: string) {
   await promisify(execFile)('mkfifo', ['-m', '600', file]);
-  // Opened for reading too, because opening a pipe only for writing waits for a reader.
+  // Opened for reading too, because opening a pipe write-only blocks until there is a reader.
   const pipe = await open(file, 'r+');
   await pipe.write(text);
   return pipe;

@@ -41,7 +41,7 @@ describe.skipIf(!hasSshd)('a tunnel through a real sshd', () => {
     const opened = await SshTunnel.open({ ...settings, hostKey }, null, file('known'));
     expect(opened.ok).toBe(true);
     if (opened.ok) opened.value.close();
-    // From now on ssh knows the host by itself.
+    // The host is now in ssh's known hosts.
     const again = await SshTunnel.open(settings, null, file('known'));
     expect(again.ok).toBe(true);
     if (again.ok) again.value.close();
@@ -69,14 +69,14 @@ describe.skipIf(!hasSshd)('a tunnel through a real sshd', () => {
   });
 });
 
-/** The environments of all processes, as `ps` shows them to the same user. Only Linux has them in files. */
+/** The environments of all processes, as `ps` shows them to the same user. Only Linux exposes them as files. */
 function environments(): string {
   if (process.platform !== 'linux') return '';
   const read = (pid: string): string => {
     try {
       return readFileSync(`/proc/${pid}/environ`, 'utf8');
     } catch {
-      // The process has ended, or belongs to somebody else.
+      // The process has exited or belongs to another user.
       return '';
     }
   };

@@ -1,6 +1,6 @@
 /**
  * A tunnel through an SSH host, opened by the system's own ssh, so that agents, keys, jump hosts and known hosts work
- * as the user expects. Each member gets its own local entrance to the tunnel, which only this user can open.
+ * as the user expects. Each member gets its own local tunnel endpoint, which only this user can open.
  */
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
@@ -18,7 +18,9 @@ export interface Entrance {
 const openLimitMs = 15_000;
 const readyWord = 'tunnel-is-open';
 
-/** Ends ssh when this process ends for any reason. The shell notices this because its standard input closes. */
+/**
+ * Terminates ssh when this process exits for any reason. The shell detects the exit because its standard input closes.
+ */
 const leash = `exec 3<&0
 "$@" 3<&- </dev/null & ssh=$!
 { while read -r _ <&3; do :; done; kill $ssh; } 2>/dev/null & reader=$!
@@ -27,7 +29,7 @@ kill $reader 2>/dev/null
 exit $code`;
 
 export class SshTunnel {
-  /** Settles when the tunnel has ended, with the reason. */
+  /** Resolves with the reason when the tunnel closes. */
   readonly ended: Promise<SshFailure>;
   private readonly folder: string;
   private readonly target: string;
@@ -42,7 +44,7 @@ export class SshTunnel {
     this.ended = ended;
   }
 
-  /** Hosts are added to `knownHosts`, by default to the user's own file. */
+  /** Hosts are added to `knownHosts`, which defaults to the user's own file. */
   static async open(
     settings: TunnelSettings,
     password: string | null,
@@ -74,7 +76,7 @@ export class SshTunnel {
     return first === 'ready' ? ok(new SshTunnel(folder, target, ssh, ended)) : err(first);
   }
 
-  /** Returns the local entrance that leads to this host and port at the other end of the tunnel. */
+  /** Returns the local endpoint that forwards to this host and port at the far end of the tunnel. */
   async entranceTo(host: string, port: number): Promise<Result<Entrance, SshFailure>> {
     const key = `${host}:${port}`;
     const known = this.entrances.get(key) ?? this.addEntrance(host, port);

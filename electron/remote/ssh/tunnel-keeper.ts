@@ -57,7 +57,7 @@ export class TunnelKeeper {
     this.failures = 0;
     if (this.failure !== null) {
       this.failure = null;
-      // Notify later, so that the first member to ask for the tunnel already finds it.
+      // Defer the notification, so that the tunnel is available by the time the first member asks for it.
       setImmediate(this.onChange);
     }
     void opened.value.ended.then((failure) => this.closed(failure, true));

@@ -1,4 +1,4 @@
-/** A small HTTP server that answers like a member, for tests of connections. */
+/** A small HTTP server that responds like a member, for connection tests. */
 import { once } from 'node:events';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -14,8 +14,8 @@ export interface SomeMember {
 }
 
 /**
- * `others` returns the other members in its member list. If `others` is null, the server has no cluster routes, like
- * the original Kapacitor.
+ * The `others` callback supplies the rest of the member list. If it is null, the server has no cluster routes, like the
+ * original Kapacitor.
  */
 export async function someMember(id: string, others: (() => readonly SomeMember[]) | null): Promise<SomeMember> {
   const asked: string[] = [];

@@ -1,4 +1,4 @@
-/** A real sshd on loopback, with keys of its own, for tests of tunnels. Debian has it in the package openssh-server. */
+/** A real sshd on loopback, with its own keys, for tunnel tests. On Debian, it is in the openssh-server package. */
 import { execFileSync, spawn } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { connect, createServer, type AddressInfo } from 'node:net';
@@ -14,9 +14,11 @@ export const hasPasswordSshd = hasSshd && existsSync(nssWrapper);
 const passwordHash = '$5$kapacitor$irCH9whVQkEWnR4ftibiXS33KxzuuB1gylP.1v2f8N8';
 
 export interface SomeSshd {
-  /** Log in with these. The host key is not confirmed yet. */
+  /** The login settings. The host key is not confirmed yet. */
   readonly settings: TunnelSettings;
-  /** Files of this server. `locked` is a key with the passphrase `open sesame`. */
+  /**
+   * Returns the path of one of the server's files. The file named `locked` is a key with the passphrase `open sesame`.
+   */
   readonly file: (name: string) => string;
   readonly stop: () => void;
 }
@@ -72,7 +74,7 @@ export async function someSshd(login: 'key' | 'password' = 'key'): Promise<SomeS
 async function freePort(): Promise<number> {
   const server = createServer();
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-  // A server listening on TCP has an address of this type.
+  // The cast is safe, because the server is listening on TCP.
   const { port } = server.address() as AddressInfo;
   await new Promise((resolve) => server.close(resolve));
   return port;

@@ -32,7 +32,7 @@ function printer(print: (args: readonly TemplateValue[]) => string): TemplateFun
   return { parameters: [], rest: 'any', call: (args) => ok(print(args)) };
 }
 
-/** Joins the arguments of an escaping function into one string. Nil is written as in normal output. */
+/** Joins an escaping function's arguments into one string. Nil is printed the same way as in normal template output. */
 function argumentText(args: readonly TemplateValue[]): string {
   return sprint(args.map((arg) => arg ?? '<no value>'));
 }
@@ -265,7 +265,8 @@ type Method<Receiver> = readonly [
 ];
 
 /**
- * A value's method, bound to the value. Undefined if there is none with that name. `local` is the zone of `Time.Local`.
+ * Looks up a method by name and binds it to the value. Undefined if there is no such method. `local` is the time zone
+ * for `Time.Local`.
  */
 export function methodOf(value: TemplateValue, name: string, local: TimeZone): TemplateFunction | undefined {
   if (value instanceof GoTime && name === 'Local') return fixed([], () => ok(new GoTime(value.ns, local)));
@@ -288,7 +289,7 @@ const numberOf = (value: TemplateValue | undefined): number => (value instanceof
 const millisecond = 1_000_000n;
 const second = 1_000_000_000n;
 const day = 86_400n * second;
-/** Go's zero time. `Truncate` and `Round` use multiples counted from here. */
+/** Go's zero time. `Truncate` and `Round` align timestamps relative to it. */
 const zeroTimeNs = -62_135_596_800n * second;
 
 const timeMethods: Readonly<Record<string, Method<GoTime>>> = {
@@ -377,7 +378,7 @@ function addDate(time: GoTime, years: number, monthsBy: number, days: number): G
   return new GoTime(moved + BigInt(before - after) * second, zone);
 }
 
-/** The name of a struct's type in error messages, as Go writes it for a receiver. */
+/** A struct's type name for error messages, formatted like a Go method receiver. */
 export function receiverType(value: TemplateValue): string {
   return value instanceof GoStruct ? value.typeName : typeName(value);
 }

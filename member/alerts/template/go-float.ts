@@ -42,7 +42,7 @@ function scaled(value: number, scale: number): bigint {
 /** No float has more significant digits than this. Any further requested digits are zeros. */
 const mostDigits = 1100;
 
-/** Exactly `count` significant digits. */
+/** Rounds the value to exactly `count` significant digits. */
 function rounded(value: number, count: number): Decimal {
   if (count > mostDigits) {
     const { digits, exponent } = rounded(value, mostDigits);

@@ -136,7 +136,7 @@ function formatChunk(chunk: string, time: Shown): string {
   }
 }
 
-/** `-0700` and similar. UTC is `Z` if the layout allows it. */
+/** Formats a UTC offset for `-0700` and similar placeholders. UTC is written as `Z` if the layout allows it. */
 function formatOffset(chunk: string, offset: number): string {
   if (chunk.startsWith('Z') && offset === 0) return 'Z';
   const seconds = Math.abs(offset);

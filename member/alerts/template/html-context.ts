@@ -12,10 +12,10 @@ import { nodeText, type Node, type Pipe, type Tree } from './tree.ts';
 
 /** How to escape one template, if it starts in a given context. */
 export interface EscapePlan {
-  /** Text to write instead of the original, if they differ. Comments are removed, and any stray `<` is escaped. */
+  /** Replacement text for the text nodes that escaping changes. Comments are removed, and any stray `<` is escaped. */
   readonly texts: Map<Node, string>;
   readonly escapers: Map<Node, readonly EscaperName[]>;
-  /** The plan for the template that a `template` node runs. */
+  /** Maps each `template` node to the escape plan for the template it calls. */
   readonly calls: Map<Node, string>;
 }
 
@@ -38,7 +38,7 @@ export function planEscaping(
 /** Work units charged for finding the context of one node (see `spend`). */
 const nodeWork = 2_000;
 
-/** Thrown to stop planning from any depth. Caught in this file. */
+/** Thrown to abort escape planning at any recursion depth. Caught in this file. */
 class EscapeError extends Error {}
 
 interface Place {

@@ -24,9 +24,7 @@ const htmlTable: Readonly<Record<string, string>> = {
   '>': '&gt;',
 };
 
-/**
- * Details contain many quotes, so this uses fixed replacements, which are faster than calling a function for each one.
- */
+/** Alert details contain many quotes, so fixed replacement strings are faster here than a callback for each match. */
 function htmlText(value: TemplateValue): string {
   const text = textOf(value);
   if (!/[\0"&'+<>]/.test(text)) return text;
@@ -95,7 +93,9 @@ function jsValue(value: TemplateValue): string {
   return isWord ? ` ${json} ` : json;
 }
 
-/** Writes everything except letters, digits and a few harmless characters as `\uXXXX` or in its short form. */
+/**
+ * Escapes everything except letters, digits and a few harmless characters, using `\uXXXX` or a short escape sequence.
+ */
 function jsText(text: string, special: RegExp): string {
   return text
     .replace(/[\u2028\u2029]|\p{Cc}/gu, escapeControl)

@@ -126,7 +126,7 @@ function nextStep(context: Context, text: string): StepResult {
   if (bad !== null) return err(`${goQuote(bad[0])} in unquoted attr: ${goQuote(value)}`);
   if (end < text.length) {
     const length = context.delimiter === 'space' ? end : end + 1;
-    // A script element with any other type does not contain JavaScript.
+    // A script element whose type attribute is not a recognized script type does not contain JavaScript.
     const element = context.attr === 'script-type' && !isScriptType(value) ? 'none' : context.element;
     return ok({ context: { ...startContext, state: 'tag', element }, length });
   }

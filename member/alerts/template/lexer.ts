@@ -36,7 +36,7 @@ export interface Token {
   readonly text: string;
   /** Index in the template's text. */
   readonly at: number;
-  /** Starts at 1. */
+  /** The line number (1-based). */
   readonly line: number;
 }
 

@@ -25,7 +25,7 @@ export function parseTemplate(
   return ok(parser.trees);
 }
 
-/** Thrown to stop parsing from any depth. Caught in this file. */
+/** Thrown to abort parsing at any recursion depth. Caught in this file. */
 class ParseError extends Error {}
 
 type Ending = { readonly kind: 'end' | 'else'; readonly isElseIf: boolean };
@@ -299,7 +299,7 @@ class Parser {
     return { kind: 'pipe', at, isAssign, variables, commands };
   }
 
-  /** `$x :=`, `$x =` or, in a range, `$i, $x :=` at the start of a pipeline. Returns true for an assignment. */
+  /** Parses `$x :=`, `$x =` or (in a range) `$i, $x :=` at the start of a pipeline. Returns true for an assignment. */
   #declarations(context: string, variables: string[]): boolean {
     for (;;) {
       const start = this.#at;

@@ -197,10 +197,10 @@ function formatArgument(value: TemplateValue, verb: string, flags: Flags): strin
   return formatValue(value, verb, verb === 'v' && !isComposite(value) ? { ...flags, plus: false } : flags);
 }
 
-/** Prints the error text for an invalid verb. The value in it is printed with the same flags. */
+/** Formats the error text for an invalid format verb. The text includes the value, printed with the verb's flags. */
 function badVerb(value: TemplateValue, verb: string, flags: Flags): string {
   if (value === null) return `%!${verb}(<nil>)`;
-  // In this case Go ignores the value's own `String` method.
+  // When reporting an invalid format verb, Go ignores the value's own `String` method.
   const bare = value instanceof GoEnum ? value.value : value instanceof GoDuration ? value.ns : value;
   return `%!${verb}(${typeName(value)}=${formatValue(bare, 'v', flags)})`;
 }

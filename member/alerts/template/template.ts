@@ -1,6 +1,7 @@
 /**
- * Go templates: `text/template`, and `html/template` for details. Compile a template once and render it many times;
- * compiled templates are stateless. Error messages match Go's, because users see them in the API and in task errors.
+ * Go templates: `text/template`, plus `html/template` for alert details. Compile a template once and render it many
+ * times; compiled templates are stateless. Error messages match Go's, because users see them in the API and in task
+ * errors.
  */
 import { err, ok, type Result } from '../../base/result.ts';
 import { utc, type TimeZone } from '../../base/time-zone.ts';
@@ -31,14 +32,14 @@ export interface TemplateOptions {
 
 interface Compiled {
   readonly program: Program;
-  /** Why escaping is impossible. Go reports this only when the template is first rendered. */
+  /** Why the template can't be escaped. Go reports this error only when the template is first rendered. */
   readonly escapeError: string | null;
 }
 
 /** The work limit for parsing or rendering one template (see `spend`). */
 const templateWork = 100_000_000;
 
-/** Parses a template. Errors are worded as in Go, for example `template: id:1: unclosed action`. */
+/** Parses a template. Error messages match Go's, for example `template: id:1: unclosed action`. */
 export function compileTemplate(text: string, options: TemplateOptions): Result<Template, string> {
   return bounded(options.name, () => compile(text, options));
 }
@@ -53,11 +54,11 @@ function compile(text: string, options: TemplateOptions): Result<Template, strin
     program: { name: options.name, trees: trees.value, functions, escape, zone: options.zone ?? utc },
     escapeError: plans?.ok === false ? plans.error : null,
   };
-  // The brand hides the content of a compiled template from callers. Only `renderTemplate` reads it.
+  // The branded type hides a compiled template's internals from callers. Only `renderTemplate` reads them.
   return ok(compiled as unknown as Template);
 }
 
-/** Renders a compiled template with data. Errors are worded as in Go. */
+/** Renders a compiled template with data. Error messages match Go's. */
 export function renderTemplate(template: Template, data: TemplateValue): Result<string, string> {
   const { program, escapeError } = template as unknown as Compiled;
   return escapeError === null ? bounded(program.name, () => runProgram(program, data)) : err(escapeError);
@@ -68,7 +69,8 @@ export function renderTemplate(template: Template, data: TemplateValue): Result<
  */
 function bounded<T>(name: string, run: () => Result<T, string>): Result<T, string> {
   const result = boundedPart(name, run);
-  // Checks the caller's own limit, because many templates together can exceed it even if each is within its limit.
+  // Checks the caller's work limit, because many templates together can exceed it even if each stays within its own
+  // limit.
   spend(0);
   return result;
 }
@@ -84,12 +86,12 @@ function boundedPart<T>(name: string, run: () => Result<T, string>): Result<T, s
 }
 
 /**
- * The `json` function for details. It writes the value as Go's encoder does, with a trailing newline, and marks it as
- * safe inside a script.
+ * The `json` function for alert details templates. It encodes the value as Go does, with a trailing newline, and marks
+ * the result as safe inside a script.
  */
 export const detailsJson: TemplateFunction = functionOfOne((value) => new SafeText('template.JS', jsonLine(value)));
 
-/** The `json` function for httppost's body templates, as plain text. */
+/** The `json` function for httppost's body templates. It returns plain text. */
 export const bodyJson: TemplateFunction = functionOfOne(jsonLine);
 
 function jsonLine(value: TemplateValue): string {

@@ -100,7 +100,8 @@ export class Bench {
       if (first?.message.kind !== 'sync') break;
       for (const { to, token } of calls) this.step(emptySync(to, token));
     }
-    // Copies sent before the sync are not handled immediately, so the next ones need a later timestamp.
+    // Event copies sent before the sync are not handled immediately, so advance the clock to give new copies a later
+    // timestamp.
     this.nowMs += 10;
   }
 
@@ -108,9 +109,7 @@ export class Bench {
     return attempts(this.outputs);
   }
 
-  /**
-   * Responds to the ask requests in the last outputs on behalf of the other owners, reporting the events as unknown.
-   */
+  /** Responds to the last step's `ask` requests on behalf of the other owners, reporting the events as unknown. */
   knowNothing(): readonly AlertsOutput[] {
     return sends(this.outputs).flatMap(({ to, token, message }) => {
       if (message.kind !== 'ask') return [];
@@ -119,7 +118,7 @@ export class Bench {
     });
   }
 
-  /** Finishes all attempts in the last outputs. */
+  /** Completes all handler attempts that the last step started. */
   endAttempts(error: string | null = null): readonly AlertsOutput[] {
     const ended: AlertsOutput[] = [];
     for (const output of this.outputs)

@@ -1,6 +1,6 @@
 /**
- * The command-line programs' client for a member's HTTP API. Handles the address, authentication and calls, whose
- * errors include the server's own message. The commands themselves handle tables and files.
+ * The HTTP client that the command-line programs use for a member's API. It handles the address, authentication and
+ * requests. Errors include the server's own message. Tables and files are left to the commands.
  */
 import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { request as httpsRequest } from 'node:https';

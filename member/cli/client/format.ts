@@ -17,7 +17,7 @@ export function widest(heading: string, values: readonly string[]): number {
   return Math.max(...[heading, ...values].map((text) => Array.from(text).length)) + 1;
 }
 
-/** `23 Nov 26 06:41 UTC` in this process's time zone. */
+/** Formats a date like `23 Nov 26 06:41 UTC`, in this process's time zone. */
 export function localDate(rfc3339: string): string {
   const date = new Date(rfc3339);
   if (Number.isNaN(date.getTime())) return rfc3339;
@@ -29,7 +29,7 @@ export function localDate(rfc3339: string): string {
   return `${day} ${two(date.getHours())}:${two(date.getMinutes())} ${zone?.value ?? ''}`;
 }
 
-/** `23 Nov 26 06:41 UTC` in the time zone that the server sent. */
+/** Formats a date like `23 Nov 26 06:41 UTC`, in the time zone that the server sent. */
 export function sentDate(rfc3339: string): string {
   const match = /^(\d{4})-(\d{2})-(\d{2})T(\d{2}):(\d{2}):\d{2}(?:\.\d+)?(Z|[+-]\d{2}:\d{2})$/.exec(rfc3339);
   if (match === null) return rfc3339;
@@ -38,8 +38,8 @@ export function sentDate(rfc3339: string): string {
 }
 
 /**
- * `62 B`, `1.2 kB`: decimal units, with two significant digits for values under ten. A failed recording has size −1,
- * which is printed the same way as in the original.
+ * Formats a size in decimal units (`62 B`, `1.2 kB`), with two significant digits for values under ten. A failed
+ * recording has size −1, which is printed the same way as in the original.
  */
 export function decimalSize(bytes: number): string {
   if (bytes < 0) return '18 EB';
@@ -50,7 +50,7 @@ export function decimalSize(bytes: number): string {
   return `${value < 10 ? value.toFixed(1) : value.toFixed(0)} ${units[power]}`;
 }
 
-/** `["db"."rp" "db"."rp"]`. */
+/** Formats databases and retention policies as `["db"."rp" "db"."rp"]`. */
 export function dbrpList(dbrps: readonly { readonly db: string; readonly rp: string }[]): string {
   return `[${dbrps.map(({ db, rp }) => `${JSON.stringify(db)}.${JSON.stringify(rp)}`).join(' ')}]`;
 }

@@ -58,7 +58,7 @@ async function run(program: Program, args: readonly string[]): Promise<void> {
 }
 
 /**
- * In a lab's terminal, the plain address of any member is enough, because all members share the secret in
+ * In a lab's terminal, a member's URL can be given without credentials, because all members share the secret in
  * KAPACITOR_URL.
  */
 export function memberUrl(
@@ -141,7 +141,7 @@ function contextFor(connection: Connection): CommandContext {
     },
     writeFile(path, body) {
       try {
-        // Only the user may read a backup, because it contains the cluster's key.
+        // A backup contains the cluster's key, so only the file's owner may read it.
         writeFileSync(path, body, { mode: 0o600 });
       } catch (error) {
         throw failed(`cannot write ${path}: ${errorText(error)}`);

@@ -105,7 +105,7 @@ function fromFile(context: CommandContext, path: string, id: string): JsonObject
 }
 
 /**
- * `db.rp` or `"db"."rp"`. Quotes are optional on either side, and `\"` is allowed inside them. @throws Failure with
+ * Parses `db.rp` or `"db"."rp"`. Either name may be quoted, and `\"` is allowed inside quotes. @throws Failure with
  * exit code 2 if there is no dot.
  */
 export function parseDbrp(text: string): { readonly db: string; readonly rp: string } {
@@ -115,7 +115,7 @@ export function parseDbrp(text: string): { readonly db: string; readonly rp: str
   return { db: plain(match[1]), rp: plain(match[2]) };
 }
 
-/** The object at a path, or null. */
+/** Fetches the object at an API path. Returns null if there is none. */
 async function find(context: CommandContext, path: string): Promise<JsonObject | null> {
   const reply = await context.connection.call({ method: 'GET', path: `/kapacitor/v1${path}` });
   if (reply.status === 404) return null;

@@ -128,7 +128,7 @@ export class CoreWorld {
     return box;
   }
 
-  /** Starts another member on a copy of this one's data folder. */
+  /** Starts another member on a copy of the given member's data folder. */
   startCopy(original: CoreBox, name: string): CoreBox {
     const copy = new CoreBox(name, {});
     for (const [table, rows] of original.rows) copy.rows.set(table, new Map(rows));

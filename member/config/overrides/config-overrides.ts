@@ -102,7 +102,7 @@ export function withSection(
 ): Result<MemberConfig, UpdateError> {
   const elements = overriddenElements(base, overrides, name);
   if (!elements.ok) return err({ status: 400, message: elements.error });
-  // Every section keeps the shape defined by its fields.
+  // The cast is safe because every section keeps the shape defined by its fields.
   const config = { ...current, [name]: sections[name].repeats ? elements.value : elements.value[0] } as MemberConfig;
   const unfit = elementProblem(config);
   if (unfit !== null) return err({ status: 400, message: `failed validation: ${unfit}` });

@@ -28,7 +28,7 @@ export interface AlertsLinkOptions {
   readonly send: (to: MemberId, message: PeerRequest, timeoutMs: number, done: (result: CallResult) => void) => void;
   readonly onObservation: (observation: Observation) => void;
   readonly onSynced: () => void;
-  /** Returns a name for the next topic state that is set aside. */
+  /** Returns the name to use the next time topic state is set aside. */
   readonly setAsideName: () => string;
 }
 
@@ -132,7 +132,7 @@ export class AlertsLink {
       case 'synced':
         return onSynced();
       case 'set-aside':
-        // The data is already in the store (see `withSetAside`). This writes it to files.
+        // Exports the set-aside data to files. It is already in the store (see `withSetAside`).
         return store.exportSetAside();
     }
   }

@@ -38,7 +38,7 @@ export class GossipLink {
   readonly #options: GossipLinkOptions;
   readonly #queue: OutputQueue<GossipOutput>;
   readonly #replies = new Callbacks<Result<GossipReply, string>>();
-  /** Commands queued for the next instance while the previous one is leaving. */
+  /** Commands queued for the next gossip instance while the previous one is leaving the cluster. */
   #postponed: { readonly command: GossipCommand; readonly done: Reply }[] | undefined;
   #gossip: Gossip;
   #driver: CoreDriver<GossipInput, GossipOutput>;
@@ -56,7 +56,10 @@ export class GossipLink {
     driver.step({ kind: 'start' });
   }
 
-  /** After a removal, the new instance starts with the new keys, while the old one leaves with the old keys. */
+  /**
+   * After this member is removed, the new gossip instance starts with the new keys, while the old instance uses the old
+   * keys to leave the cluster.
+   */
   keysChanged(): void {
     if (this.#postponed === undefined) this.#send({ kind: 'set-keys', keys: this.#options.keys() }, () => undefined);
   }
@@ -78,7 +81,7 @@ export class GossipLink {
   restart(leaveTimeoutMs: number): void {
     if (this.#postponed !== undefined) return;
     this.#postponed = [];
-    // If there are no other members, the instance is replaced before this call returns.
+    // If there are no other members, the gossip instance is replaced before this call returns.
     this.#send({ kind: 'leave', timeoutMs: leaveTimeoutMs }, () => this.#replace());
   }
 

@@ -18,7 +18,7 @@ export interface MemberOptions {
    */
   readonly addresses: { readonly gossip: string; readonly rpc: string; readonly api: string };
   readonly roles: readonly string[];
-  /** `[alert]` */
+  /** From the `[alert]` section. */
   readonly redundancy: number;
   readonly delayPerMemberMs: Millis;
   readonly fullSyncIntervalMs: Millis;
@@ -33,11 +33,17 @@ export interface MemberOptions {
    * only while it is empty (rule D28).
    */
   readonly isReachableFromOutside: boolean;
-  /** What an outsider could gain access to by adding this member, such as "it has tasks". Null if there is nothing. */
+  /**
+   * What an outsider could gain access to by adding this member to another cluster, such as "it has tasks". Null if
+   * there is nothing.
+   */
   readonly belongings: () => string | null;
   /** Why this member may not join a cluster, such as an unreadable licence, or null (rule D5). */
   readonly clusteringRefusal: string | null;
-  /** `server.id` and `cluster.id` from an original installation. Used only if the store has no identity (rule D1). */
+  /**
+   * `server.id` and `cluster.id` from an installation of the original Kapacitor. Used only if the store has no identity
+   * (rule D1).
+   */
   readonly importedIds: { readonly memberId: MemberId; readonly clusterId: ClusterId } | null;
   readonly gossipSettings: GossipSettings;
   /** Supported protocol versions (rule D7). Default: those of this build. */
@@ -51,8 +57,8 @@ export interface MemberOptions {
   /** Called if the store has failed or the code has broken an invariant. The process must exit. */
   readonly onFatal: (reason: string) => void;
   /**
-   * Called if this member must not run on this data, because another member uses the same ID or the data is too old
-   * (rules D1, D28). The process must exit, and restarting it would not help.
+   * Called if this member must not run with its stored data, because another member uses the same ID or the data is too
+   * old (rules D1, D28). The process must exit, and restarting it would not help.
    */
   readonly onStayOut: (reason: string) => void;
 }
@@ -85,7 +91,10 @@ export interface RemovedMember {
 }
 
 export interface TopicsApi {
-  /** Shared topics and open inline ones, sorted by ID. The error is the original's message about an invalid pattern. */
+  /**
+   * Lists shared topics and open inline topics, sorted by ID. An invalid pattern returns the same error as in the
+   * original.
+   */
   list(filter: { readonly pattern: string; readonly minLevel: Level }): Result<readonly TopicSummary[], string>;
   get(topic: string): TopicSummary | undefined;
   /** Undefined for an unknown topic. */

@@ -51,8 +51,8 @@ export interface GossipNetworkPort {
   readonly advertise: { readonly host: string; readonly port: number };
   readonly bindPort: number;
   /**
-   * Passes everything that arrives from now on to `receive`. Call this again for a new gossip instance (after a
-   * removal). The old instance's streams are then closed, and nothing more from them is delivered.
+   * Passes all subsequent network input to the `receive` callback. Call this again for a new gossip instance (after a
+   * removal). The old instance's streams are then closed and deliver no more data.
    */
   attach(receive: (input: GossipNetworkInput) => void): void;
   perform(output: GossipNetworkOutput): void;

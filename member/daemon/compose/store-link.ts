@@ -24,7 +24,7 @@ export class StoreLink {
     return this.#store.rows(table);
   }
 
-  /** Added to the next synced batch. */
+  /** Queues set-aside data to be written with the next synced batch. */
   setAside(name: string, content: JsonValue): void {
     this.#asideWrites.push({ table: 'set-aside', key: name, value: content });
   }

@@ -1,5 +1,6 @@
 /**
- * Hosts for tests: network namespaces on one bridge, each with its own names for the others. Only root can create them.
+ * Simulated hosts for tests: network namespaces on one bridge, each with its own host name resolution. Creating them
+ * requires root.
  */
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';

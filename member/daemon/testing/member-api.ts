@@ -23,7 +23,7 @@ export class MemberApi {
     return { status: response.status, text: await response.text() };
   }
 
-  /** `T` is what the test expects. It is not checked. */
+  /** `T` is the response type that the test expects. It is not checked at runtime. */
   async get<T extends object = JsonObject>(path: string): Promise<T> {
     return JSON.parse(await this.#granted('GET', path)) as T;
   }
@@ -75,7 +75,7 @@ export class MemberApi {
     await this.#granted('POST', `/write?${query}`, lines, 204);
   }
 
-  /** Without a `wanted` status, any success is accepted. */
+  /** If no expected status is passed in `wanted`, any success status is accepted. */
   async #granted(method: string, path: string, body?: object | string, wanted?: number): Promise<string> {
     const { status, text } = await this.ask(method, path, body);
     const isGranted = wanted === undefined ? status >= 200 && status < 300 : status === wanted;

@@ -13,13 +13,13 @@ import { until } from '../../shell/testing/until.ts';
 export interface Sample {
   readonly name: string;
   readonly script: string;
-  /** Line protocol. */
+  /** The input points, in line protocol. */
   readonly data: string;
   /** The alert topic. Null if there are no alerts. */
   readonly topic: string | null;
   /** The bodies of the posted events, in order. */
   readonly expectedAlerts: readonly AlertBody[];
-  /** Line protocol, or null. */
+  /** The expected output points in line protocol, or null. */
   readonly expectedPoints: string | null;
 }
 
@@ -90,7 +90,7 @@ function portions(data: string): readonly { readonly afterMs: number; readonly l
   return [...groups].map(([time, lines]) => ({ afterMs: Number(BigInt(time) - BigInt(first)) / 1e6, lines }));
 }
 
-/** Replays the batch queries over the data's time range. Returns what ends up in InfluxDB, as lines. */
+/** Replays the batch queries over the data's time range. Returns what ends up in InfluxDB, as line protocol. */
 export async function playBatch(api: MemberApi, sample: Sample, influxd: InfluxdProcess): Promise<string> {
   const { name, script, data } = sample;
   await influxd.query('CREATE DATABASE telegraf');

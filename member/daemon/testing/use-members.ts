@@ -19,9 +19,9 @@ export interface Members {
     args?: readonly string[],
     environment?: Readonly<Record<string, string>>,
   ): Promise<MemberProcess>;
-  /** A member in a new folder. */
+  /** Starts a member in a new folder. */
   startNew(extra?: string): Promise<NewMember>;
-  /** Runs one of the commands that exit on their own. */
+  /** Runs a kapacitord command that exits on its own. */
   run(...args: readonly string[]): Ended;
 }
 
@@ -39,7 +39,7 @@ interface Ended {
 
 /** Call this once at the top of the file. */
 export function useMembers(): Members {
-  // Processes are slow on a busy machine, so the timeout is high enough that only a hang reaches it.
+  // Processes are slow on a busy machine, so the timeout is long enough that only a hung test exceeds it.
   vi.setConfig({ testTimeout: 60_000, hookTimeout: 60_000 });
   let program = '';
   const open = new Map<MemberFolder, MemberProcess[]>();

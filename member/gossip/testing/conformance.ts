@@ -1,4 +1,4 @@
-/** The format of `testdata/vectors.json`, which was created with the real library. */
+/** The format of `testdata/vectors.json`, which was generated with the real memberlist library. */
 
 export interface ByteString {
   readonly bytes?: string;

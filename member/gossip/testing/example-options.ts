@@ -3,7 +3,7 @@ import type { GossipOptions } from '../options.ts';
 import { lanSettings } from '../settings.ts';
 import { nilBytes } from '../wire/bytes.ts';
 
-/** A member `me` at 127.0.0.1:7946 with LAN settings, as the merge vectors expect. */
+/** Options for a member named `me` at 127.0.0.1:7946 with LAN settings, as the merge test vectors expect. */
 export function exampleOptions(changes: Partial<GossipOptions> = {}): GossipOptions {
   return {
     name: 'me',

@@ -164,7 +164,7 @@ describe('round trips', () => {
 });
 
 describe('readers with invalid input', () => {
-  /** Valid messages with a few changed bytes get further through the readers than random data. */
+  /** Valid messages with a few corrupted bytes exercise more of the parsing code than random data does. */
   const damaged = fc
     .tuple(packetMessage, fc.array(fc.tuple(fc.nat(), fc.nat(255)), { maxLength: 4 }))
     .map(([message, changes]) => {

@@ -1,4 +1,4 @@
-/** The compress message. It contains another message of the same kind (packet or stream), compressed with LZW. */
+/** The `compress` message type. It wraps another message of the same kind (packet or stream), compressed with LZW. */
 import { err, type Result } from '../../base/result.ts';
 import { nilBytes, ByteSink } from './bytes.ts';
 import { lzwCompress, lzwDecompress, type PlainBudget } from './lzw.ts';

@@ -12,7 +12,7 @@ const nonceBytes = 12;
 const tagBytes = 16;
 const blockBytes = 16;
 
-/** Version 0 pads the data to whole blocks. Members that use protocol version 1 need this. */
+/** Encryption version 0 pads the data to whole blocks, as required by members that use protocol version 1. */
 export type EncryptionVersion = 0 | 1;
 
 export interface Encryption {

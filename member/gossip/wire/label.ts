@@ -1,6 +1,6 @@
 /**
- * A label in front of each message separates clusters that share a network. Older versions of the library do not
- * support labels.
+ * A label prefixed to each message separates clusters that share a network. Older versions of memberlist do not support
+ * labels.
  */
 import { err, ok, type Result } from '../../base/result.ts';
 import { concatBytes, equalBytes } from './bytes.ts';

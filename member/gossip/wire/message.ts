@@ -4,8 +4,8 @@
  */
 
 /**
- * Where to send the response. The values are zero or empty if a very old member omits them. The response then goes to
- * the packet's source address.
+ * Where to send the response. The values are zero or empty if a member running a very old version omits them. The
+ * response then goes to the packet's source address.
  */
 export interface MessageSource {
   readonly sourceAddress: Uint8Array;
@@ -47,7 +47,7 @@ export interface Alive {
   readonly address: Uint8Array;
   readonly port: number;
   readonly meta: Uint8Array;
-  /** Every known version of the library sends six bytes. Fewer must also be accepted. */
+  /** Every known version of memberlist sends six version bytes, but shorter values must also be accepted. */
   readonly versions: Uint8Array;
 }
 

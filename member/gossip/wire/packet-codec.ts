@@ -88,7 +88,7 @@ function checkCrc(bytes: Uint8Array): Result<Uint8Array, RejectReason> {
 class MessageCollector implements PacketReading {
   readonly messages: PacketMessage[] = [];
   readonly rejections: RejectReason[] = [];
-  /** Shared by all nested messages, so that a small packet can't decompress to gigabytes. */
+  /** The decompression budget is shared by all nested messages, so that a small packet can't expand to gigabytes. */
   readonly #budget = { bytes: limits.decompressedBytes };
 
   collect(bytes: Uint8Array, depth: number): void {

@@ -1,6 +1,6 @@
 /**
- * Test vectors from the real library. Each one must be decoded or rejected as expected, and re-encoding the result must
- * produce the same bytes.
+ * Test vectors from the real memberlist library. Each one must be decoded or rejected as expected, and re-encoding the
+ * result must produce the same bytes.
  */
 import { createCipheriv, createDecipheriv, createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';

@@ -65,7 +65,7 @@ export class WireMap<Values extends object> {
       if (field === undefined) reader.skip();
       else values[field.name] = field.format.read(reader);
     });
-    // Every field now has a value of its format's type.
+    // The cast is safe because every field now has a value of the type that its format defines.
     return values as Values;
   }
 

@@ -103,7 +103,10 @@ function isOid(text: string): boolean {
   return /^\.?[0-2](\.\d+)+$/.test(text);
 }
 
-/** As in the original, this is checked when a script is defined. A topic handler is checked only when it sends. */
+/**
+ * As in the original, the trap options are validated when a script is defined. A topic handler's options are validated
+ * only when it sends a trap.
+ */
 function problem(options: JsonObject): string | undefined {
   const oid = textOf(options['trap-oid']);
   if (oid === '') return 'invalid SNMP trap "": you must supply a trap Oid';

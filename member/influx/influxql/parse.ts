@@ -1,7 +1,7 @@
 /**
  * Parses the subset of InfluxQL that batch queries need: SELECT statements as in 1.5.4, without subqueries or `tz()`.
  * Has no side effects. Checking function arguments is left to the InfluxDB server that runs the query. Error messages
- * are worded as in the original.
+ * match the original's.
  */
 import { parseDuration } from './duration.ts';
 import { scanRegex, scanToken, skipBlank } from './scan.ts';
@@ -43,7 +43,7 @@ const precedence: Readonly<Record<Operator, number>> = {
   '/': 5,
 };
 const valueKinds = ['identifier', 'string', 'number', 'bool'];
-/** More than any real query needs. It prevents a stack overflow. */
+/** Limits nesting to prevent a stack overflow. No real query is nested this deeply. */
 const depthLimit = 200;
 
 class Parser {
@@ -281,7 +281,7 @@ class Parser {
     return { kind: 'reference', name, type };
   }
 
-  /** `"db"."rp".name` or `db..name`. The caller reads a pattern or `:MEASUREMENT` after the last dot. */
+  /** Parses `"db"."rp".name` or `db..name`. If a regex or `:MEASUREMENT` follows the last dot, the caller reads it. */
   private segments(): string[] {
     const start = skipBlank(this.text, this.at);
     const names = [this.identifier()];

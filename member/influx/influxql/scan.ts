@@ -1,5 +1,5 @@
 /**
- * Splits InfluxQL into tokens. Only the parser knows whether a `/` begins a pattern, so it requests patterns
+ * Splits InfluxQL into tokens. Only the parser knows whether a `/` begins a regex, so it requests regex tokens
  * explicitly.
  */
 import { isKeyword } from './keywords.ts';
@@ -79,7 +79,7 @@ function scanQuoted(text: string, start: number, kind: 'identifier' | 'string'):
 
 const escapes: Readonly<Record<string, string>> = { n: '\n', '\\': '\\', '"': '"', "'": "'" };
 
-/** A pattern between slashes. `\/` means a slash. All other escapes belong to the pattern. */
+/** Scans a regex between slashes. `\/` is a literal slash. All other escapes are kept as part of the regex. */
 export function scanRegex(text: string, start: number): Token {
   let pattern = '';
   for (let at = start + 1; at < text.length; at++) {

@@ -18,7 +18,7 @@ export type Operator = '+' | '-' | '*' | '/' | 'AND' | 'OR' | '=' | '!=' | '=~' 
 
 export interface SelectField {
   readonly expression: Expression;
-  /** Empty means none. */
+  /** Empty if there is no alias. */
   readonly alias: string;
 }
 

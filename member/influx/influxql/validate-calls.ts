@@ -1,4 +1,4 @@
-/** Checks which functions a SELECT combines, and with which arguments. Error messages are worded as in the original. */
+/** Validates the combination of functions in a SELECT, and their arguments. Error messages match the original's. */
 import { printExpression } from './print.ts';
 import type { Expression, SelectStatement } from './tree.ts';
 

@@ -8,7 +8,7 @@ export interface KnownField {
   readonly bytes: DataView | undefined;
 }
 
-/** What a parser remembers about a measurement between bodies. */
+/** What the parser caches about a measurement between request bodies. */
 export class Measurement {
   readonly name: string;
   readonly tagTable = new TagTable();
@@ -36,5 +36,5 @@ export class Measurement {
   }
 }
 
-/** Contains no control character, space, comma, equals sign, quote or backslash. */
+/** Matches a name with no control character, space, comma, equals sign, quote or backslash. */
 const plainName = /^[!#-+\--<>-[\]-~\u0080-\uffff]+$/;

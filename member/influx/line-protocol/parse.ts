@@ -35,7 +35,7 @@ export interface ParseRequest {
 
 /** When the table has more series than this, most of them are probably no longer used, so a new table replaces it. */
 const defaultSeriesLimit = 1_000_000;
-/** A corresponding limit on the table's size in bytes, because keys may be long. */
+/** The series table's size in bytes is also limited, because keys may be long. */
 const defaultSeriesBytesLimit = 400_000_000;
 /** With more fields than this, names are looked up instead of being compared one by one. */
 const comparedFields = 64;
@@ -71,7 +71,7 @@ export class LineProtocolParser {
   private errors: string[] = [];
   private errorsLength = 0;
   private readonly allowance = new Allowance();
-  /** True if a measurement has so many fields that the next body must start with a new table. */
+  /** True if a measurement has so many fields that the next request body must start with a new series table. */
   private isTooWide = false;
   /** The tag keys of the current line. The array is reused, because most lines have the same number of tags. */
   private readonly tagKeys: string[] = [];
@@ -474,7 +474,8 @@ export class LineProtocolParser {
     if (known !== undefined) return known;
     const count = measurement.fields.length;
     if (count >= maxFields) this.isTooWide = true;
-    // The limit is doubled because earlier bodies and this body may each add the maximum number of fields.
+    // The limit is doubled because the current request may add the maximum number of fields on top of the same number
+    // from earlier requests.
     if (count >= 2 * maxFields)
       throw new BodyTooCostly(`measurement '${measurement.name.slice(0, 100)}' has more than ${maxFields} fields`);
     this.allowance.take(costs.field);

@@ -1,6 +1,6 @@
 import { textOf } from '../../base/utf8.ts';
 
-/** Longer strings rarely occur twice. */
+/** Strings longer than this rarely repeat, so they are not cached. */
 const longestKept = 64;
 const places = 1024;
 

@@ -91,7 +91,7 @@ function scanKey(line: Uint8Array): Result<Key, string> {
     : ok({ end: name.value.end, starts: [] as readonly number[] });
   if (!tags.ok) return tags;
   const { end, starts } = tags.value;
-  // Checked before the tags are read, because they could exhaust memory.
+  // The key length is checked first, because parsing the tags could exhaust memory.
   if (end > maxKeyLength) return err(`max key length exceeded: ${end} > ${maxKeyLength}`);
   const pairs = starts.map((start, index) => {
     const stop = (starts[index + 1] ?? end + 1) - 1;

@@ -39,13 +39,16 @@ export class SeriesTable {
     return this.tagIdOf[entry] ?? 0;
   }
 
-  /** The entry that followed `previous` last time, if its key is at `position` with a space after it. Otherwise -1. */
+  /**
+   * Returns the entry that followed entry `previous` last time, if its key appears at offset `position` followed by a
+   * space. Otherwise returns -1.
+   */
   guess(previous: number, buffer: Uint8Array, view: DataView, position: number): number {
     if (previous < 0) return -1;
     const entry = this.followers[previous] ?? 0;
     const start = this.starts[entry] ?? 0;
     const length = (this.starts[entry + 1] ?? 0) - start;
-    // The space is inside the buffer, so the bytes before it are too.
+    // If the trailing space is within the buffer's bounds, so are the key bytes before it.
     return buffer[position + length] === space && areSame(this.view, start, view, position, length) ? entry : -1;
   }
 

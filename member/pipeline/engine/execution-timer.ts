@@ -20,7 +20,7 @@ export class ExecutionTimer {
     this.interval = Math.max(1, interval);
   }
 
-  /** Whether to time the next execution, with `begin` and `end`. */
+  /** Whether the next execution should be timed by calling `begin` and `end`. */
   isDue(): boolean {
     if (this.isTiming) return true;
     if (--this.countdown > 0) return false;

@@ -14,7 +14,8 @@ import type { RowField, Rows } from './rows.ts';
 /** The results of a list of expressions for some rows of a block. */
 export interface Evaluated {
   /**
-   * The rows for which every expression succeeded, in order. Stored in `into` if provided, otherwise in a new array.
+   * The rows for which every expression succeeded, in order. Stored in the `into` array if provided, otherwise in a new
+   * array.
    */
   readonly selected: Int32Array;
   count: number;
@@ -81,8 +82,8 @@ export class Expressions {
   }
 
   /**
-   * Calls `done` once, or several times in row order if a name resolves differently in different rows. `into` must have
-   * room for `count` rows. Without `into`, each call to `done` gets a new array.
+   * Calls `done` once, or several times in row order if a name resolves differently in different rows. The `into` array
+   * must have room for `count` rows. If it is omitted, each call to `done` gets a new array.
    */
   evaluate(
     rows: Rows,
@@ -159,7 +160,7 @@ export class Expressions {
       columns[i] = column;
       if (column === result || column.type === 'missing' || name === 'time') continue;
       setField(references, name, column);
-      // As in 1.5.4, the point's own value replaces the result.
+      // As in 1.5.4, the point's own value replaces an earlier result with the same name.
       if (place >= 0) results[place] = { name, column };
     }
   }

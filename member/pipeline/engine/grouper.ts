@@ -100,8 +100,8 @@ export class Grouper {
   }
 
   /**
-   * Usually returns the same space as for the previous point. Tag sets in one table share their `keys` array, so it is
-   * enough to compare references.
+   * Usually returns the same `GroupSpace` as for the previous point. Tag sets in one table share their `keys` array, so
+   * it is enough to compare references.
    */
   private spaceFor(name: string, keys: readonly string[]): GroupSpace {
     const { grouping, space } = this;

@@ -50,7 +50,8 @@ export class Group {
 }
 
 /**
- * The groups for one list of dimensions. If points are also grouped by measurement, each measurement has its own space.
+ * The groups for one list of dimensions. If points are also grouped by measurement, each measurement has its own
+ * `GroupSpace`.
  */
 export class GroupSpace {
   readonly dimensions: Dimensions;
@@ -77,10 +78,12 @@ export class GroupTable {
   readonly none: Group;
   private readonly groups: Group[] = [];
   private readonly spaces = new Map<string, GroupSpace>();
-  /** The space of the last batch that was not grouped by measurement, and the keys of that batch's tags. */
+  /** Caches the `GroupSpace` and tag keys of the last batch that was not grouped by measurement. */
   private batchSpace: GroupSpace | undefined;
   private batchKeys: readonly string[] = [];
-  /** Caches the last arguments to `of` and the resulting space. Consecutive points usually need the same space. */
+  /**
+   * Caches the last arguments to `of()` and the resulting `GroupSpace`. Consecutive points usually need the same one.
+   */
   private lastName = '';
   private lastDimensions: Dimensions | undefined;
   private lastSpace: GroupSpace | undefined;

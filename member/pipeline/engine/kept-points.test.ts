@@ -33,7 +33,7 @@ test('rehoused points are unchanged and use fewer blocks', () => {
   const before = points.map(shown);
   rehouse(points);
   expect(points.map(shown)).toEqual(before);
-  // The string, the other measurement and the number after it each begin a new block.
+  // A new block starts at the string value, at the point from another measurement, and at the numeric value after that.
   expect(new Set(points.map(({ rows }) => rows)).size).toBe(4);
   rehouse(points);
   expect(points.map(shown)).toEqual(before);

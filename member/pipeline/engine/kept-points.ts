@@ -12,7 +12,9 @@ export interface KeptPoint {
   row: number;
 }
 
-/** Kept points are copied when the number of new rows exceeds this plus four times the number of kept points. */
+/**
+ * Kept points are copied once the number of new rows exceeds four times the number of kept points, plus this margin.
+ */
 const spareRows = 262_144;
 
 export class RehousingTurn {

@@ -33,7 +33,7 @@ export class LambdaInput {
     return columns;
   }
 
-  /** Resolves one name. Falls back to `result`, if there is one, when the name is neither a field nor a tag. */
+  /** Resolves one name. If the name is neither a field nor a tag, falls back to the `result` argument, if given. */
   column(
     name: string,
     rows: Rows,

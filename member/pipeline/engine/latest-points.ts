@@ -50,7 +50,10 @@ export class LatestPoints {
     this.places[group] = place;
   }
 
-  /** The bank for points with the same fields as these rows. The most recently used bank comes first. */
+  /**
+   * Returns the `Bank` that stores points with the same fields as these rows. The most recently used one is checked
+   * first.
+   */
   private bankFor(rows: Rows): Bank {
     const [latest] = this.banks;
     if (latest?.takes(rows) === true) return latest;

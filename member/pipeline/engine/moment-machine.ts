@@ -11,7 +11,7 @@ import { RowOutput } from './row-output.ts';
 import type { Rows } from './rows.ts';
 import { TimeGrid } from './times.ts';
 
-/** The latest points of a group. */
+/** A group's latest points, which share one timestamp. */
 export interface Moment {
   readonly name: string;
   readonly group: Group;

@@ -30,13 +30,16 @@ export class Predicate {
     this.run = { now: 0, groups: undefined, states: program.createStates(), onError: ignoreError };
   }
 
-  /** The error is worded as in the original, without its prefix. */
+  /** On failure, returns the original's error message without its prefix. */
   static compile(expression: Node, world: LambdaWorld): Result<Predicate, string> {
     const program = LambdaProgram.compile(expression, lambdaOptions(world));
     return program.ok ? ok(new Predicate(program.value, world.clock)) : err(program.error);
   }
 
-  /** Writes the rows for which the condition is true to `into`, which may be `selected`. Returns how many there are. */
+  /**
+   * Writes the matching rows to the `into` array, which may be the same array as `selected`. Returns the number of
+   * matches.
+   */
   filter(rows: Rows, selected: Int32Array, count: number, into: Int32Array, onError: OnError): number {
     this.prepare(rows, onError);
     return this.filterPart(rows, selected, count, into);

@@ -4,7 +4,7 @@ import type { FieldSource } from './row-output.ts';
 import { isPresent } from './rows.ts';
 import type { RowsBuilder } from './rows-builder.ts';
 
-/** The value for each field of a missing point. */
+/** The fill value used for every field of a missing point. */
 export interface Filler {
   readonly type: ValueType;
   readonly value: Cell;
@@ -50,7 +50,7 @@ export class PrefixedNames {
 export class PrefixedFields implements FieldSource {
   /** One for each prefix. Undefined if the point is missing. */
   readonly points: (KeptPoint | undefined)[];
-  /** A missing point is treated as if it had this point's fields. */
+  /** The reference point that determines which fields a missing point gets. */
   like: KeptPoint | undefined;
   private readonly names: readonly PrefixedNames[];
   private readonly filler: Filler | undefined;

@@ -50,7 +50,7 @@ export class Retagger {
     return { ...rows, tagTable: this.groups.tags, tagIds, groups };
   }
 
-  /** Returns the set in the run's table that has the tags from `old`, minus the named ones. */
+  /** Returns the tag set `old` without the named tags, as a set in the run's tag table. */
   without(old: TagSet, names: ReadonlySet<string>): TagSet {
     const keys = old.keys.filter((key) => !names.has(key)).sort(byteOrder);
     return this.groups.tags.intern(

@@ -39,7 +39,10 @@ export class FieldList implements FieldSource {
   }
 }
 
-/** Puts the points that a node creates into blocks. A new block begins when the name or a type changes. */
+/**
+ * Collects the points that a node creates into blocks. A new block begins when the measurement name or a field's type
+ * changes.
+ */
 export class RowOutput extends RowsCollector {
   private readonly tagTable: TagTable;
 
@@ -48,7 +51,10 @@ export class RowOutput extends RowsCollector {
     this.tagTable = tagTable;
   }
 
-  /** Writes the fields to a block and returns that block. Call its `addRow` immediately with the rest of the point. */
+  /**
+   * Writes the fields to a block and returns that block. The caller must immediately call the block's `addRow` to
+   * complete the point.
+   */
   rowWith(name: string, fields: FieldSource, database = '', retentionPolicy = ''): RowsBuilder {
     const open = this.builder;
     const isLike = open?.name === name && open.database === database && open.retentionPolicy === retentionPolicy;

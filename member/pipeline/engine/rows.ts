@@ -26,7 +26,7 @@ export interface RowSelection {
 let ascending = new Int32Array(8192).map((_, index) => index);
 let zeros = new Uint32Array(8192);
 
-/** 0, 1, 2, … up to at least `length`, to select all rows. Must not be changed. */
+/** Returns the indexes 0, 1, 2, … up to at least `length`, for selecting all rows. The array must not be modified. */
 export function allRows(length: number): Int32Array {
   if (ascending.length < length) ascending = new Int32Array(2 * length).map((_, index) => index);
   return ascending;

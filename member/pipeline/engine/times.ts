@@ -62,8 +62,8 @@ export function isBefore(seconds: number, nanos: number, otherSeconds: number, o
 const nanosPerSecond = 1_000_000_000;
 
 /**
- * Where the multiples of a unit fall: at every nanosecond, several times per second, only at some whole seconds, or
- * anywhere else.
+ * Classifies a time unit by where its multiples fall: on every nanosecond, several times per second, only on whole
+ * seconds, or none of these.
  */
 type GridKind = 'all' | 'within seconds' | 'of seconds' | 'other';
 
@@ -77,7 +77,7 @@ export class TimeGrid {
   nanos = 0;
   private readonly unitNs: bigint;
   private readonly kind: GridKind;
-  /** In seconds if `kind` is `of seconds`, otherwise in nanoseconds. */
+  /** The unit is in seconds when `kind` has the value `of seconds`, and in nanoseconds otherwise. */
   private readonly unit: number;
 
   constructor(unitNs: bigint) {
@@ -132,7 +132,7 @@ export class TimeGrid {
     this.set(twice < this.unit ? seconds - rest : seconds + this.unit - rest, 0);
   }
 
-  /** Seconds since the previous multiple. */
+  /** Seconds since the previous multiple of the unit. */
   private restOf(seconds: number): number {
     const rest = (seconds + secondsToEpoch) % this.unit;
     return rest < 0 ? rest + this.unit : rest;

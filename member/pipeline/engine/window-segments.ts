@@ -61,7 +61,7 @@ export class WindowSegments {
     return index;
   }
 
-  /** Returns a combined block that accepts rows like these and has room for at least `count`. */
+  /** Returns a combined block that is compatible with these rows and has room for at least `count` more. */
   gather(rows: Rows, count: number): Gathering {
     const known = this.gathering.get(rows.name);
     if (known?.builder.takes(rows) === true && known.builder.length + count <= gatheredLimit) return known;

@@ -16,7 +16,7 @@ const none = -1;
 
 /** Blocks with fewer selected rows than this are combined. */
 const smallBlock = 64;
-/** How many unused rows may stay in memory, on top of four times the number of used rows. */
+/** The number of unused rows in memory is limited to four times the number of used rows, plus this margin. */
 const spareRows = 65_536;
 
 export class WindowStore {

@@ -10,13 +10,13 @@ import type {
 } from '../../tick/evaluate/describe.ts';
 import type { EdgeType, Graph, PipelineNode } from './node.ts';
 
-/** What a node's file adds to the scripting language. */
+/** What a node's source file adds to TICKscript. */
 export interface NodeModule {
-  /** For editors: what each of its methods does. */
+  /** Editor help for each of the module's methods. */
   readonly help: HelpTable;
-  /** `|name(…)` on any node that can have children. */
+  /** Methods called as `|name(…)`, available on any node that can have children. */
   readonly chainMethods?: Readonly<Record<string, MethodDefinition<PipelineNode>>>;
-  /** `|name(…)` on every node. */
+  /** Methods called as `|name(…)`, available on every node. */
   readonly nodeMethods?: Readonly<Record<string, MethodDefinition<PipelineNode>>>;
 }
 
@@ -53,7 +53,7 @@ export function nodeDefinition<Node extends ScriptObject>(
   return { isNode: true, embeds: [chainNode], help: {}, properties: {}, chainMethods: {}, ...given };
 }
 
-/** The module for a single method, `|name(…)`, on any node that can have children. */
+/** Creates a module that adds a single method, `|name(…)`, to every node that can have children. */
 export function chainMethod(name: string, definition: MethodDefinition<PipelineNode>, help: Help): NodeModule {
   return { help: { [name]: help }, chainMethods: { [name]: definition } };
 }
@@ -66,7 +66,7 @@ export function adding<const A extends readonly ArgType[]>(
   return method(types, (parent: PipelineNode, args) => parent.link(new Node(parent.graph, parent.provides, ...args)));
 }
 
-/** Like `adding`, but for any number of arguments of the same type. */
+/** Like `adding()`, but accepts any number of arguments of the same type. */
 export function addingAll<T extends ArgType>(
   Node: new (graph: Graph, edge: EdgeType, args: readonly ArgValues[T][]) => PipelineNode,
   type: T,

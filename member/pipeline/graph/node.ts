@@ -8,7 +8,7 @@ export type EdgeType = 'none' | 'stream' | 'batch';
 
 /** Shared by the nodes of one script. */
 export interface Graph {
-  /** The graph's roots: the script's source, then one for every `stats`. */
+  /** The graph's roots: the script's source node, then one for each `stats` node. */
   readonly sources: PipelineNode[];
   nextId: number;
   readonly deadman: DeadmanSettings;
@@ -49,7 +49,7 @@ export abstract class PipelineNode implements ScriptObject {
     this.graph.sources.push(this);
   }
 
-  /** If the properties are invalid, returns an error worded as in the original. */
+  /** Returns the original's error message if the properties are invalid. */
   validate(): string | undefined {
     return undefined;
   }

@@ -13,7 +13,7 @@ import { boolValue, durationValue, intValue, nilValue, stringValue } from './scr
 
 type Keeps<Key extends string, Value> = ScriptObject & Record<Key, Value>;
 
-/** `shown` converts the field for scripts that read it. */
+/** The `shown` callback converts the field's value when a script reads it. */
 function ownField<Key extends string, Value>(
   type: ArgType,
   key: Key,

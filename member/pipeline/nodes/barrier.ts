@@ -64,7 +64,7 @@ class BarrierMachine extends Machine {
   private readonly isIdle: boolean;
   private readonly intervalMs: Millis;
   private readonly progress = new GroupStates<Progress>();
-  /** No group's deadline is earlier than this. */
+  /** A lower bound on the deadlines of all groups. */
   private earliestDeadline = never;
 
   constructor(context: MachineContext, node: BarrierNode) {

@@ -83,7 +83,7 @@ class CombineMachine extends MomentMachine {
   private readonly node: CombineNode;
   private readonly predicates: readonly Predicate[];
   private readonly fields: PrefixedFields;
-  /** For each expression, the prefixed names of the tags that are not dimensions. */
+  /** For each expression, the prefixed names of the non-dimension tags. */
   private readonly tagNames: readonly PrefixedNames[];
 
   constructor(context: MachineContext, node: CombineNode, predicates: readonly Predicate[]) {

@@ -29,7 +29,7 @@ export function addDeadman(
   return alert;
 }
 
-/** `"emitted" <= threshold AND …` */
+/** Builds the alert condition: `"emitted" <= threshold AND …` */
 function condition(threshold: number, more: readonly LambdaNode[]): Node {
   let all = binary(
     '<=',

@@ -100,7 +100,10 @@ class DefaultMachine extends Machine {
     return { fields_defaulted: this.fieldsDefaulted, tags_defaulted: this.tagsDefaulted };
   }
 
-  /** Returns several parts if a default's type differs from the field's type in other rows. */
+  /**
+   * Applies the defaults. Splits the rows into several parts if a default's type differs from the field's type in other
+   * rows.
+   */
   private withDefaults(part: RowSelection, isStream: boolean): readonly RowSelection[] {
     if (part.count > 1 && this.fields.some((field) => needsParts(part, field))) {
       const parts: RowSelection[] = [];

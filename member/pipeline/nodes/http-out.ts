@@ -41,7 +41,7 @@ class HttpOutNode extends PipelineNode {
 
 export class HttpOutMachine extends GroupMachine {
   readonly endpoint: string;
-  /** Used for streams. */
+  /** Each group's latest point. Used when the input is a stream. */
   private readonly points = new LatestPoints();
   /** The latest batch, by group number. */
   private readonly batches: (Batch | undefined)[] = [];
@@ -90,7 +90,7 @@ export class HttpOutMachine extends GroupMachine {
   }
 
   protected override forget(group: Group): void {
-    // Only groups that have arrived are deleted, so the array already has this entry.
+    // A group is deleted only after the node has seen it, so the array already has this entry.
     this.places[group.number] = 0;
     this.points.delete(group.number);
     if (group.number < this.batches.length) this.batches[group.number] = undefined;
@@ -112,7 +112,7 @@ export class HttpOutMachine extends GroupMachine {
 
 interface LastRows {
   /**
-   * The index of each group's last row, by group number. -1 for groups without a row. The reader must reset the entries
+   * The index of each group's last row, by group number. -1 for groups without a row. The caller must reset the entries
    * to -1.
    */
   readonly rows: Int32Array;

@@ -94,7 +94,7 @@ class HttpPostMachine extends Machine {
   private readonly target: HttpRequest['target'];
   private readonly template: RowTemplate | undefined;
   private readonly seen = new SeenGroups();
-  /** Items that have not been posted yet. If `isPosting`, the first of them is being posted. */
+  /** Items that have not been posted yet. While `isPosting` is true, the request for the first item is in flight. */
   private readonly waiting = new Queue<Waiting>();
   private isPosting = false;
   private isClosed = false;
@@ -143,7 +143,7 @@ class HttpPostMachine extends Machine {
     return this.waiting.length;
   }
 
-  /** Items that are still waiting are posted but no longer passed on. */
+  /** After the node closes, queued items are still posted, but are no longer passed downstream. */
   override close(): void {
     this.isClosed = true;
   }

@@ -40,7 +40,7 @@ export class StatsNode extends PipelineNode {
     this.intervalNs = intervalNs;
   }
 
-  /** Points are counted on the edges to a node's children. If the node has no children, this adds one. */
+  /** Points are counted on the edges to a node's children. If the node has no children, a child is added. */
   static addTo(node: PipelineNode, intervalNs: bigint): StatsNode {
     const stats = new StatsNode(node.graph, node, intervalNs);
     stats.addAsSource();

@@ -76,7 +76,7 @@ class UnionMachine extends Machine {
     this.push(source, { kind: 'barrier', barrier });
   }
 
-  /** 1.5.4 does not forward group deletions here either. */
+  /** Group deletions are not forwarded, as in 1.5.4. */
   override onDeleteGroup(): void {}
 
   /** Passes on everything that is still waiting. */

@@ -21,7 +21,7 @@ interface TimeWindow {
 }
 
 const secondsToYear1 = 62_135_596_800;
-/** Multiples are counted from year 1. */
+/** Rounds a time down to a multiple of the unit, counting from year 1. */
 const truncate = (time: number, unit: number): number => {
   const sinceYear1 = BigInt(time) + BigInt(secondsToYear1) * 1000n;
   return Number(sinceYear1 - (sinceYear1 % BigInt(unit)) - BigInt(secondsToYear1) * 1000n);

@@ -59,7 +59,7 @@ class WindowNode extends PipelineNode {
     if (this.periodNs !== 0n) return 'cannot specify both period and periodCount';
     if (this.isAligned) return 'can only align windows based off time, not count';
     if (this.everyCount <= 0n) return 'everyCount must be greater than zero';
-    // With such values, the original crashes when the first point arrives.
+    // The original accepts out-of-range counts and then crashes when the first point arrives.
     if (this.periodCount < 0n || this.periodCount > longestPeriod)
       return `periodCount must be from 1 to ${longestPeriod}, got ${this.periodCount}`;
     return undefined;
@@ -104,7 +104,7 @@ abstract class WindowMachine extends GroupMachine {
     this.forgetWindow(number);
   }
 
-  /** Makes room for groups with numbers below `groups`. */
+  /** Allocates space for all group numbers less than the `groups` argument. */
   protected abstract reserve(groups: number): void;
   protected abstract forgetWindow(group: number): void;
   protected abstract onPoint(group: number, rows: Rows, row: number, segment: number, segmentRow: number): void;

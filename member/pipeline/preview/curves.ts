@@ -17,7 +17,7 @@ interface Line {
 
 interface Curve {
   readonly of: WatchedField;
-  /** Keyed by the tags as text. */
+  /** Keyed by the string form of the tags. */
   readonly lines: Map<string, Line>;
 }
 

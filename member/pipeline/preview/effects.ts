@@ -1,6 +1,6 @@
 /**
- * Records what nodes would send or change, without doing it. Every request succeeds, and its response arrives after the
- * call.
+ * Records what nodes would send or change, without any real side effects. Every request succeeds, and its response
+ * arrives after the call.
  */
 import { ok } from '../../base/result.ts';
 import type { WriteBody } from '../../influx/block.ts';
@@ -64,7 +64,7 @@ export function effectPorts({ node, watcher, later, isFunction }: EffectOptions)
     },
     // A preview reads no files, so every field and tag gets its default.
     sideload: { open: () => ok({ files: () => noFiles, close: () => {} }) },
-    // Each resource has one instance, and every request succeeds.
+    // Each resource has one replica, and every request succeeds.
     autoscale: {
       cluster: (system, id) =>
         ok({

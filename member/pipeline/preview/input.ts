@@ -38,7 +38,10 @@ export interface PreviewInput {
   readonly writes?: readonly PreviewWrite[];
   /** For a batch task: InfluxDB's responses, keyed by the name of the `query` node (`query1`). */
   readonly answers?: Readonly<Record<string, readonly PreviewAnswer[]>>;
-  /** For a batch task, instead of `answers`: the recorded batches of each query, one per line of JSON. */
+  /**
+   * For a batch task, an alternative to the `answers` property: the recorded batches of each query, one per line of
+   * JSON.
+   */
   readonly recorded?: readonly string[];
   readonly limits?: Partial<PreviewLimits>;
 }

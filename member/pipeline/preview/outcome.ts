@@ -12,7 +12,7 @@ export interface PreviewRefusal {
   readonly kind: 'refused';
   /** `script`: the script is invalid or can't start. `data`: the sample can't be read. */
   readonly of: 'script' | 'data';
-  /** The same text as in the API's response. */
+  /** The same error message that the API would return. */
   readonly message: string;
   /** Line in the script, starting at 1. 0 if the error has no position. */
   readonly line: number;
@@ -24,7 +24,7 @@ export interface PreviewShown {
   readonly type: TaskType;
   /** Graphviz text with the number of points on each edge. */
   readonly dot: string;
-  /** In graph order. */
+  /** The results for each node, in graph order. */
   readonly nodes: readonly PreviewNode[];
   readonly alerts: readonly PreviewAlert[];
   readonly cutAlerts: number;
@@ -128,13 +128,13 @@ export type PreviewEffect =
       readonly system: 'kubernetes' | 'swarm' | 'ec2';
       /** The configured `id`. Empty for the default cluster. */
       readonly cluster: string;
-      /** For Kubernetes, otherwise empty. */
+      /** The Kubernetes namespace. Empty for other systems. */
       readonly namespace: string;
       readonly resourceKind: string;
       readonly name: string;
       readonly replicas: number;
     }
-  /** Points sent to a user-defined function. In a preview, functions return no points. */
+  /** Points sent to a UDF. In a preview, UDFs return no points. */
   | { readonly kind: 'udf'; readonly function: string; readonly points: number }
   | ({ readonly kind: 'log' } & LogEntry);
 

@@ -39,7 +39,7 @@ interface ReadOptions {
   readonly place: Dbrp;
   readonly wallNs: bigint;
   readonly limits: PreviewLimits;
-  /** If true, a slice may contain points with different timestamps. */
+  /** True if the clock is frozen. A slice may then contain points with different timestamps. */
   readonly isStill: boolean;
 }
 

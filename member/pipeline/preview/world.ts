@@ -77,7 +77,7 @@ export class PreviewWorld implements RunWatch {
     };
   }
 
-  /** Sends all pending responses, including responses to requests made along the way. */
+  /** Sends all pending responses, including responses to requests that are made in the process. */
   answerAll(): void {
     for (let answer = this.answers.shift(); answer !== undefined; answer = this.answers.shift()) {
       this.options.bounds.spend(1);

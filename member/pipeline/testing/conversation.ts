@@ -24,7 +24,7 @@ import type { PipelineRun } from '../run.ts';
 import { FakeWorld } from './fake-world.ts';
 
 export interface Exchange {
-  /** `# …` lines, or nothing. */
+  /** The example's leading `# …` comment lines. Empty if there are none. */
   readonly remark: string;
   readonly command: string;
   readonly body: string;
@@ -233,7 +233,7 @@ function cellValue(value: ResultValue): unknown {
   return typeof value === 'object' && value !== null ? formatRfc3339(value.timeNs) : value;
 }
 
-/** `  cpu,host=a 00:00:10 v=1`, with the 1970 date omitted. */
+/** Formats a row like `  cpu,host=a 00:00:10 v=1`, omitting the 1970 date. */
 function rowLine(
   name: string,
   tags: Readonly<Record<string, unknown>>,

@@ -122,7 +122,7 @@ export class FakeWorld {
     this.answers.push(answer);
   }
 
-  /** Sends all pending responses, including responses to requests made along the way. */
+  /** Sends all pending responses, including responses to requests that are made in the process. */
   answerAll(): void {
     for (let answer = this.answers.shift(); answer !== undefined; answer = this.answers.shift()) answer();
   }

@@ -10,7 +10,7 @@ export interface SeriesPoint {
   readonly core: string;
   /** In milliseconds. */
   readonly time: number;
-  /** A multiple of a quarter, so that sums are exact. */
+  /** A multiple of 0.25, so that sums are exact. */
   readonly v: number;
 }
 
@@ -32,7 +32,7 @@ export function randomSeries(maxLength = 40, gapMs: fc.Arbitrary<number> = gap):
     });
 }
 
-/** The point in line protocol. With `isInt`, the value is the number of quarters. */
+/** The point in line protocol. If `isInt` is true, the value is multiplied by 4 to make it an integer. */
 export function lineOf({ host, core, time, v }: SeriesPoint, measurement = 'm', isInt = false): string {
   const tags = `${host === '' ? '' : `,host=${host}`},core=${core}`;
   return `${measurement}${tags} v=${isInt ? `${v * 4}i` : v} ${time}000000`;

@@ -14,7 +14,7 @@ export interface ScalingClient {
 
 export interface Exchange {
   readonly method: 'GET' | 'POST' | 'PATCH';
-  /** Includes the query, and begins with a slash. */
+  /** The request path, including the leading slash and the query string. */
   readonly path: string;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string;

@@ -71,7 +71,7 @@ export function createScalingClusters(options: ScalingClustersOptions): ScalingC
       cluster(system, id) {
         const found = client(system, id);
         if (!found.ok) return found;
-        // Looked up on each use, so that configuration changes take effect immediately.
+        // The client is looked up on each use, so that configuration changes take effect immediately.
         const use = <T>(
           work: (current: ScalingClient) => Promise<Result<T, string>>,
           done: (outcome: Result<T, string>) => void,

@@ -91,7 +91,7 @@ export class LiveConfig implements ConfigApi {
     body: WireValue,
   ): Promise<Result<void, UpdateError>> {
     const result = this.queue.then(() => this.change(path, body));
-    // The caller receives the error, which must not block the next change.
+    // The caller receives the error. It is ignored here so that a failed change does not block the next one.
     this.queue = result.catch(() => undefined);
     return result;
   }

@@ -56,11 +56,11 @@ function isMembers(name: string): boolean {
 }
 
 function needsTightening({ mode, uid }: { readonly mode: number; readonly uid: number }): boolean {
-  // Windows has no such modes. Elsewhere only the owner of a file can change its mode.
+  // Windows has no Unix file modes. Elsewhere only the owner of a file can change its mode.
   return (mode & forOthers) !== 0 && uid === process.getuid?.();
 }
 
-/** Some file systems, such as FAT, have no modes. The member must be able to start there too. */
+/** Some file systems, such as FAT, have no file modes. The member must be able to start there too. */
 function tighten(change: () => void): void {
   try {
     change();

@@ -41,7 +41,7 @@ export interface TrafficCounters {
   packetsReceived: number;
   packetsDropped: number;
   streamsDialled: number;
-  /** Number of dialled streams that ended with a response. */
+  /** Number of outgoing streams that ended with a response. */
   streamsAnswered: number;
   /** Bytes sent and received on the streams that this member opened. */
   dialledBytes: number;
@@ -99,7 +99,7 @@ export class GossipSockets {
   readonly #server: Server;
   readonly #faults: LinkFaults;
   readonly #streams = new Map<StreamId, GossipStream>();
-  /** The state machine's streams, including those that it has closed but that still exist. */
+  /** All of the state machine's streams, including closed ones whose connections are still lingering. */
   readonly #open = new Set<GossipStream>();
   readonly #delayed = new Set<NodeJS.Timeout>();
   #receive: (input: GossipNetworkInput) => void = () => {};
@@ -361,7 +361,7 @@ function growReceiveBuffer(packets: PacketSocket): void {
       packets.setRecvBufferSize(bytes);
       return;
     } catch {
-      // The OS rejected this size, but may allow half of it.
+      // The OS rejected this buffer size, so try half the size.
       continue;
     }
   }

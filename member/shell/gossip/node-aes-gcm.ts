@@ -20,7 +20,7 @@ export const nodeAesGcm: AesGcm = {
     try {
       return new Uint8Array(Buffer.concat([plain, decipher.final()]));
     } catch {
-      // The tag does not match. node:crypto reports this only as an exception.
+      // The authentication tag does not match. node:crypto reports this only as an exception.
       return null;
     }
   },

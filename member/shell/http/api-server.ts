@@ -107,7 +107,7 @@ export async function openApiServer(
       socket.write(
         'HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain; charset=utf-8\r\nConnection: close\r\n\r\n400 Bad Request',
       );
-    // A client that keeps its end open must not keep the connection alive.
+    // Destroy the socket, so that a client can't keep the connection alive by leaving its end open.
     if (socket instanceof Socket) socket.destroySoon();
     else socket.destroy();
   });
@@ -145,7 +145,8 @@ function openLane(
   const rest = createAnswerRest(options);
   return splitConnections(server, {
     limits: state.limits,
-    // The guard is not needed here: writes may use any host name, and requests from web pages go to the full server.
+    // The Host and Origin guard is not needed here: writes may use any host name, and requests from web pages go to the
+    // full server.
     take: (queryText, body) => (state.isReady() ? takeWrite(parseQuery(queryText), body) : 'declined'),
     answer: () => `HTTP/1.1 204 No Content\r\nRequest-Id: ${randomUUID()}${rest()}`,
   });
@@ -182,7 +183,7 @@ function answerFailure(
     options.logger.error('request failed', ['uri', withoutPassword(request.url ?? '')], ['err', errorText(error)]);
   if (response.headersSent || response.destroyed) response.destroy();
   else {
-    // Does not wait for the rest of an unwanted body.
+    // Close the connection instead of waiting for the rest of a body that is not needed.
     if (!request.complete) response.shouldKeepAlive = false;
     send(response, [], failure(isClients ? error.status : 500, errorText(error)), false);
   }

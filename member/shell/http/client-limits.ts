@@ -6,7 +6,10 @@
 import type { ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 
-/** Within this time, a client must send `leastBytes` of an in-progress request, or read part of the response. */
+/**
+ * Within this time, a client must send at least `leastBytes` bytes of an in-progress request, or read part of the
+ * response.
+ */
 export const patienceMs = 30_000;
 const leastBytes = 1_000;
 /** Maximum total size of incomplete request bodies and unread responses, in bytes. */

@@ -5,9 +5,9 @@ import type { Query } from './query.ts';
 
 export interface Exchange {
   readonly method: string;
-  /** The decoded path. Preview paths have already been rewritten. */
+  /** The decoded path. `v1preview` paths have already been rewritten. */
   readonly path: string;
-  /** The URI as sent, including the query. Some lists return it as their self link. */
+  /** The URI as sent, including the query. Some list endpoints return it as their self link. */
   readonly uri: string;
   readonly query: Query;
   header(name: string): string | undefined;

@@ -13,7 +13,7 @@ export interface GuardSettings {
   readonly hosts: readonly string[];
 }
 
-/** What a request says about its origin. Missing headers are undefined. */
+/** The information in a request about where it came from. Missing headers are undefined. */
 export interface Arrival {
   readonly path: string;
   readonly host: string | undefined;

@@ -11,7 +11,7 @@ export interface LaneHead {
   readonly bodyStart: number;
 }
 
-/** Larger than any header that writers send. */
+/** Maximum header size, larger than anything that writers send. */
 const headLimit = 4_096;
 const knownLimit = 64;
 const requestLine = /^POST (?:\/kapacitor\/v1)?\/write\?([!-~]*) HTTP\/1\.1$/;

@@ -17,14 +17,14 @@ export function parseLenientJson(text: string): Result<WireValue, string> {
 
 class JsonError extends Error {}
 
-/** Deeper than any valid body. Prevents a stack overflow. */
+/** Maximum nesting depth, to prevent a stack overflow. No valid body is nested this deeply. */
 export const depthLimit = 200;
 /**
  * Maximum number of values. A limit on the text's size is not enough, because a value takes much more memory than its
  * text.
  */
 const valueLimit = 200_000;
-/** Longer integers exceed 64 bits, and parsing an extremely long one exactly would take minutes. */
+/** Integers with more digits than this exceed 64 bits, and parsing an extremely long one exactly would take minutes. */
 const exactDigits = 20;
 
 class Reader {

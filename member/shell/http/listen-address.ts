@@ -22,7 +22,7 @@ export function isLoopback(host: string): boolean {
   return host === 'localhost' || host === '::1' || /^127\.\d+\.\d+\.\d+$/.test(host);
 }
 
-/** Explains why listening failed, and includes the address. Common errors are worded as in Go. */
+/** Explains why listening failed, and includes the address. Common errors use the same messages as Go. */
 export function listenFailure(error: NodeJS.ErrnoException, kind: 'tcp' | 'udp', address: string): string {
   const reasons: Readonly<Record<string, string>> = {
     EADDRINUSE: 'address already in use',

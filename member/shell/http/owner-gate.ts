@@ -18,7 +18,7 @@ export const ownerChallenge = ['WWW-Authenticate', 'Basic realm="Kapacitor"'];
 
 export class OwnerGate {
   private readonly credentials: Buffer;
-  /** Each connection has one caller, who is checked once. */
+  /** Caches the owner check for each connection, because a connection has only one caller. */
   private readonly callers = new WeakMap<Socket, Promise<boolean>>();
 
   constructor(secret: string) {

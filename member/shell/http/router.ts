@@ -19,7 +19,7 @@ export interface Route {
   readonly needsNoLogin?: boolean;
   /** Other users on this computer may also call this route. All other routes are restricted to the member's owner. */
   readonly isForEverybody?: boolean;
-  /** Has its own encoding, so it is never compressed. */
+  /** True if the route uses its own encoding, so its responses are never compressed. */
   readonly isPlain?: boolean;
 }
 

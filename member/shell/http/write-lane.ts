@@ -24,14 +24,17 @@ export interface WriteLaneOptions {
   readonly limits: ClientLimits;
 }
 
-/** The full server rejects larger bodies. */
+/** Maximum body size. The full server rejects anything larger. */
 const bodyLimit = largestBody;
 const noBytes: Buffer = Buffer.alloc(0);
 
 export class WriteLane {
   private readonly socket: Socket;
   private readonly options: WriteLaneOptions;
-  /** Received but not processed yet. Joined when a request is complete, so that a large body is copied only once. */
+  /**
+   * Chunks that have been received but not processed yet. They are concatenated when a request is complete, so that a
+   * large body is copied only once.
+   */
   private chunks: Buffer[] = [];
   private size = 0;
   private readonly heads = new LaneHeadReader();

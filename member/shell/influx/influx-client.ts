@@ -107,7 +107,10 @@ export function createInfluxClient(settings: InfluxSettings, sender: HttpSender)
   });
 }
 
-/** The server is busy or starting, or a proxy can't reach it. The request itself is not the problem. */
+/**
+ * Whether the status means that the server is busy, starting, or unreachable behind a proxy, rather than that the
+ * request is invalid.
+ */
 function isUnable(status: number): boolean {
   return status >= 500 || status === 429;
 }

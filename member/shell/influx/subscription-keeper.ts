@@ -74,7 +74,7 @@ export function startSubscriptionKeeper(options: KeeperOptions): SubscriptionKee
     }
     const isLate = hasLinked || now() - startedAt >= options.startupTimeoutMs;
     const message = 'cannot link subscriptions, trying again';
-    // The subscription's address contains this member's token.
+    // Mask credentials in the error, because the subscription's address contains this member's token.
     const reason = hidePasswords(result.error);
     if (isLate) logger.error(message, ['err', reason]);
     else logger.info(message, ['err', reason]);

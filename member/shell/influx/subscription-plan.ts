@@ -13,7 +13,10 @@ export interface Subscription {
 }
 
 export interface Wanted {
-  /** `kapacitor-` and the member's ID (mode `server`) or the cluster's ID (mode `cluster`). */
+  /**
+   * The subscription name: `kapacitor-` followed by the member's ID (mode `server`) or the cluster's ID (mode
+   * `cluster`).
+   */
   readonly name: string;
   /** The address to which InfluxDB must send the points of this database and retention policy. */
   readonly destination: (db: string, rp: string) => string;

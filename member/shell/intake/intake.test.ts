@@ -17,7 +17,7 @@ interface Scene {
   backlog: number;
 }
 
-/** Creates tasks that take `costMs` on the scene's clock to process a body, and then call `also`. */
+/** Creates tasks that take `costMs` of simulated time to process a body, and then invoke the `also` callback. */
 function scene(
   tasks: readonly string[],
   costMs: number,

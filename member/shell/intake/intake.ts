@@ -69,7 +69,7 @@ class TaskIntake implements Intake {
   private returningRows = 0;
   private isScheduled = false;
   private isOutsideNext = true;
-  /** The `hops` of the body that is being delivered. */
+  /** The `hops` count for the body that is being delivered. */
   private hops = 0;
 
   constructor(options: IntakeOptions) {
@@ -144,7 +144,7 @@ class TaskIntake implements Intake {
     return rows >= returningLimit ? `${rows} points are already waiting` : undefined;
   }
 
-  /** Returns true when the entry is finished. */
+  /** Returns true once the entry has been delivered to all its target tasks. */
   private deliver(entry: Waiting, until: number): boolean {
     const { runner, now } = this.options;
     this.hops = entry.hops;

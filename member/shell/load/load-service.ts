@@ -2,7 +2,7 @@
  * `[load]` creates and updates templates, tasks and handlers from files in a folder, as the API does. It removes them
  * when their files are gone. `TaskApi` and `TopicApi` do the work. Loading stops at the first file that can't be
  * loaded. The error contains the file name and the API's error message, and nothing is removed. If this happens at
- * startup, the member does not start. Messages are worded as in 1.5.4. The following rules differ from 1.5.4:
+ * startup, the member does not start. Messages match those in 1.5.4. The following rules differ from 1.5.4:
  *
  * - Tasks and templates that have not changed since they were last loaded are left alone. This matters because
  *   `logrotate` sends SIGHUP every night, and a restarted task loses its windows.
@@ -239,8 +239,8 @@ export class LoadService {
   }
 
   /**
-   * Returns the result of the work. If the cluster does not allow the change yet, this counts as success, and the work
-   * is retried later.
+   * Runs a change and returns its result. If the cluster does not allow the change yet, reports success and retries
+   * later.
    */
   private async orLater(key: string, work: () => Promise<Done>): Promise<Done> {
     const result = await work();
@@ -280,7 +280,7 @@ function mustWait(error: string): boolean {
   return /could not verify liveness of topic owners|the clock of this member is/.test(error);
 }
 
-/** What 1.5.4's log calls these objects. */
+/** The term that 1.5.4's log uses for the kind of object this file defines. */
 function objectOf({ folder, content }: LoadedFile): string {
   if (folder === 'tasks') return content === 'script' ? 'task' : 'template task';
   return folder === 'templates' ? 'template' : 'handler';

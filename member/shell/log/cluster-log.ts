@@ -26,7 +26,7 @@ interface Line {
 
 interface Burst {
   readonly line: Line;
-  /** Number of events since the last line. */
+  /** Number of events since the last log line. */
   count: number;
   timer: NodeJS.Timeout;
 }
@@ -162,7 +162,7 @@ export class ClusterLog {
     if (line !== null) this.#logger[line.level](line.message, ...line.fields);
   }
 
-  /** `make` is called only for the first event in a burst. */
+  /** The `make` callback is called only for the first event in a burst. */
   #burst(key: string, make: () => Line, count = 1): void {
     const running = this.#bursts.get(key);
     if (running !== undefined) {

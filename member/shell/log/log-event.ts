@@ -4,7 +4,7 @@ export type LogLevel = 'debug' | 'info' | 'error';
 
 /**
  * Times and durations have their own types, because each log format prints them differently and log sessions can't
- * match them.
+ * filter on them.
  */
 export interface LogTime {
   readonly timeNs: bigint;

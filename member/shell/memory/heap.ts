@@ -19,9 +19,12 @@ const youngBytes = 48 * 1024 * 1024;
 const limitBytes = getHeapStatistics().heap_size_limit - youngBytes;
 /** With less free space than this, V8 collects garbage almost continuously and eventually gives up. */
 const spareBytes = youngBytes / 3;
-/** The threshold for heap usage after a garbage collection. */
+/** The heap counts as nearly full if usage exceeds this threshold after a garbage collection. */
 const nearlyFullBytes = Math.max(0.7 * limitBytes, 0.95 * limitBytes - spareBytes);
-/** This threshold applies at all times. Only a task that suddenly needs a lot of memory can exceed it. */
+/**
+ * The heap counts as full above this threshold at any time, not just after a garbage collection. Only a task that
+ * suddenly needs a lot of memory can exceed it.
+ */
 const fullBytes = Math.max(0.9 * limitBytes, limitBytes - spareBytes);
 
 function usedBytes(): number {

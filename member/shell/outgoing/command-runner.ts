@@ -71,7 +71,7 @@ export function startProgram(
   }
 }
 
-/** How a program exited, in Go's wording: `exit status 3`, `signal: killed`. */
+/** Describes how a program exited, using the same messages as Go: `exit status 3`, `signal: killed`. */
 export function endText(code: number | null, signal: NodeJS.Signals | null): string {
   return signal === null ? `exit status ${code}` : `signal: ${signalName(signal)}`;
 }

@@ -36,7 +36,7 @@ const needed: Readonly<Record<string, HandlerSpec['options']>> = {
   mqtt: { topic: 't' },
   snmptrap: { 'trap-oid': '1.3.6' },
 };
-/** Traps are not acknowledged, so the sender never notices a receiver's problems. */
+/** SNMP traps are not acknowledged, so the sender can't detect a failing receiver. */
 const isHeard = (kind: string): boolean => kind !== 'snmptrap';
 
 let sender: HttpSender;
@@ -95,7 +95,7 @@ function attempt(runner: HandlerRunner, kind: string, limitMs: number): Promise<
   return runner.run({ id: 'h', topic: 't', kind, options: needed[kind] ?? {}, match: '' }, event, limitMs);
 }
 
-/** Responds like a web service. In other protocols this response is invalid. */
+/** Sends an HTTP response, which is invalid for services that use other protocols. */
 const answering =
   (status: number, body: string): RequestListener =>
   (request, response) =>
@@ -105,7 +105,7 @@ describe.each(services)('$kind', ({ kind, name, section, address }) => {
   const secrets = Object.keys(section.fields).filter((key) => section.fields[key]?.secret);
   const isWeb = address.some((key) => key.endsWith('url')) && kind !== 'mqtt';
 
-  /** Checks an error message: it must contain the given part, be short, and reveal no secrets. */
+  /** Checks an error message: it must contain the given substring, be short, and reveal no secrets. */
   const faults = (problem: string | null, part: string): readonly string[] => {
     if (!isHeard(kind)) return problem === null ? [] : [`told of a trap: ${problem}`];
     if (problem === null) return ['not told at all'];

@@ -74,7 +74,7 @@ async function sendHttp(
     ...(tls.value === undefined ? {} : { tls: tls.value }),
   });
   if (outcome.kind !== 'failed') return ok({ status: outcome.status, body: outcome.body });
-  // The query may contain a key.
+  // Strip the query string from the error message, because it may contain a secret key.
   const shownUrl = hidePasswords(url);
   return err(outcome.reason.replaceAll(shownUrl, shownUrl.replace(/\?.*$/s, '')));
 }

@@ -53,7 +53,7 @@ async function open({ brokers, timeoutMs, tls }: KafkaRequest['server']): Promis
   });
   const producer = kafka.producer({ createPartitioner: Partitioners.DefaultPartitioner });
   const connected = producer.connect();
-  // The sender of the first message handles this error.
+  // Ignore the error here. The call that sends the first message handles it.
   connected.catch(() => undefined);
   return { producer, connected };
 }

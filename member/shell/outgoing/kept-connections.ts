@@ -15,8 +15,8 @@ export class KeptConnections<Settings, Connection> {
   readonly #kept = new Map<string, Kept<Connection>>();
 
   /**
-   * `open` creates a connection and does not have to wait for the server to accept it. It calls `gone` when the server
-   * closes the connection.
+   * `open` creates a connection and does not have to wait for the server to accept it. It invokes the `gone` callback
+   * when the server closes the connection.
    */
   constructor(
     open: (settings: Settings, gone: () => void) => Promise<Connection>,
@@ -58,7 +58,7 @@ export class KeptConnections<Settings, Connection> {
     return kept;
   }
 
-  /** The next message creates a new connection. */
+  /** Drops the connection, so that the next message opens a new one. */
   #drop(key: string, kept: Kept<Connection>): void {
     clearTimeout(kept.idle);
     if (this.#kept.get(key) !== kept) return;

@@ -9,7 +9,10 @@ import type { Logger } from '../log/log.ts';
 import { sourceFolder } from '../sideload/source-folder.ts';
 
 interface Keeping {
-  /** Called for each request, because the result may change while tasks run. */
+  /**
+   * Whether requests are only logged instead of sent. Checked for each request, because the setting may change while
+   * tasks run.
+   */
   readonly isKept: () => boolean;
   readonly logger: Logger;
 }

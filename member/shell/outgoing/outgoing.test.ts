@@ -189,7 +189,7 @@ test('drained waits for open requests and those that follow from their answers, 
   const http = sender();
   let isFollowed = false;
   http.send(post(url, null), () => http.send(post(url, null), () => (isFollowed = true)));
-  // Called while only the first request is in flight.
+  // Start waiting while only the first request is in flight.
   const all = http.drained(20_000);
   await until(() => waiting.length === 2);
   await http.drained(50);

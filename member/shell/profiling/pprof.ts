@@ -58,7 +58,7 @@ function message(writer: BinaryWriter, field: number, numbers: readonly number[]
   return writer.join();
 }
 
-/** Gives equal values the same number, starting at 0. */
+/** Assigns each distinct value an index, starting at 0. */
 class Numbered<T> {
   readonly values: T[];
   private readonly numbers: Map<T, number>;

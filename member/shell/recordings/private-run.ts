@@ -16,16 +16,16 @@ export interface RunTimer {
 export interface PrivateRunOptions {
   readonly task: Task;
   readonly definition: PipelineDefinition;
-  /** `act` runs a node's response-handling code. */
+  /** Creates the run's environment. The `act` callback runs a node's response-handling code. */
   readonly environment: (act: (work: () => void) => void) => PipelineEnvironment;
-  /** Wakes the runner when its next deadline is reached, and then calls `settled`. */
+  /** Wakes the runner when its next deadline is reached, and then invokes the `settled` callback. */
   readonly createTimer: (runner: TaskRunner, settled: () => void) => RunTimer;
   readonly nowMs: () => number;
   /** Aborted when the member stops. */
   readonly signal: AbortSignal;
 }
 
-/** The member is stopping, so the replay is left unfinished. */
+/** Thrown when a replay is left unfinished because the member is stopping. */
 export class Cancelled extends Error {}
 
 const pollMs = 5;
@@ -80,7 +80,7 @@ export class PrivateRun {
     this.check();
   }
 
-  /** Rejects early only if the member stops. */
+  /** Waits for the given time. Rejects early only if the member stops. */
   async wait(ms: number): Promise<void> {
     const { signal } = this.options;
     if (signal.aborted) throw new Cancelled();

@@ -53,7 +53,7 @@ export class RecordingService implements RecordingApi {
   private readonly options: RecordingServiceOptions;
   private readonly taps = new Map<string, Tap>();
 
-  /** Existing files in the folder become recordings. */
+  /** Registers the files already in the folder as recordings. */
   constructor(options: RecordingServiceOptions) {
     this.options = options;
     this.find();

@@ -208,7 +208,7 @@ export class ReplayService implements ReplayApi {
     else await table.put({ ...ended(replay, outcome.error, nowNs()), stats: outcome.stats });
   }
 
-  /** Undefined if the member stops. */
+  /** Runs the replay. Returns undefined if the member stops before it finishes. */
   private async play(
     replay: Replay,
     run: PrivateRun,

@@ -45,7 +45,7 @@ export class CallerProofs {
     socket.once('close', () => this.#callers.delete(peer));
   }
 
-  /** `shown` is the proof that was sent with the call, or an empty string. */
+  /** The `shown` argument is the proof that was sent with the call, or an empty string. */
   of(peer: string, shown: string): Proof {
     const caller = this.#callers.get(peer) ?? { kind: 'none' };
     if (caller.kind !== 'certificate') return caller;
@@ -56,7 +56,7 @@ export class CallerProofs {
     return isOf(this.#identities.adder(this.known.joinSecret)) ? { kind: 'join-secret' } : { kind: 'wrong' };
   }
 
-  /** What a caller has proved by completing a handshake with this name. */
+  /** What a caller has proved by completing a handshake with this server name. */
   #provenBy(serverName: string): Proof {
     if (serverName === adderName) return { kind: 'join-secret' };
     const key = this.known.keys().find((known) => memberName(known) === serverName);

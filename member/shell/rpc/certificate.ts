@@ -59,7 +59,7 @@ function sequence(...parts: readonly Buffer[]): Buffer {
   return tagged(0x30, Buffer.concat(parts));
 }
 
-/** Supports only 0 to 127. */
+/** Encodes a DER integer. Supports only 0 to 127. */
 function integer(value: number): Buffer {
   return tagged(0x02, Buffer.of(value));
 }
@@ -76,7 +76,7 @@ function bitString(bytes: Buffer): Buffer {
   return tagged(0x03, Buffer.concat([Buffer.of(0), bytes]));
 }
 
-/** Tag, length and content. */
+/** Encodes a DER element: tag, length and content. */
 function tagged(tag: number, content: Buffer): Buffer {
   const { length } = content;
   const size = length < 0x80 ? [length] : length < 0x100 ? [0x81, length] : [0x82, length >> 8, length & 0xff];

@@ -93,9 +93,9 @@ const formats: Readonly<Record<Extract<WirePart, string>, Format>> = {
   },
 };
 
-/** `google.protobuf.Struct` */
+/** The fields of `google.protobuf.Struct`. */
 const objectFields: WireFields = [undefined, { name: 'value', wire: { map: mapEntry('json') } }];
-/** `google.protobuf.ListValue` */
+/** The fields of `google.protobuf.ListValue`. */
 const listFields: WireFields = [undefined, { name: 'value', wire: { list: 'json' } }];
 const jsonTypes = { number: 'double', string: 'text', boolean: 'flag', object: 'json-object' } as const;
 /** `google.protobuf.Value`: the field that is present determines the type. */
@@ -166,7 +166,7 @@ function writePart(writer: BinaryWriter, number: number, part: WirePart, value: 
 }
 
 /**
- * Members running earlier versions lose a value named `__proto__`, so that name is sent with an extra leading
+ * Members running earlier versions drop any entry named `__proto__`, so that name is sent with an extra leading
  * underscore. Names that would then collide also get one.
  */
 const protoName = /^__+proto__$/;
@@ -185,7 +185,10 @@ function readFields(reader: Reader, fields: WireFields, length = reader.uint32()
   return values;
 }
 
-/** `before` is the field's value so far. Lists and maps are sent in several parts, and each part is added to it. */
+/**
+ * The `before` argument is the field's value so far. Lists and maps are sent in several parts, and each part is added
+ * to it.
+ */
 function readField(reader: Reader, wire: Wire, before: unknown): unknown {
   if (typeof wire === 'string') return formats[wire].read(reader);
   if ('list' in wire) (before as unknown[]).push(readField(reader, wire.list, null));

@@ -96,7 +96,7 @@ export class RpcClient {
     );
   }
 
-  /** The next call to this address reconnects. */
+  /** Closes the matching channels, so that the next call to this address reconnects. */
   #disconnect(address: string, isMeant: (channel: Client) => boolean): void {
     for (const [id, channel] of this.#channels) {
       if (!id.startsWith(`${address} `) || !isMeant(channel)) continue;

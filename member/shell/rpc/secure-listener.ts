@@ -10,7 +10,9 @@ export interface SecureListenerOptions {
   /** Undefined for a secret that this member does not have. */
   readonly identityOf: (serverName: string) => TlsIdentity | undefined;
   readonly onConnection: (socket: TLSSocket, serverName: string) => void;
-  /** Called for a member whose version is too old for TLS. All we can do is tell it so. */
+  /**
+   * Called when a member whose version is too old for TLS connects. All we can do is report the version mismatch to it.
+   */
   readonly onPlainConnection: (socket: Socket) => void;
 }
 
@@ -31,8 +33,8 @@ export class SecureListener {
       ALPNProtocols: ['h2'],
       minVersion: 'TLSv1.3',
       handshakeTimeout: handshakeMs,
-      // A caller that names an unknown secret still gets a certificate, which shows that this is another cluster's
-      // member.
+      // A caller that names an unknown secret still gets a certificate, so it can tell that it has reached a member of
+      // a different cluster.
       SNICallback: (name, done) => done(null, (options.identityOf(name) ?? strangerIdentity()).context),
     });
     tls.on('secureConnection', (socket) => this.#secured(socket));
@@ -62,7 +64,7 @@ export class SecureListener {
   #connected(socket: Socket, tls: ReturnType<typeof createTlsServer>): void {
     this.#sockets.add(socket);
     socket.once('close', () => this.#sockets.delete(socket));
-    // A caller that disconnects does not affect others.
+    // Handle socket errors, so that one caller disconnecting does not affect the others.
     socket.on('error', () => socket.destroy());
     socket.setNoDelay(true);
     socket.setTimeout(handshakeMs, () => socket.destroy());

@@ -39,12 +39,12 @@ export interface OwnCertificates {
 }
 
 const domain = 'kapacitor.internal';
-/** For callers that don't have to prove anything. */
+/** The TLS server name for callers that don't have to authenticate. */
 export const strangerName = `stranger.${domain}`;
-/** For callers that know `[rpc] join-secret`. */
+/** The TLS server name for callers that know `[rpc] join-secret`. */
 export const adderName = `adder.${domain}`;
 
-/** Shared by the members that have this cluster key. */
+/** The TLS identity shared by all members that have this cluster key. */
 export function memberIdentity(clusterKey: string): TlsIdentity {
   return createIdentity(memberName(clusterKey), clusterKey);
 }
@@ -70,7 +70,7 @@ function stretch(joinSecret: string): string {
 /** Creates each identity on first use and caches it. */
 export class TlsIdentities {
   readonly #made = new Map<string, TlsIdentity>();
-  /** The user's own identity, which is used for all connections. */
+  /** The identity from user-supplied certificates. If set, it is used for all connections. */
   readonly own: OwnIdentity | undefined;
 
   constructor(own?: OwnCertificates) {
@@ -136,8 +136,8 @@ function proveKnowledge(secret: string, fingerprint: string): string {
 }
 
 /**
- * Enough for two keys during a key rotation, plus the identities for strangers, for adding members, and for a cluster
- * that this member has just left.
+ * Maximum number of cached identities: enough for two keys during a key rotation, plus the identities for
+ * unauthenticated callers, for adding members, and for a cluster that this member has just left.
  */
 const identityLimit = 6;
 

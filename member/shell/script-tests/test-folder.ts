@@ -16,7 +16,7 @@ const ending = '.test.yml';
 export interface FinishedTest {
   /** The test file's path, relative to the folder being searched and without `.test.yml`. */
   readonly name: string;
-  /** An error says why the test could not run. */
+  /** The test's result, or an error explaining why the test could not run. */
   readonly result: Result<TestResult, string>;
 }
 

@@ -94,7 +94,7 @@ function readInto(files: Map<string, Values>, folder: string, below: string): st
 }
 
 function readFile(files: Map<string, Values>, folder: string, path: string): string | undefined {
-  // As in 1.5.4, which mistakes a hidden file at the top level for one outside the folder.
+  // Reject hidden files at the top level to match 1.5.4, which mistakes them for files outside the folder.
   if (path.startsWith('.')) return 'invalid relative path';
   const full = join(folder, path);
   let text: string;
@@ -109,7 +109,7 @@ function readFile(files: Map<string, Values>, folder: string, path: string): str
   return undefined;
 }
 
-/** The error in Go's wording: `lstat /path: no such file or directory`. */
+/** Formats the error as Go does: `lstat /path: no such file or directory`. */
 function fileProblem(error: unknown): string {
   const message = errorText(error);
   const known = /^E[A-Z]+: (.*?), (\w+)(?: '(.*)')?$/.exec(message);

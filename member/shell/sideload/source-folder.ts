@@ -2,7 +2,7 @@ import { err, ok, type Result } from '../../base/result.ts';
 
 /**
  * The folder that a sideload source refers to. As in 1.5.4, `file:///path/to/folder` is the only supported form, and
- * the host, query and fragment are ignored. Errors are also worded as in 1.5.4.
+ * the host, query and fragment are ignored. Error messages also match those in 1.5.4.
  */
 export function sourceFolder(url: string): Result<string, string> {
   const [withoutFragment = ''] = url.split('#');

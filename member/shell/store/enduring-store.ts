@@ -42,7 +42,7 @@ export class EnduringStore {
     ];
   }
 
-  /** Returns the reason saving is currently failing, if it is. Checks by writing a small row. */
+  /** Checks whether saving works by writing a small row. Returns the cause if it fails. */
   async problem(): Promise<string | undefined> {
     if (this.failure === undefined)
       await this.commit({ durability: 'sync', writes: [{ table: 'probe', key: 'disk', value: this.batches }] });

@@ -40,7 +40,7 @@ export interface DurableStore {
  */
 const groupDelayMs = 50;
 
-/** `configured` is `[storage] boltdb`. Fails if another process is using the store. */
+/** The `configured` argument is the path from `[storage] boltdb`. Fails if another process is using the store. */
 export function openStore(configured: string): Result<DurableStore, string> {
   try {
     const file = locateStoreFile(configured);
@@ -56,7 +56,7 @@ export function openStore(configured: string): Result<DurableStore, string> {
       noSubdir: true,
       encoding: 'json',
       compression: false,
-      // If this were enabled, a failed commit would also reject a promise that no code can catch.
+      // If this option were enabled, a failed commit would also reject a promise that no code can catch.
       eventTurnBatching: false,
     });
     return ok(new LmdbStore(database, file, lock.value));

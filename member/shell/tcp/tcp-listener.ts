@@ -4,7 +4,7 @@ import { err, ok, type Result } from '../../base/result.ts';
 import { formatHostPort, listenFailure, type ListenAddress } from '../http/listen-address.ts';
 import type { PointListener } from '../udp/udp-listener.ts';
 
-/** Longer lines can't be valid. */
+/** Maximum line length. No valid line is longer. */
 const longestLine = 64 * 1024;
 
 /** `take` receives complete lines and resolves when it is ready for more. */

@@ -5,7 +5,7 @@
 import { createSocket } from 'node:dgram';
 import { createServer } from 'node:net';
 
-/** Above the labs' ports and below the ephemeral port range. */
+/** The first port to use. It is above the labs' ports and below the ephemeral port range. */
 const firstPort = 20_000;
 const endPort = 32_000;
 const blockLength = 50;

@@ -8,7 +8,7 @@ const folder = '/usr/share/zoneinfo/';
  */
 export function zoneNames(zone = new Intl.DateTimeFormat().resolvedOptions().timeZone): ReadonlyMap<number, string> {
   try {
-    // The last line contains the rule for future times.
+    // The last line of a time zone file contains the rule for future dates.
     return namesOfRule(
       readFileSync(folder + zone, 'latin1')
         .trimEnd()

@@ -1,13 +1,13 @@
 import type { UdfConnection } from '../../pipeline/nodes/udf/udf-port.ts';
 
-/** A connection to a function, with operations that only the service may use. */
+/** A connection to a UDF, with operations that only the service may use. */
 export interface OpenUdf extends UdfConnection {
-  /** Kills the function immediately. */
+  /** Kills the UDF immediately. */
   kill(): void;
 }
 
 export interface UdfEnds {
-  /** Logs that the function did not exit in time and is being killed. */
+  /** Logs that the UDF did not exit in time and is being killed. */
   killing(reason: string): void;
   gone(): void;
 }

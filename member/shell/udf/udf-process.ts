@@ -1,6 +1,6 @@
 /**
- * A function that runs as a child process. It speaks the protocol over standard input and output, and its standard
- * error goes to the log.
+ * A UDF that runs as a child process. It speaks the protocol over standard input and output, and its standard error
+ * goes to the log.
  */
 import type { ChildProcessWithoutNullStreams } from 'node:child_process';
 import { ok, type Result } from '../../base/result.ts';
@@ -107,7 +107,7 @@ export class UdfProcess implements OpenUdf {
   }
 }
 
-/** Describes the problem in Go's wording. */
+/** Describes why the program could not start, using the same messages as Go. */
 function startProblem(program: string, error: NodeJS.ErrnoException): string {
   const reasons: Readonly<Record<string, string>> = {
     ENOENT: 'no such file or directory',

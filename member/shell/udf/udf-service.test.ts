@@ -184,8 +184,7 @@ describe('a failing function ends only its own task', () => {
   ];
 
   test.each(faults)('%s', async (fault, message) => {
-    // The clock runs only while the test expects the function to be silent. So a slow start of the function does not
-    // count as silence.
+    // The clock runs only while the test expects the UDF to be silent, so a slow UDF startup does not count as silence.
     let begunMs: number | null = null;
     const nowMs = (): number => (begunMs === null ? 0 : performance.now() - begunMs);
     const service = await started({ average: programOf(program, ['--fault', fault], 3_000) }, nowMs);
@@ -295,7 +294,7 @@ describe('a socket', () => {
     const socket: UdfFunction = { socket: path, program: '', args: [], env: {}, timeoutNs: 10_000_000_000n };
     const service = udfService({ average: socket });
     services.push(service);
-    // The member may start before the server.
+    // The member may start before the UDF's socket server.
     const starting = service.start();
     const server = spawn(process.execPath, [program.path, '--socket', path], { stdio: ['ignore', 'pipe', 'ignore'] });
     expect(await starting).toEqual({ ok: true, value: undefined });

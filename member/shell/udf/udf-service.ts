@@ -1,6 +1,6 @@
 /**
- * The functions in `[udf.functions]`. At startup, each is asked for its description, as in 1.5.4. If one does not
- * respond, the member does not start. Later, every node that uses a function gets its own connection.
+ * The UDFs in `[udf.functions]`. At startup, each is asked for its description, as in 1.5.4. If one does not respond,
+ * the member does not start. Later, every node that uses a UDF gets its own connection.
  */
 import type { UdfFunction } from '../../config/config.ts';
 import { err, ok, type Result } from '../../base/result.ts';
@@ -13,7 +13,7 @@ import type { OpenUdf, UdfEnds } from './open-udf.ts';
 import { UdfProcess } from './udf-process.ts';
 import { UdfSocket } from './udf-socket.ts';
 
-/** On shutdown, functions that are still running this long after their input was closed are killed. */
+/** On shutdown, UDFs that are still running this long after their input was closed are killed. */
 const lastGraceMs = 5_000;
 
 export interface UdfServiceOptions {
@@ -24,7 +24,7 @@ export interface UdfServiceOptions {
 }
 
 export class UdfService implements UdfPort {
-  /** The functions that scripts may use. Populated by `start`. */
+  /** The UDFs that scripts may use. Populated by `start`. */
   readonly infos = new Map<string, UdfInfo>();
   readonly #options: UdfServiceOptions;
   readonly #open = new Set<OpenUdf>();
@@ -34,7 +34,7 @@ export class UdfService implements UdfPort {
     this.#options = options;
   }
 
-  /** Asks every function for its description. */
+  /** Asks every UDF for its description. */
   async start(): Promise<Result<void, string>> {
     const { functions, logger } = this.#options;
     const asked = await Promise.all([...functions.keys()].map(async (name) => [name, await this.#ask(name)] as const));

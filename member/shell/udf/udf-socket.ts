@@ -1,4 +1,4 @@
-/** A function that listens on a Unix socket and is not started by the member. It serves one connection per node. */
+/** A UDF that listens on a Unix socket and is not started by the member. It serves one connection per node. */
 import { connect, type Socket } from 'node:net';
 import type { UdfFunction } from '../../config/config.ts';
 import type { UdfReceiver } from '../../pipeline/nodes/udf/udf-port.ts';
@@ -101,7 +101,7 @@ export class UdfSocket implements OpenUdf {
   }
 }
 
-/** Error messages, worded as in Go. */
+/** Messages for socket errors, matching Go's. */
 const reasons: Readonly<Record<string, string>> = {
   ENOENT: 'no such file or directory',
   ECONNREFUSED: 'connection refused',

@@ -24,7 +24,7 @@ export interface Entry {
 export type Admission = (entry: Entry) => Result<User, Refusal> | Promise<Result<User, Refusal>>;
 
 export interface AdmissionOptions {
-  /** `anybody`: any name and password grant full access, as in 1.5.4. */
+  /** If set to `anybody`, any name and password grant full access, as in 1.5.4. */
   readonly users: UserSource | 'anybody';
   readonly tokens: SubscriptionTokens;
   readonly sharedSecret: string;

@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
 import { hashPassword, isPassword } from './bcrypt.ts';
 
-/** Created with Linux's crypt(3). The last one is an example in the documentation of InfluxDB Enterprise. */
+/**
+ * These hashes were created with Linux's crypt(3). The last one is an example in the documentation of InfluxDB
+ * Enterprise.
+ */
 test.each([
   ['changeit', '$2b$04$abcdefghijklmnopqrstuudwGrhhx5JklpO9.j/ckWDCf3exvs1/2'],
   ['', '$2b$05$CCCCCCCCCCCCCCCCCCCCC.7uG0VCzI2bS7j6ymqJi9CdcdxiRTWNy'],

@@ -8,7 +8,7 @@ import { readTls, type TlsPaths } from '../outgoing/read-tls.ts';
 import { joined, readUsers, rolePermissions, type UserSource } from './user-source.ts';
 
 export interface MetaSettings {
-  /** `host:port`. */
+  /** The meta service's address, as `host:port`. */
   readonly address: string;
   readonly usesTls: boolean;
   readonly tls: TlsPaths;
@@ -18,7 +18,7 @@ export interface MetaSettings {
 }
 
 const timeoutMs = 5_000;
-/** A follower redirects to the leader. */
+/** Maximum number of redirects to follow. Meta service followers redirect to their leader. */
 const mostRedirects = 5;
 
 export function openMetaService(settings: MetaSettings, sender: HttpSender): Result<UserSource, string> {

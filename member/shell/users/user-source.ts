@@ -11,7 +11,7 @@ export interface KnownUser extends User {
 }
 
 export interface UserSource {
-  /** Returns a new value as soon as cached results are no longer valid. Called for every request. */
+  /** Returns a revision string that changes whenever cached results become invalid. Called for every request. */
   revision(): string;
   /** Returns undefined if there is no such user, or an error if the source can't be used. */
   find(name: string): Promise<Result<KnownUser | undefined, string>>;

@@ -6,8 +6,8 @@ const notKnownToGo: ReadonlySet<string> = new Set(
 );
 
 /**
- * YAML as Go reads it: no numbers in base 60, dates are strings, `!!binary` is decoded text, and octal numbers may begin
- * with `0o`.
+ * Parses YAML as Go does: there are no base-60 numbers, dates are strings, `!!binary` is decoded text, and octal
+ * numbers may begin with `0o`.
  */
 export function goTags(tags: Tags): Tags {
   const kept = tags.filter((tag) => {

@@ -54,7 +54,7 @@ export class DeliveryLab {
     return found;
   }
 
-  /** Publishes the same event on every member, or on the members in `by`. */
+  /** Publishes the same event on every member, or only on those given in the `by` argument. */
   publish(changes: Partial<Publication> = {}, by: Iterable<SimMember> = this.world.members.values()): void {
     this.#events++;
     const timeNs = 1_000_000_000n + BigInt(this.#events);

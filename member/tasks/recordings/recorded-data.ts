@@ -44,7 +44,9 @@ export class DataReader {
     if (this.toNs === null || timeNs > this.toNs) this.toNs = timeNs;
   }
 
-  /** Call this for each point, or for each group of points that were written to the same place. */
+  /**
+   * Call this for each point, or for each group of points that were written to the same database and retention policy.
+   */
   notePlace(db: string, rp: string): void {
     if (this.lastDbrp?.db === db && this.lastDbrp.rp === rp) return;
     const known = this.dbrps.find((dbrp) => dbrp.db === db && dbrp.rp === rp);

@@ -128,9 +128,9 @@ const earliest = -62_135_596_800_000_000_000n;
 
 interface ReadBody {
   readonly body: WireObject;
-  /** Empty if not given. */
+  /** The request's string properties. An omitted property is an empty string. */
   readonly texts: Readonly<Record<string, string>>;
-  /** Undefined if not given. Go's zero time also counts as not given. */
+  /** The request's timestamps. A value is undefined if it was omitted or is Go's zero time. */
   readonly times: Readonly<Record<string, bigint | undefined>>;
 }
 

@@ -14,7 +14,9 @@ export interface Work {
   readonly error: string;
   /** 0 while the recording or replay is running, then 1. */
   readonly progress: 0 | 1;
-  /** The start time while the work is running, and then its end time, in nanoseconds since 1970. */
+  /**
+   * The start time while the recording or replay is running, and its end time afterwards, in nanoseconds since 1970.
+   */
   readonly dateNs: bigint;
 }
 

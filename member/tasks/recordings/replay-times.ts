@@ -16,7 +16,7 @@ export interface Due<T> {
   readonly dueNs: bigint | undefined;
 }
 
-/** Calculates the times for a stream. */
+/** Calculates timestamps and send times for a stream's points. */
 export class PointTimes {
   private readonly times: ReplayTimes;
   private shiftNs: bigint | undefined;
@@ -45,7 +45,7 @@ export class PointTimes {
   }
 }
 
-/** Calculates the times for a single query. */
+/** Calculates timestamps and send times for a single query's batches. */
 export class BatchTimes {
   private readonly times: ReplayTimes;
   private shiftNs: bigint | undefined;

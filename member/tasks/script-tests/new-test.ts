@@ -10,10 +10,10 @@ export interface NewTest {
   readonly task: string;
   readonly script: string;
   readonly dbrps: readonly Dbrp[];
-  /** The variables, as in the API's JSON. */
+  /** The script's variables, in the API's JSON format. */
   readonly vars: Readonly<Record<string, unknown>>;
   readonly data: Pick<RecordedData, 'writes' | 'queries'>;
-  /** The alerts that the script must raise from now on. */
+  /** The alerts that the new test will expect the script to raise. */
   readonly alerts: readonly TestAlert[];
 }
 

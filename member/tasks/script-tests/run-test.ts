@@ -42,7 +42,7 @@ export const testLimits: PreviewLimits = {
   textLength: 10_000,
 };
 
-/** The error says why the script or its data could not be used. */
+/** Runs the test. Returns an error with the reason if the script or its data can't be used. */
 export function runScriptTest(
   test: ScriptTest,
   { script, writes, queries }: TestContent,

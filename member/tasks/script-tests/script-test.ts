@@ -17,7 +17,7 @@ export interface ScriptTest {
   readonly task: string;
   /** Empty if the script contains dbrp statements, or if the task reads all of the data. */
   readonly dbrps: readonly Dbrp[];
-  /** The variables, as in the API's JSON. */
+  /** The script's variables, in the API's JSON format. */
   readonly vars: Readonly<Record<string, unknown>>;
   /** How long the clock continues to run after the last point. */
   readonly restNs: bigint;

@@ -1,4 +1,4 @@
-/** Checks arguments for methods and fields. Errors are worded as in Go's reflection. */
+/** Checks arguments for methods and fields. Error messages match those from Go's `reflect` package. */
 import { err, ok } from '../../base/result.ts';
 import type { Result } from '../../base/result.ts';
 import type { ArgType } from './describe.ts';
@@ -24,7 +24,7 @@ export interface Parameters {
   readonly rest?: ArgType | undefined;
 }
 
-/** Returns the plain values for the call. The error is Go's panic message. */
+/** Returns the unwrapped argument values. On failure, returns the message that Go would panic with. */
 export function checkArguments(
   { args, rest }: Parameters,
   given: readonly ScriptValue[],
@@ -49,7 +49,7 @@ export function checkArguments(
   return ok(plain);
 }
 
-/** Returns the plain value for the field. The error is Go's panic message. */
+/** Returns the unwrapped field value. On failure, returns the message that Go would panic with. */
 export function checkField(type: ArgType, value: ScriptValue): Result<unknown, string> {
   if (value.type === 'nil') return err('reflect: call of reflect.Value.Set on zero Value');
   if (isAssignable(value, type)) return ok(plainValue(value, type));

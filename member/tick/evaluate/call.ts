@@ -1,4 +1,4 @@
-/** Calls an object's method or a global function. Error messages are worded as in 1.5.4. */
+/** Calls an object's method or a global function. Error messages match those in 1.5.4. */
 import { err, ok } from '../../base/result.ts';
 import type { Result } from '../../base/result.ts';
 import type { CallKind, CallNode, ScriptError } from '../syntax/node.ts';
@@ -30,7 +30,7 @@ export function makeCall(
   return outcome ?? caller.refuse(noMember(node, object, scope));
 }
 
-/** The error for a call on a value that is not an object. */
+/** Returns the call's target object, or an error message if the target is not an object. */
 export function objectOf(target: ScriptValue | undefined): { value: ScriptObject | undefined; problem: string } {
   if (target?.type === 'object') return { value: target.value, problem: '' };
   if (target === undefined || target.type === 'nil')
@@ -56,7 +56,7 @@ function callGlobal(caller: Caller, args: readonly ScriptValue[], scope: Running
   return plain.ok ? caller.settle(callee.apply(plain.value, caller.call)) : caller.refusePanic(plain.error);
 }
 
-/** Undefined if the object has no member of this name and kind. */
+/** Undefined if the object has no method or property of this name and kind. */
 function callMember(
   caller: Caller,
   object: ScriptObject,
@@ -117,7 +117,7 @@ const kindNames: Readonly<Record<CallKind, string>> = {
   global: 'global',
 };
 
-/** If the name refers to a different kind of member, the error says which operator to use instead. */
+/** If the name refers to a different kind of method or property, the error says which operator to use instead. */
 function noMember({ name, callKind }: CallNode, object: ScriptObject, scope: RunningScope): string {
   const has: Readonly<Record<'chain' | 'property' | 'dynamic', boolean>> = {
     property: findProperty(object, name) !== undefined,
@@ -139,7 +139,7 @@ class Caller {
   readonly node: CallNode;
   readonly target: ScriptValue | undefined;
   readonly call: Call;
-  /** For dynamic methods, whose errors have no position. */
+  /** The call context for dynamic methods, whose errors don't include a script position. */
   readonly bareCall: Call;
 
   constructor(node: CallNode, target: ScriptValue | undefined) {
@@ -159,7 +159,9 @@ class Caller {
     return this.failed(this.panicText(message));
   }
 
-  /** Converts a call's outcome. `without` is the fallback if the call returned nothing. */
+  /**
+   * Converts a call's outcome to a result. The `without` argument is the fallback value if the call returned nothing.
+   */
   settle(outcome: CallOutcome, without: ScriptValue = { type: 'nil' }): CallResult {
     if (outcome === undefined) return ok(without);
     if ('definition' in outcome) return ok({ type: 'object', value: outcome });

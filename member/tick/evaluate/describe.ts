@@ -2,7 +2,7 @@
  * How the pipeline layer makes its objects (nodes, alert handlers, …) available to scripts.
  *
  * A node's file declares one `ObjectDefinition`. The evaluator looks up names, checks the number and types of
- * arguments, and reports errors with the same wording as Go's reflection. Names are written as in scripts
+ * arguments, and reports errors with the same messages as Go's `reflect` package. Names are written as in scripts
  * (`periodCount`). A script may capitalize the first letter, as in the original.
  *
  *     const windowDefinition: ObjectDefinition<WindowNode> = nodeDefinition({
@@ -35,9 +35,7 @@ export interface ObjectDefinition<Self extends ScriptObject = ScriptObject> {
   readonly goType: string;
   /** Whether the object can be passed where a node is expected (`join`, `union`). */
   readonly isNode?: boolean;
-  /**
-   * Definitions that are searched, in this order, for names that are not found here. Their own embeds are searched too.
-   */
+  /** Embedded definitions, searched recursively and in order for names that this definition lacks. */
   readonly embeds?: readonly ObjectDefinition[];
   /** Editor help for each of the object's own properties and methods. */
   readonly help?: HelpTable;
@@ -150,7 +148,7 @@ export interface GlobalFunction {
   apply(args: readonly unknown[], call: Call): CallOutcome;
 }
 
-/** `@name(…)`: a configured UDF. It gets the arguments as written, and its errors have no position. */
+/** `@name(…)`: a configured UDF. It gets the arguments as written, and its errors don't include a script position. */
 export interface DynamicMethod {
   apply(self: ScriptObject, args: readonly ScriptValue[], call: Call): CallOutcome;
 }

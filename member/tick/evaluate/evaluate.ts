@@ -59,7 +59,7 @@ export interface Evaluation {
 
 /**
  * Runs a program statement by statement. The statements change the objects in its scope. After an error these objects
- * are incomplete and must be discarded. Error messages are worded as in the original, without the prefix "invalid
+ * are incomplete and must be discarded. Error messages match those in the original, without the prefix "invalid
  * TICKscript: ".
  */
 export function evaluate(

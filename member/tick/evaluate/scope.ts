@@ -28,7 +28,7 @@ export class RunningScope {
     this.values.set(name, value);
   }
 
-  /** Errors are worded as in the original. */
+  /** Error messages match those in the original. */
   get(name: string): Result<ScriptValue, string> {
     const value = this.values.get(name);
     if (value !== undefined) return ok(value);

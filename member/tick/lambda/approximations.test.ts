@@ -46,7 +46,7 @@ function valuesOf(
   );
 }
 
-/** Simpson's rule. */
+/** Integrates numerically using Simpson's rule. */
 function integral(f: (at: number) => number, from: number, to: number, steps: number): number {
   const width = (to - from) / steps;
   let sum = f(from) + f(to);
@@ -70,7 +70,7 @@ function gamma(x: number): number {
   return (Math.sqrt((2 * Math.PI) / far) * Math.exp(far * Math.log(far) - far + series)) / product;
 }
 
-/** Bessel's integral. */
+/** Computes the Bessel function of the first kind using Bessel's integral. */
 function besselJ(n: number, x: number): number {
   return integral((t) => Math.cos(n * t - x * Math.sin(t)), 0, Math.PI, 600) / Math.PI;
 }

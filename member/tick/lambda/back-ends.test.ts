@@ -23,8 +23,8 @@ function cellOf(value: ReferenceValue | undefined): Cell {
 }
 
 /**
- * Converts rows to columns. If `isSplit`, times are stored as seconds and nanoseconds. A column has a mask only if some
- * rows are missing.
+ * Converts rows to columns. If `isSplit` is true, times are stored as seconds and nanoseconds. A column has a mask only
+ * if some rows have no value.
  */
 function columnsFor(names: readonly string[], data: Rows, isSplit: boolean): Column[] {
   return names.map((name) => {
@@ -102,7 +102,7 @@ function play(program: LambdaProgram, data: Rows, use: Use, isSplit: boolean): O
 const settings = { numRuns: 250 };
 const patienceMs = 60_000;
 
-/** Tested in approximations.test.ts. */
+/** These functions are tested in approximations.test.ts. */
 const approximated = 'erf erfc exp2 gamma hypot j0 j1 jn log10 log2 logb pow pow10 sigma y0 y1 yn'.split(' ');
 
 describe('both back ends', () => {
@@ -155,7 +155,7 @@ describe('both back ends', () => {
         }),
         {
           numRuns: 1000,
-          // The result is only two of the character's three bytes.
+          // This example splits a character: the result contains only two of its three bytes.
           examples: [['strSubstring("s", 0, 2)', [new Map([['s', { type: 'string', value: '\u0800' } as const]])]]],
         },
       );

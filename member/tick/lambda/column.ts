@@ -24,6 +24,9 @@ export interface Column {
    * (0 to 999,999,999). This avoids a bigint per row.
    */
   readonly nanos?: ArrayLike<number> | undefined;
-  /** 1 where a field and a tag both have this name, which is an error for that row. Such a row is not `present`. */
+  /**
+   * 1 where a field and a tag both have this name, which is an error for that row. Such a row is not set in the
+   * `present` mask.
+   */
   readonly clash?: Uint8Array | undefined;
 }

@@ -14,7 +14,7 @@ import type { LambdaStates } from './state.ts';
 
 /** What an evaluation needs besides its columns. One object per node, updated for each block. */
 export interface LambdaRun {
-  /** The wall clock in nanoseconds since 1970, for `now()`. Used only if the program `needsClock`. */
+  /** The wall clock in nanoseconds since 1970, for `now()`. Used only if the program's `needsClock` flag is set. */
   now: Int;
   /** The group number of each row. Undefined if all rows belong to group 0. Only stateful lambdas read it. */
   groups: ArrayLike<number> | undefined;
@@ -30,14 +30,14 @@ export interface CompiledLambda {
   /** Whether the result is a bool. If not, `filter` and `test` are never true. */
   readonly isPredicate: boolean;
   /**
-   * Checks the first `count` rows in `selection`. Writes those for which the lambda is true to `into` (which may be
-   * `selection` itself), in order, and returns how many there are. Rows that fail are dropped and reported.
+   * Checks the first `count` rows in `selection`. Writes the rows that satisfy the lambda to the `into` array (which
+   * may be `selection` itself), in order, and returns how many there are. Rows that fail are dropped and reported.
    */
   filter(columns: readonly Column[], selection: Int32Array, count: number, into: Int32Array, run: LambdaRun): number;
   /**
    * Evaluates the first `count` rows in `selection` and writes the results to `output`, a new column of type
-   * `resultType`. Rows that fail are reported. The others are written to `into` (which may be `selection`), and their
-   * count is returned.
+   * `resultType`. Rows that fail are reported. The others are written to the `into` array (which may be `selection`),
+   * and their count is returned.
    */
   map(
     columns: readonly Column[],
@@ -62,7 +62,7 @@ export interface LambdaOptions {
    * security policy.
    */
   readonly backEnd?: 'generated' | 'closures';
-  /** The time zone for time functions. Default: UTC. Callers should pass the process's own, which 1.5.4 uses. */
+  /** The time zone for time functions. Default: UTC. Callers should pass the process's time zone to match 1.5.4. */
   readonly zone?: ZoneOffset;
   /**
    * Names of zero-argument functions that return a value from the row (`level()` in a handler's match). Each is listed

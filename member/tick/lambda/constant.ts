@@ -14,7 +14,9 @@ export interface Constant {
   readonly value: Cell;
 }
 
-/** Evaluates an expression outside a lambda, where references have no value. Errors are worded as in the original. */
+/**
+ * Evaluates an expression outside a lambda, where references have no value. Error messages match those in the original.
+ */
 export function evaluateConstant(expression: Node, now: Int, zone: ZoneOffset): Result<Constant, string> {
   const prepared = prepare(expression);
   if (!prepared.ok) return prepared;

@@ -73,7 +73,7 @@ export function typeName(type: ExpressionType): string {
   return type === 'bool' ? 'boolean' : type === 'invalid' ? 'invalid type' : type;
 }
 
-/** Errors are worded as in the original. */
+/** Error messages match those in the original. */
 export function prepare(node: Node, rowFunctions: ReadonlySet<string> = new Set()): Result<PreparedLambda, string> {
   const preparation = new Preparation(rowFunctions);
   const root = preparation.expression(node, 0);

@@ -27,7 +27,7 @@ export type KernelFunction = (...operands: readonly (Operand | KernelContext)[])
 export interface Kernel {
   readonly result: ValueType;
   readonly apply: KernelFunction;
-  /** The same operation as JavaScript source, for operations that can't fail and keep no state. */
+  /** Emits the operation as inline JavaScript source. Only for operations that can't fail and keep no state. */
   readonly inline?: (operands: readonly string[]) => string;
   readonly canFail?: boolean;
   readonly isStateful?: boolean;

@@ -8,7 +8,7 @@ import { addInt, divideInt, intFromFloat, multiplyInt, remainderInt, subtractInt
 import { kernelFunction } from './kernel.ts';
 import type { Kernel, KernelContext } from './kernel.ts';
 
-/** Division by zero crashes the original. Here it is a normal error. */
+/** Division by zero crashes the original Kapacitor. We report it as a normal error. */
 const divideByZero = 'runtime error: integer divide by zero';
 
 type Apply = (...operands: never[]) => string | number | bigint | boolean;
@@ -66,7 +66,7 @@ function define(operation: Operation, result: ValueType, apply: Apply, inline?: 
   table.set(operation, kernel(result, apply, inline));
 }
 
-/** For operations that may report an error. */
+/** Defines an operation that may report an error. */
 function defineFailing(operation: Operation, result: ValueType, apply: Apply): void {
   table.set(operation, { result, apply: kernelFunction(apply), canFail: true });
 }

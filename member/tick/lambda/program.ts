@@ -13,7 +13,7 @@ import { typeExpression } from './typing.ts';
 
 const statefulFunctions = ['count', 'sigma', 'spread'];
 
-/** A lambda expression, checked as far as possible without data. `compiled.ts` shows how to use it. */
+/** A lambda expression, validated as far as is possible without input data. `compiled.ts` shows how to use it. */
 export class LambdaProgram {
   /**
    * The unique names of the fields and tags that the lambda reads, in order of first appearance. `time` is the row's
@@ -43,7 +43,7 @@ export class LambdaProgram {
     return prepared.ok ? ok(new LambdaProgram(prepared.value, options)) : prepared;
   }
 
-  /** The compiled form for references with these types. Cached. */
+  /** Compiles the lambda for the given reference types. The result is cached. */
   specialize(types: readonly ValueType[]): Specialized {
     const key = types.join(' ');
     const known = this.specializations.get(key);
@@ -60,7 +60,7 @@ export class LambdaProgram {
     return made;
   }
 
-  /** The compiled form for these columns, in the order of `references`. Cached. */
+  /** Compiles the lambda for the given columns, which are in the same order as `references`. The result is cached. */
   forColumns(columns: readonly Column[]): CompiledLambda {
     const { latest } = this;
     if (latest !== undefined && areOfTypes(columns, latest.types)) return latest.compiled;
@@ -70,7 +70,7 @@ export class LambdaProgram {
     return compiled;
   }
 
-  /** New state for one node that uses this lambda. */
+  /** Creates fresh state for one node that uses this lambda. */
   createStates(): LambdaStates {
     return new LambdaStates(this.prepared.nestedLambdas);
   }

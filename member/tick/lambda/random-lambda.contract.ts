@@ -4,7 +4,7 @@
 import fc from 'fast-check';
 import type { ReferenceRow, ReferenceValue } from './reference-values.contract.ts';
 
-/** The names in a row, with the types of their values. */
+/** The column names in a generated row, with their types. */
 export const columnTypes = {
   f: 'float',
   g: 'float',
@@ -47,7 +47,7 @@ const references: Readonly<Record<Kind, readonly string[]>> = {
   duration: ['1ms'],
 };
 
-/** The reference evaluator calculates these exactly. */
+/** The math functions for which the reference evaluator gives exact results. */
 const exactMath =
   'abs acos acosh asin asinh atan atanh cbrt ceil cos cosh exp expm1 floor log log1p sin sinh sqrt tan tanh trunc spread'.split(
     ' ',
@@ -210,7 +210,7 @@ const values: Readonly<Record<'float' | 'int' | 'string' | 'bool' | 'time', fc.A
     .map((value) => ({ type: 'time', value })),
 };
 
-/** Rows in which most names have a value. */
+/** Random rows in which most columns have a value. */
 export const rows: fc.Arbitrary<readonly ReferenceRow[]> = fc.array(
   fc
     .tuple(

@@ -51,7 +51,10 @@ function operationType(left: Type, operator: string, right: Type): Type {
   return scaled.includes(key) ? 'duration' : failRow('types');
 }
 
-/** The type before evaluation, as far as 1.5.4 checks it. Comparisons are assumed to be bool. */
+/**
+ * An expression's static type, to the extent that 1.5.4 checks it before evaluation. Comparisons are assumed to be
+ * bool.
+ */
 function typeOf(node: Node, row: ReferenceRow): Type {
   switch (node.kind) {
     case 'int':

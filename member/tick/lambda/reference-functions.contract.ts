@@ -17,7 +17,7 @@ interface Operands {
 type Run = (operands: Operands) => boolean | number | bigint | string | ReferenceValue;
 
 interface Signature {
-  /** Types separated by spaces. */
+  /** The argument types, separated by spaces. */
   readonly args: string;
   readonly result: ReferenceType;
   readonly run: Run;
@@ -99,7 +99,9 @@ define('mod', 'float float', 'float', ({ number }) => number(0) % number(1));
 define('max', 'float float', 'float', ({ number }) => extreme(number(0), number(1), Infinity));
 define('min', 'float float', 'float', ({ number }) => extreme(number(0), number(1), -Infinity));
 
-/** Returns the smaller or the larger number. `limit` is the infinity that wins even over NaN. */
+/**
+ * Returns the minimum or maximum of two numbers. `limit` is the signed infinity that takes precedence even over NaN.
+ */
 function extreme(a: number, b: number, limit: number): number {
   if (a === limit || b === limit) return limit;
   if (Number.isNaN(a) || Number.isNaN(b)) return NaN;
@@ -250,8 +252,8 @@ function substring(text: string, start: bigint, stop: bigint): string {
 }
 
 /**
- * Returns the converted letter. If JavaScript has converted it to two letters, returns the single letter that Go uses,
- * or the original one.
+ * Returns the case-converted letter. If JavaScript expanded it to two letters, returns Go's single-letter form or the
+ * unchanged input.
  */
 function alone(character: string, mapped: string): string {
   if (Array.from(mapped).length === 1) return mapped;

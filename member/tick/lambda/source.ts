@@ -1,5 +1,5 @@
 /**
- * Emits the source for generated functions, using only fixed words and numbers. Constants, patterns, messages and
+ * Emits the source for generated functions, using only hard-coded text and numbers. Constants, patterns, messages and
  * kernels are passed as lists and referenced by index, so no text from a script ever becomes code.
  */
 import type { ValueType } from './column.ts';
@@ -26,7 +26,7 @@ const bail: Readonly<Record<LoopKind, string>> = {
   value: 'return undefined;',
 };
 
-/** The source for one use of a typed lambda. Created when first needed. */
+/** Generates the source for one kind of loop that evaluates a typed lambda. Called when that loop is first needed. */
 export function sourceFor(
   kind: LoopKind,
   typed: Typed,
@@ -205,7 +205,7 @@ class Emitter {
   }
 }
 
-/** Whether the source can't be a single expression. */
+/** Whether the generated code needs statements rather than a single expression. */
 function needsStatements(typed: Typed): boolean {
   if (typed.canFail) return true;
   switch (typed.op) {

@@ -23,7 +23,7 @@ export interface TypedForms {
   readonly predicate: Typed;
 }
 
-/** Shared by both back ends: rows with missing references, error reports, and the result's type. */
+/** The base class for both back ends. It handles rows with missing references, error reporting, and the result type. */
 export abstract class Specialized implements CompiledLambda {
   readonly resultType: ValueType;
   readonly isPredicate: boolean;
@@ -90,8 +90,8 @@ export abstract class Specialized implements CompiledLambda {
 }
 
 /**
- * Implements the loops as generated code. Each is generated on first use, and then replaces the method that generated
- * it.
+ * Implements the evaluation loops as generated code. Each loop is generated on first use, and then replaces the method
+ * that generated it.
  */
 export class GeneratedLambda extends Specialized {
   override filter: CompiledLambda['filter'] = (...args) => {
@@ -123,7 +123,7 @@ export class GeneratedLambda extends Specialized {
   }
 }
 
-/** The same loops, implemented with closures. */
+/** Implements the evaluation loops with closures instead of generated code. */
 export class ClosureLambda extends Specialized {
   private readonly valueClosure: RowClosure;
   private readonly predicateClosure: RowClosure;

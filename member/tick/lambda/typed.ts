@@ -19,7 +19,7 @@ export type Typed =
   | (Common & { readonly op: 'seconds'; readonly index: number })
   /** A placeholder for a missing value, as an argument of `isPresent`. */
   | (Common & { readonly op: 'missing' })
-  /** Evaluates `before` in order, then fails. */
+  /** Evaluates the expressions in the `before` list in order, then fails. */
   | (Common & { readonly op: 'fail'; readonly before: readonly Typed[]; readonly message: string })
   | (Common & { readonly op: 'not'; readonly operand: Typed })
   | (Common & { readonly op: 'negate'; readonly operand: Typed })

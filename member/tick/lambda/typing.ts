@@ -23,7 +23,7 @@ export type Mode = 'value' | 'predicate';
 export interface TypingInput {
   readonly references: readonly string[];
   readonly types: readonly ReferenceType[];
-  /** The names that errors list as being in scope. */
+  /** The names that error messages list as being in scope. */
   readonly scopeNames: readonly string[];
 }
 
@@ -251,7 +251,7 @@ function signatureFor(signatures: readonly Signature[], types: readonly Expressi
   );
 }
 
-/** The original's error messages contain the names of these result types. All others appear as nil. */
+/** The result types that the original Kapacitor names in its error messages. All other types appear as nil. */
 const unnamed: ReadonlyMap<ValueType, string> = new Map(
   (['bool', 'int', 'float'] as const).map((type) => [type, goTypeOfCell(type)]),
 );
@@ -268,7 +268,9 @@ function evaluatorName({ kind }: Expression): string {
   return `*stateful.Eval${kind === 'call' ? 'Function' : `${kind.charAt(0).toUpperCase()}${kind.slice(1)}`}Node`;
 }
 
-/** Explains why an operation has no kernel, in the wording that 1.5.4 uses when it already knows the values. */
+/**
+ * The error message for unsupported operand types. It matches the message that 1.5.4 gives once the values are known.
+ */
 function sidesRefused(
   { left, right, operator }: Expression & { kind: 'binary' },
   leftType: ExpressionType,

@@ -36,7 +36,7 @@ export interface DurationNode extends Common {
   readonly kind: 'duration';
   /** Nanoseconds. */
   readonly value: bigint;
-  /** As written. Empty if the node represents a variable's value. */
+  /** The literal as written in the script. Empty if the node represents a variable's value. */
   readonly literal: string;
 }
 
@@ -99,7 +99,7 @@ export interface BinaryNode extends Common {
   readonly isMultiLine: boolean;
 }
 
-/** `f(…)`, `|f(…)`, `.f(…)`, `@f(…)`. The operator belongs to the enclosing chain node. */
+/** The four call forms: `f(…)`, `|f(…)`, `.f(…)` and `@f(…)`. The operator belongs to the enclosing chain node. */
 export type CallKind = 'global' | 'chain' | 'property' | 'dynamic';
 
 export interface CallNode extends Common {
@@ -112,7 +112,7 @@ export interface CallNode extends Common {
 
 export interface LambdaNode extends Common {
   readonly kind: 'lambda';
-  /** Missing only in the zero value of a template's required variable. */
+  /** Undefined only when this node is the zero value for a required template variable. */
   expression: Node | undefined;
 }
 

@@ -31,7 +31,10 @@ import type { Token, TokenType } from './token.ts';
  */
 export const depthLimit = 1000;
 
-/** In characters. The largest known scripts have about ten thousand. The original has no limit. */
+/**
+ * The maximum script length in characters. The largest known scripts have about ten thousand. The original Kapacitor
+ * has no limit.
+ */
 const longestScript = 250_000;
 
 /** Parses a whole script. Never throws. Error messages match the original's exactly. */
@@ -39,7 +42,7 @@ export function parseScript(script: string): Result<Program, ScriptError> {
   return attempt((parser) => parser.program(), script);
 }
 
-/** Parses the text after `lambda:`, as given for a variable. */
+/** Parses a lambda variable's value, which is the text after `lambda:`. */
 export function parseLambda(expression: string): Result<LambdaNode, ScriptError> {
   return attempt((parser) => parser.bareLambda(), expression);
 }
@@ -95,7 +98,7 @@ class Parser {
   program(): Program {
     const statements: StatementNode[] = [];
     while (this.tokens.peek().type !== 'EOF') statements.push(this.statement());
-    // At the end of a lambda, collects a comment before the last closing bracket, then one before the end itself.
+    // Collects leftover comments: first one before a lambda's last closing bracket, then one before the end of input.
     for (const comment of [this.tokens.takeComment(), this.tokens.peek().comment]) {
       if (comment !== undefined) statements.push({ kind: 'comment', position: comment.position, comment });
     }
@@ -184,7 +187,7 @@ class Parser {
     return node;
   }
 
-  /** A call outside an expression. Its arguments may be anything. */
+  /** Parses a call outside an expression. Any kind of argument is allowed. */
   private call(callKind: CallKind): CallNode {
     const { text, position } = this.expect('identifier');
     const comment = this.tokens.takeComment();

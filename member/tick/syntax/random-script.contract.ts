@@ -102,7 +102,7 @@ const comment = fc.oneof(
   one('// note\n', '//first\n// second\n\n// third\n', '//\n', '// é\n'),
 );
 
-/** Scripts with this whitespace between operations and arguments. */
+/** Generates scripts that use `gap` as the whitespace between operations and arguments. */
 function scriptsWith(gap: Text, scalar: Text, chainInArgument: readonly Text[]): Text {
   const expression = expressionsWith(gap, scalar);
   const lambda = expression.map((inner) => `lambda: ${inner}`);

@@ -43,7 +43,7 @@ export class TokenStream {
     return token;
   }
 
-  /** Takes the comment before the last token. It can be taken only once. */
+  /** Consumes the comment before the last token, so each comment is returned only once. */
   takeComment(): Comment | undefined {
     const { comment } = this.last;
     this.last.comment = undefined;

@@ -67,7 +67,7 @@ class Translation {
     switch (next) {
       case '^':
       case '$':
-        // The two engines may treat a repeated anchor differently.
+        // JavaScript and RE2 may treat a repeated anchor differently.
         return this.quantifier() === '' ? next : undefined;
       case '(':
         return this.group();

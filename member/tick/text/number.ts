@@ -1,6 +1,8 @@
 /** Formats and parses floats like Go's `strconv`. */
 
-/** `%v`: the shortest representation, with an exponent at 1e+06 and above or below 1e-04. */
+/**
+ * Formats like Go's `%v`: the shortest representation, with an exponent for values of 1e+06 and above, or below 1e-04.
+ */
 export function formatFloatShort(x: number): string {
   const size = Math.abs(x);
   if (size === 0 || !Number.isFinite(x) || (size >= 1e-4 && size < 1e6)) return formatFloatPlain(x);
@@ -13,7 +15,7 @@ const plainFloat = /^[+-]?(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?$/;
 const hexFloat = /^([+-]?)0[xX]([0-9a-fA-F]*)(?:\.([0-9a-fA-F]*))?[pP]([+-]?\d+)$/;
 const infinity = /^([+-]?)inf(?:inity)?$/i;
 
-/** `ParseFloat`: the number, or the error. */
+/** Parses like Go's `ParseFloat`. Returns the number or an error message. */
 export function parseFloat64(text: string): number | 'invalid syntax' | 'value out of range' {
   const infinite = infinity.exec(text);
   if (infinite !== null) return infinite[1] === '-' ? -Infinity : Infinity;
@@ -31,7 +33,7 @@ function parseHexFloat(text: string): number | undefined {
   return sign === '-' ? -value : value;
 }
 
-/** `digits · 2^exponent`, rounded only once. */
+/** Computes `digits · 2^exponent`, rounding only once. */
 function scaleExactly(digits: bigint, exponent: number): number {
   if (digits === 0n) return 0;
   const bits = digits.toString(2).length;

@@ -14,7 +14,7 @@ export interface Pattern {
 const cache = new Map<string, Pattern>();
 const cacheLimit = 1000;
 
-/** Go's error for this pattern. Undefined if it is valid. */
+/** Returns the error that Go would report for this pattern, or undefined if the pattern is valid. */
 export function checkPattern(source: string): string | undefined {
   const compiled = compile(source);
   return typeof compiled === 'string' ? compiled : undefined;

@@ -20,13 +20,15 @@ interface AlertListProps {
   readonly alerts: readonly AlertRecord[];
   readonly chosen: string | null;
   readonly onChoose: (key: string) => void;
-  /** Events that have arrived while the list is scrolled down. */
+  /** The number of events that arrived while the list was scrolled down. */
   readonly unseen: number;
   readonly onShowNew: () => void;
   readonly onScrolled: (isAtTop: boolean) => void;
 }
 
-/** Newest first. While the user has scrolled down, the list does not move: new events wait behind a button. */
+/**
+ * Lists alerts, newest first. While the list is scrolled down, it doesn't move, and a button reveals the new events.
+ */
 export function AlertList({
   host,
   alerts,

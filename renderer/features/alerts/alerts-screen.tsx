@@ -52,7 +52,8 @@ const shownAtZero: ReadonlySet<string> = new Set(['delivered once', 'duplicates'
 function AlertFacts({ counts }: { readonly counts: AlertCounts }): ReactElement | null {
   const { isNarrow } = useFrame();
   if (counts.events === 0) return null;
-  // These counts add up to all events in the list, except `takenOver`, which is a part of `once`.
+  // These counts add up to the number of events in the list. The exception is `takenOver`, which is a subset of the
+  // `once` count.
   const all: readonly (readonly [number, string])[] = [
     [counts.once, 'delivered once'],
     [counts.takenOver, 'of them after a takeover'],
@@ -245,7 +246,7 @@ function SeverityChoice({
   );
 }
 
-/** While the connection is lost, the list stays as it was. This says how old it is. */
+/** The list is frozen while the connection is down. This shows how stale it is. */
 function Staleness(): ReactElement {
   const isLost = useWorld((world) => world.connection === 'lost');
   const since = useWorld((world) => world.connectionSince);
@@ -279,7 +280,7 @@ function NoAlerts(): ReactElement {
         title="These members don't report their alerts"
         action={<Button onClick={() => goTo('topics')}>Show the topics</Button>}
       >
-        An original Kapacitor only tells the current level of each topic.
+        An original Kapacitor only reports the current level of each topic.
       </EmptyPanel>
     );
   return (

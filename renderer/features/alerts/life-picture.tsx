@@ -10,7 +10,7 @@ import { Icon } from '../../ui/icon.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { useSize } from '../../ui/use-size.ts';
 
-/** The life of one alert across members, drawn to scale. The table below it says the same in words. */
+/** One alert's timeline across members, drawn to scale. The table below gives the same information as text. */
 export function LifePicture({ alert }: { readonly alert: AlertRecord }): ReactElement {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);

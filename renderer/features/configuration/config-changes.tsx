@@ -26,7 +26,7 @@ export function ConfigChanges({
   readonly text: string;
   readonly problem: ConfigCheck['problem'];
   readonly progress: Apply['progress'];
-  /** Null if no line of the file is to blame. */
+  /** Null if the problem is not tied to a specific line. */
   readonly onShowProblem: (() => void) | null;
 }): ReactElement | null {
   const { added, removed } = useMemo(() => textDiff(running, text), [running, text]);

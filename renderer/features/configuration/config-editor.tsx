@@ -49,7 +49,7 @@ export function ConfigEditor(props: ConfigEditorProps): ReactElement {
     const at = problem?.line ?? null;
     const shown = at === null ? null : { line: at, from, to: wrong?.to ?? 0, element: place };
     view?.dispatch({ effects: setLineProblem.of(shown) });
-    // The message is below the line, where the list of changes could cover it.
+    // Scroll the message into view: it appears below the line, where the list of changes could cover it.
     if (view !== null && at !== null && at === view.state.doc.lineAt(view.state.selection.main.head).number)
       showProblem(view, place);
   }, [view, problem, wrong, place]);
@@ -125,7 +125,7 @@ export function ConfigEditor(props: ConfigEditorProps): ReactElement {
   );
 }
 
-/** Scrolls until the cursor's line and the message below it can be seen. */
+/** Scrolls the cursor's line and the message below it into view. */
 function showProblem(view: EditorView, message: HTMLElement): void {
   const { head } = view.state.selection.main;
   view.dispatch({

@@ -3,7 +3,7 @@ import { EditorState } from '@codemirror/state';
 import { expect, test } from 'vitest';
 import { completeConfig } from './config-language.ts';
 
-/** The offered labels, and the text after the first one was accepted. `|` is the cursor. */
+/** The suggested labels, and the text after accepting the first one. `|` marks the cursor. */
 function offered(text: string): readonly [readonly string[], string] {
   const cursor = text.indexOf('|');
   const state = EditorState.create({ doc: text.replace('|', '') });

@@ -1,4 +1,6 @@
-/** What the editor knows about kapacitor.conf: colours, completion of sections and keys, and help for each option. */
+/**
+ * Editor support for kapacitor.conf: syntax highlighting, completion for sections and keys, and help for each option.
+ */
 import type { Completion, CompletionContext, CompletionResult } from '@codemirror/autocomplete';
 import { StreamLanguage } from '@codemirror/language';
 import { toml } from '@codemirror/legacy-modes/mode/toml';
@@ -23,7 +25,7 @@ const language = StreamLanguage.define<unknown>({
   },
 });
 
-/** Offers sections after `[`, keys at the start of a line, and the values of an option after the equals sign. */
+/** Suggests sections after `[`, keys at the start of a line, and an option's values after the equals sign. */
 export function completeConfig(context: CompletionContext): CompletionResult | null {
   const text = context.state.doc.toString();
   const line = context.state.doc.lineAt(context.pos);

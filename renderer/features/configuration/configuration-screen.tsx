@@ -40,16 +40,12 @@ export default function ConfigurationScreen(): ReactElement {
       />
       {config?.error === null || config?.error === undefined ? (
         <LoadingColumns
-          what={`Reading kapacitor.conf of ${member}`}
+          what={`Reading kapacitor.conf from ${member}`}
           list={isNarrow ? 'hidden' : 'w-[148px]'}
           inspector="w-(--kl-w-inspector) bg-raised"
         />
       ) : (
-        <ErrorPanel
-          title="The file could not be read."
-          original={config.error.message}
-          next="The window will try again shortly."
-        />
+        <ErrorPanel title="The file could not be read." original={config.error.message} next="Retrying shortly." />
       )}
     </>
   );
@@ -68,7 +64,7 @@ function Facts({ name, choice }: { readonly name: string; readonly choice: React
 
 interface ApplyButtonsProps {
   readonly name: string;
-  /** How many members can get the same changes. */
+  /** How many members the same changes can be applied to. */
   readonly count: number;
   /** Null while there is nothing to apply. */
   readonly onOne?: (() => Promise<void>) | null;

@@ -8,7 +8,7 @@ import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { ButtonMenu } from '../../ui/menu.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
 
-/** Tabs for up to four members, otherwise a menu. */
+/** The member selector: tabs for up to four members, otherwise a menu. */
 export function MemberChoice({
   members,
   chosen,

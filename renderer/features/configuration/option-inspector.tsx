@@ -170,7 +170,7 @@ function Option({
   );
 }
 
-/** Other members with a different value. In most cases this is a mistake. */
+/** Lists the other members that have a different value for this option. A difference is usually a mistake. */
 function Others({
   name,
   path,

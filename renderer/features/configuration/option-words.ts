@@ -1,4 +1,4 @@
-/** Texts about the options of kapacitor.conf: defaults, allowed values, notes at the end of lines, and quick fixes. */
+/** UI text for the kapacitor.conf options: defaults, allowed values, end-of-line notes, and quick fixes. */
 import type { ConfigValue, MemberConfigFile } from '../../../electron/contract/configuration.ts';
 import type { Field, FieldKind } from '../../../member/base/config-fields.ts';
 import { hidePasswords } from '../../../member/base/hide-passwords.ts';
@@ -14,13 +14,13 @@ export function defaultText(field: Field<unknown>): string {
   return text === '""' ? 'empty' : text;
 }
 
-/** The heading above the effects of a higher value. */
+/** The heading for the effects of raising the value. */
 export function tradeOffTitle(kind: FieldKind): string {
   if (kind === 'bool') return 'Turn it on';
   return kind === 'int' || kind === 'float' || kind === 'duration' ? 'Raise it' : 'Set it higher';
 }
 
-/** Values that a field's check always rejects. Its error message then says what the field allows. */
+/** Values that always fail a field's validation. The resulting error message says what the field allows. */
 const absurd: Readonly<Partial<Record<FieldKind, unknown>>> = {
   string: '\u0000',
   int: -1,

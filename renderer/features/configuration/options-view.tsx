@@ -1,6 +1,6 @@
 /**
- * The options that can be changed while a cluster's members are running. Used for clusters that run elsewhere, because
- * their kapacitor.conf can't be read from here.
+ * The options that can be changed while a cluster's members are running. Used for remote clusters, because their
+ * kapacitor.conf can't be read from here.
  */
 import { CircleX, SlidersHorizontal, Undo2 } from 'lucide-react';
 import { useMemo, useState, type ReactElement } from 'react';
@@ -37,7 +37,7 @@ export default function OptionsView(): ReactElement {
       {config?.value !== null && config?.value !== undefined ? (
         <Options key={member} member={member} values={config.value.values} filter={filter.trim().toLowerCase()} />
       ) : config?.error === null || config?.error === undefined ? (
-        <LoadingPanel what={`Reading the options of ${member}`} />
+        <LoadingPanel what={`Reading options from ${member}`} />
       ) : (
         <ErrorPanel title="The options could not be read." original={config.error.message} />
       )}
@@ -124,7 +124,7 @@ function Edit({ member, path, values, onClose }: EditProps): ReactElement {
         className="flex-1"
         value={text}
         onChange={setText}
-        error={value === undefined ? 'Write the value like "10s", 5, true or ["a", "b"].' : null}
+        error={value === undefined ? 'Enter a value such as "10s", 5, true or ["a", "b"].' : null}
       />
       <div className="mt-5 flex gap-2">
         <Button look="primary" isOff={value === undefined} onClick={() => send({ set: { [key]: value } })}>
@@ -153,7 +153,7 @@ function parsed(text: string): unknown {
   }
 }
 
-/** `/config/smtp/`, or `/config/slack/ops` for one element of a list. */
+/** Returns an option's API path, such as `/config/smtp/`, or `/config/slack/ops` for one element of a list. */
 function placeOf(path: string, values: Values): string {
   const { section = '' } = optionAt(path) ?? {};
   if (section === '') return '/config';

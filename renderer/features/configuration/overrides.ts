@@ -9,10 +9,10 @@ import { showNote } from '../../ui/toasts.tsx';
 import { shownValue } from './option-words.ts';
 
 export interface ShownOverride {
-  /** `smtp.host`, or `slack "ops"` if a whole element was added. */
+  /** The override's label, such as `smtp.host`, or `slack "ops"` if a whole element was added. */
   readonly title: string;
   readonly value: string | null;
-  /** Path below `/config`, and what to send there. */
+  /** The path under `/config`, and what to send to it. */
   readonly path: string;
   readonly json: ApiChange['json'];
 }
@@ -28,7 +28,7 @@ export function overridesIn(values: Values): readonly ShownOverride[] {
     const named = values[`${section}.${index}.${elementKey ?? ''}`];
     const element = repeats && named !== undefined ? String(JSON.parse(named.text)) : '';
     const place = `/config/${section}`;
-    // If even the element's name was set through the API, so was the whole element.
+    // If the element's name was set through the API, the whole element was added that way.
     if (named?.source === 'override') {
       const title = `${section} "${element}"`;
       shown.set(title, { title, value: null, path: place, json: { remove: [element] } });
@@ -48,7 +48,7 @@ export function useTakeBack(member: string): (override: ShownOverride) => Promis
     const command = postCommand(address, path, json);
     const answer = await api.change(member, { method: 'POST', path, json, command });
     if (answer.ok) {
-      showNote({ title: `${title} has the value from the file again.`, icon: Undo2, durationMs: 4_000 });
+      showNote({ title: `${title} has been reset to the value in the file.`, icon: Undo2, durationMs: 4_000 });
       return;
     }
     const text = 'The member still uses the changed value.';

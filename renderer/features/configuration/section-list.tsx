@@ -21,7 +21,7 @@ interface Section {
   readonly isWrong: boolean;
 }
 
-/** The sections of the file, with the number of edited options. A click shows the section in the editor. */
+/** The file's sections, each with a count of edited options. Clicking one jumps to it in the editor. */
 export function SectionList({ entries, notes, wrongLine, current, onChoose }: SectionListProps): ReactElement {
   return (
     <nav aria-label="Sections" className="w-[148px] shrink-0 overflow-y-auto border-r border-line-1 px-2 py-2.5">
@@ -55,7 +55,7 @@ export function SectionList({ entries, notes, wrongLine, current, onChoose }: Se
   );
 }
 
-/** Empty for the options above the first section. */
+/** The section that an entry belongs to. Empty for options above the first section. */
 function sectionOf({ kind, path }: TomlEntry): string {
   return kind === 'key' && !path.includes('.') ? '' : (path.split('.')[0] ?? '');
 }

@@ -1,5 +1,5 @@
 /**
- * Gives members new configurations, one after another. Each member must be alive again before the next one restarts.
+ * Applies new configurations to members one at a time. Each member must be alive again before the next one restarts.
  */
 import { CircleX, RotateCw } from 'lucide-react';
 import { useState } from 'react';
@@ -17,7 +17,7 @@ export interface NewConfig {
 }
 
 export interface Apply {
-  /** The member that is restarting, how many are done, and how many there are. Null while nothing is being applied. */
+  /** The member that is restarting, how many are done, and the total. Null while nothing is being applied. */
   readonly progress: { readonly name: string; readonly done: number; readonly count: number } | null;
   /** Returns the members that are running with their new file. Stops at the first member that fails. */
   readonly run: (configs: readonly NewConfig[]) => Promise<readonly string[]>;
@@ -69,7 +69,7 @@ function appliedWords(names: readonly string[], stopped: readonly string[]): str
   return [...(running.length > 0 ? [runs] : []), ...(stopped.length > 0 ? [waits] : [])].join(' ');
 }
 
-/** Makes the same changes in the files of other members, and leaves the rest of each file as it is. */
+/** Applies the same changes to the other members' files, leaving the rest of each file untouched. */
 export function sameChanges(before: string, now: string, others: readonly NewConfig[]): readonly NewConfig[] {
   const changes = tomlChanges(before, now);
   return others.map(({ name, text }) => ({ name, text: changes.reduce(withTomlChange, text) }));

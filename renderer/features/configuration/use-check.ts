@@ -4,7 +4,7 @@ import { useLab } from '../../shared/lab-context.tsx';
 
 const pauseMs = 100;
 
-/** The member's check of a text, requested shortly after the last change. Null until the member has answered. */
+/** Asks the member to validate the text shortly after the last edit. Null until the member has responded. */
 export function useCheck(name: string, text: string | null): ConfigCheck | null {
   const { bridge } = useLab();
   const [checked, setChecked] = useState<{ readonly text: string; readonly check: ConfigCheck } | null>(null);

@@ -1,5 +1,5 @@
 /**
- * Certificates, login and tunnel of a connection. Stored secrets are never shown. Leaving a field empty keeps its
+ * A connection's certificates, login and tunnel. Stored secrets are never shown. Leaving a field empty keeps the stored
  * secret.
  */
 import { useState, type ReactElement } from 'react';
@@ -53,7 +53,7 @@ export function AccessStep({ draft, onDraft, failure }: AccessProps): ReactEleme
           />
           {settings.certificate !== null && (
             <PemField
-              label="Key of the client certificate"
+              label="Client key"
               value={secrets.clientKey ?? null}
               onChange={(clientKey) => setSecret({ clientKey })}
             />

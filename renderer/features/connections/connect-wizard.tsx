@@ -1,7 +1,4 @@
-/**
- * Connects to a cluster that runs elsewhere, in three steps: its address, how to access it, and what this window may do
- * there.
- */
+/** Connects to a remote cluster in three steps: address, access details, and this window's permissions. */
 import { Check, KeyRound, TriangleAlert } from 'lucide-react';
 import { useState, type ReactElement, type ReactNode } from 'react';
 import type { ConnectionSettings } from '../../../electron/contract/connections.ts';
@@ -225,7 +222,7 @@ function SecretsNote({ draft }: { readonly draft: Draft }): ReactNode {
   return (
     <span className="flex items-center gap-2 text-xs text-ink-3">
       <Icon of={KeyRound} size={14} />
-      Secrets are saved in the key store of this computer. If it has none, you must enter them again after a restart.
+      Secrets are saved in this computer’s key store. If it has none, you must enter them again after a restart.
     </span>
   );
 }

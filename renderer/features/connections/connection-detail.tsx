@@ -1,4 +1,7 @@
-/** One connection: which members it reaches, where it fails, and what this window may do there. */
+/**
+ * Shows a connection's details: which members it reaches, where it fails, and what this window is allowed to do on the
+ * cluster.
+ */
 import { AppWindow, CircleX, FlaskConical, Pencil, RefreshCw, Trash2, TriangleAlert } from 'lucide-react';
 import { useEffect, useMemo, useState, type ReactElement } from 'react';
 import type { ConnectionSettings } from '../../../electron/contract/connections.ts';
@@ -161,7 +164,7 @@ function Members({ host, reach, now }: MembersProps): ReactElement {
   );
 }
 
-/** What the members that answer believe about this one. The original Kapacitor has no member list. */
+/** How the responding members see this member. The original Kapacitor has no member list. */
 function Belief({ host, member }: { readonly host: HostState; readonly member: LabMember }): ReactElement {
   const views = host.members
     .filter(({ name, process }) => name !== member.name && process === 'running')

@@ -1,4 +1,4 @@
-/** All labs on this computer, and all connections to clusters that run elsewhere. Each opens in its own tab. */
+/** All labs on this computer, and all connections to remote clusters. Each opens in its own tab. */
 import { FlaskConical, Plug, Plus } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import type { ConnectionSettings } from '../../../electron/contract/connections.ts';
@@ -194,7 +194,7 @@ function LabDetail({ lab }: { readonly lab: ClusterSummary }): ReactElement {
         <span className="ml-auto flex items-center gap-2">
           <StateChip status={status} />
           {canClose && (
-            <Button spokenName={`Close tab of ${name}`} onClick={() => tabs.close(name)}>
+            <Button spokenName={`Close tab for ${name}`} onClick={() => tabs.close(name)}>
               Close tab
             </Button>
           )}

@@ -1,6 +1,5 @@
 /**
- * Copies definitions from a cluster that runs elsewhere into a lab on this computer. The lab sends all its alerts to
- * its own inbox.
+ * Copies definitions from a remote cluster into a lab on this computer. The lab sends all its alerts to its own inbox.
  */
 import { BellOff, Check, KeyRound, Minus } from 'lucide-react';
 import { useEffect, useState, type ReactElement } from 'react';
@@ -39,8 +38,7 @@ export function CopyDialog({ from, onClose }: { readonly from: string; readonly 
         <span className="ml-auto flex items-center gap-2">
           {isBusy && (
             <span role="status" className="flex items-center gap-2 text-xs text-ink-2">
-              <StatusGlyph of="starting" size={12} /> The lab starts, then everything is copied. This takes a few
-              seconds.
+              <StatusGlyph of="starting" size={12} /> Starting the lab and copying everything. This takes a few seconds.
             </span>
           )}
           <Button look="ghost" onClick={onClose}>

@@ -12,7 +12,7 @@ export interface Draft {
   readonly secrets: ConnectionSecrets;
 }
 
-/** Read-only by default: a mistake must not change a cluster that matters. */
+/** Read-only by default, so that an important cluster can't be changed by mistake. */
 export const freshDraft: Draft = {
   settings: {
     name: '',
@@ -55,7 +55,10 @@ export function withAddresses(draft: Draft, addresses: readonly ReadAddress[]): 
   };
 }
 
-/** `prod-eu` for `https://kapacitor-1.prod-eu.example.com:9092`, otherwise the host's own name. */
+/**
+ * Suggests a connection name, such as `prod-eu` for `https://kapacitor-1.prod-eu.example.com:9092`. Falls back to the
+ * host name.
+ */
 function suggestedName(url: string): string {
   if (!URL.canParse(url)) return '';
   const { hostname } = new URL(url);
@@ -69,7 +72,7 @@ export function isReached({ reach }: ConnectionState): boolean {
   return reach.some(({ report }) => report !== null && report.cause === null);
 }
 
-/** The report of the probe that got furthest, because it says the most. */
+/** The report from the probe that got furthest, because it is the most informative. */
 export function furthestReport({ reach }: ConnectionState): ProbeReport | null {
   const got = (report: ProbeReport): number => report.steps.filter(({ state }) => state === 'ok').length;
   const reports = reach.flatMap(({ report }) => (report === null ? [] : [report]));

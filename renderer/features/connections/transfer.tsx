@@ -1,4 +1,4 @@
-/** Exports connections to a file without secrets, and imports them from such a file after a preview. */
+/** Exports connections to a file, leaving out secrets, and imports such files after showing a preview. */
 import { CircleX, Download, Upload } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import type { ConnectionSettings } from '../../../electron/contract/connections.ts';
@@ -14,7 +14,7 @@ import { showNote } from '../../ui/toasts.tsx';
 
 interface Preview {
   readonly added: readonly ConnectionSettings[];
-  /** Names in the file that a lab or a connection already has. */
+  /** Names in the file that are already taken by a lab or a connection. */
   readonly skipped: readonly string[];
 }
 
@@ -36,7 +36,7 @@ export function Transfer({ names }: { readonly names: readonly string[] }): Reac
     const { connections } = answer.value;
     const taken = new Set(list?.clusters.map(({ name }) => name));
     setPreview({
-      // Only the user of this computer may allow changes, whatever the file says.
+      // Imported connections are read-only, whatever the file says. Only the local user may allow changes.
       added: connections.filter(({ name }) => !taken.has(name)).map((one) => ({ ...one, isReadOnly: true })),
       skipped: connections.map(({ name }) => name).filter((name) => taken.has(name)),
     });

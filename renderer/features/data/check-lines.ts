@@ -1,4 +1,4 @@
-/** Checks line protocol with the members' own parser, and explains what is wrong. Pure. */
+/** Pure functions that validate line protocol with the members' own parser and explain any errors. */
 import { decodeUtf8 } from '../../../member/base/utf8.ts';
 import { lineEnd, scanLine } from '../../../member/influx/line-protocol/scan-line.ts';
 
@@ -9,21 +9,19 @@ export interface LineFix {
 }
 
 export interface LineProblem {
-  /** What is wrong, in words. */
+  /** A plain-language description of the problem. */
   readonly title: string;
   readonly help: string;
   /** The error that a member would return. */
   readonly original: string;
-  /** The wrong part, as a range in the line. */
+  /** The invalid part, as a range within the line. */
   readonly from: number;
   readonly to: number;
   readonly fixes: readonly LineFix[];
 }
 
 export interface CheckedLine {
-  /**
-   * The number of the first line of this entry in the text, counted from 1. A quoted string may contain line breaks.
-   */
+  /** The 1-based line number where this entry starts. A quoted string may contain line breaks. */
   readonly number: number;
   /** Where the line begins in the text. */
   readonly start: number;
@@ -54,8 +52,8 @@ export function checkLines(text: string): readonly CheckedLine[] {
 }
 
 /**
- * Returns the lines with a time on each of them. If the members added the missing times, each would use its own clock,
- * and their alerts would seem to be about different events. Different nanoseconds keep the points distinct.
+ * Returns the lines with a timestamp on each. If the members filled in missing timestamps, each would use its own
+ * clock, and their alerts would look like different events. The nanoseconds vary to keep the points distinct.
  */
 export function timedLines(lines: readonly Pick<CheckedLine, 'text' | 'hasTime'>[], atMs: number): string {
   return lines
@@ -72,7 +70,7 @@ function checkLine(line: string): Pick<CheckedLine, 'hasTime' | 'problem'> {
   const value = /number|boolean/.test(scanned.error) ? wrongValue(line) : null;
   if (value !== null) return { hasTime: false, problem: { ...value, original } };
   const title = `${scanned.error.charAt(0).toUpperCase()}${scanned.error.slice(1)}.`;
-  const help = 'A line is measurement,tag=value field=value, with an optional time in nanoseconds at the end.';
+  const help = 'A line is measurement,tag=value field=value, with an optional timestamp in nanoseconds at the end.';
   return { hasTime: false, problem: { title, help, original, from: 0, to: line.length, fixes: [] } };
 }
 
@@ -97,7 +95,7 @@ function wrongValue(line: string): Omit<LineProblem, 'original'> | null {
   const tag = { label: 'Make it a tag', text: `${key},${whole} ${others.join(',')}${time}` };
   return {
     title: `${value} is not a number.`,
-    help: 'Text needs quotes. A tag belongs before the space.',
+    help: 'String values need quotes. Tags go before the space.',
     from,
     to: from + value.length,
     fixes: [...(others.length > 0 ? [tag] : []), { label: 'Put it in quotes', text: quoted }],

@@ -1,6 +1,6 @@
 import { fireEvent, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
-// The window loads these views only when they are first opened. Importing them here makes them open at once.
+// The window lazy-loads these views. Importing them here makes them open immediately.
 import './generator-view.tsx';
 import './influx-view.tsx';
 import './lines-view.tsx';

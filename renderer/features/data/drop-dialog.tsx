@@ -9,7 +9,7 @@ import { Dialog } from '../../ui/dialog.tsx';
 import { ErrorPanel } from '../../ui/panels.tsx';
 import { dropInflux } from './influx-subscriptions.ts';
 
-/** Shows the statements and asks for confirmation, because a dropped subscription does not come back by itself. */
+/** Shows the statements and asks for confirmation, because a dropped subscription is not recreated automatically. */
 export function DropDialog({
   subscriptions,
   onClose,
@@ -48,7 +48,7 @@ export function DropDialog({
     >
       <div className="min-h-0 overflow-y-auto px-[22px] pb-4">
         <p className="mb-3 text-ink-2">
-          InfluxDB stops sending to these addresses at once. It keeps its data and all other subscriptions.
+          InfluxDB immediately stops sending to these addresses. It keeps its data and all other subscriptions.
         </p>
         <ul className="flex flex-col gap-1.5 rounded-sm bg-sunken p-3 shadow-line">
           {subscriptions.map(({ dropStatement }) => (
@@ -58,7 +58,7 @@ export function DropDialog({
           ))}
         </ul>
         {error !== null && (
-          <ErrorPanel title="Not all of them were dropped." original={error.message} className="px-0!" />
+          <ErrorPanel title="Some subscriptions could not be dropped." original={error.message} className="px-0!" />
         )}
       </div>
     </Dialog>

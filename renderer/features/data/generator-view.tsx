@@ -21,13 +21,13 @@ import { onHostKey, ShapeChoice, ShapeDrawing } from './shapes.tsx';
 import { OpenSideColumn, SideColumn } from './side-column.tsx';
 import { useTaken } from './use-taken.ts';
 
-/** The user picks a shape for a host's data, and sees what the data will do in the next minute. */
+/** Lets the user pick a shape for a host's sample data and preview the next minute. */
 export default function GeneratorView(): ReactElement {
   const hasHosts = useHost((host) => host.data.hosts.length > 0);
   return hasHosts ? <Generator /> : <NoGenerator />;
 }
 
-/** A lab without data can get sample data at any time. A lab that uses somebody else's InfluxDB can't. */
+/** Sample data can be added at any time to a lab that has no data, but not to one that uses an external InfluxDB. */
 function NoGenerator(): ReactElement {
   const isOff = useHost((host) => host.data.kind === 'none');
   return (
@@ -41,7 +41,7 @@ function NoGenerator(): ReactElement {
           title="The data comes from your InfluxDB"
           action={<Button onClick={() => goTo('data', 'influxdb')}>Show its subscriptions</Button>}
         >
-          Sample data would mix with it.
+          Sample data is off, so that it does not mix with yours.
         </EmptyPanel>
       )}
     </>
@@ -49,7 +49,7 @@ function NoGenerator(): ReactElement {
 }
 
 const sentences: Readonly<Record<Shape, string>> = {
-  steady: 'Normal CPU use, far from every threshold.',
+  steady: 'Normal CPU use, well below all thresholds.',
   spike: 'High CPU use for a minute. Raises an alert.',
   gap: 'No data for 45 seconds, as if the host were down.',
   flapping: 'Switches between high and normal until you stop it.',
@@ -91,7 +91,7 @@ function Generator(): ReactElement {
   const now = useNow(1000);
   const [chosen, setChosen] = useState<readonly [string, Shape]>([data.hosts[0]?.host ?? '', 'spike']);
   const isPaused = data.writing.at(-1)?.until !== null;
-  // While paused, the lines keep moving to the left.
+  // The chart keeps scrolling left while the generator is paused.
   const second = Math.floor((isPaused ? now : (data.lastPointAt ?? now)) / 1_000);
   const choose = (host: string, shape: Shape, afterSeconds?: number): void => {
     if (!canChange) return;
@@ -288,7 +288,10 @@ function HostRow({ host, second, limit, hasLimitName, onChoose }: HostRowProps):
 
 const script = z.object({ script: z.string() });
 
-/** The CPU usage above which the sample task warns, read from its script. Null if the user has changed that part. */
+/**
+ * The CPU usage above which the sample task warns, read from its script. Null if the user has changed that part of the
+ * script.
+ */
 function useWarnLimit(): number | null {
   const [member = null] = useAnswering();
   const { value } = useLive(member, '/tasks/cpu_high?fields=script', script, { everyMs: 10_000 });

@@ -1,4 +1,4 @@
-/** The sample data of one host in the past, now and in the near future. Pure. */
+/** Pure functions that compute one host's past, current and upcoming sample data. */
 import {
   flapSeconds,
   idleAt,
@@ -30,13 +30,15 @@ export function shapeOf({ spans }: DataHost, second: number): Shape {
 const going: Readonly<Record<Incident, string>> = { hot: 'hot', gap: 'silent', flapping: 'flapping' };
 const coming: Readonly<Record<Incident, string>> = { hot: 'runs hot', gap: 'goes silent', flapping: 'begins to flap' };
 
-/** `steady`, `hot for 12 s more`, `goes silent in 42 s`, `changes every 6 s`. */
+/**
+ * Describes the shape of a host's data: `steady`, `hot for 12 s more`, `goes silent in 42 s` or `changes every 6 s`.
+ */
 export function shapeWords({ spans }: DataHost, second: number): string {
   const span = currentSpan(spans, second);
   if (span === undefined) return 'steady';
   if (span.from > second) return `${coming[span.incident]} in ${span.from - second} s`;
   if (span.until !== null) return `${going[span.incident]} for ${span.until - second} s more`;
-  return span.incident === 'flapping' ? `changes every ${flapSeconds} s` : `${going[span.incident]} until you calm it`;
+  return span.incident === 'flapping' ? `changes every ${flapSeconds} s` : `${going[span.incident]} until you stop it`;
 }
 
 export interface HostLine {
@@ -65,7 +67,7 @@ export function hostLine({ host, spans }: DataHost, writing: readonly Span[], se
   return { values, gaps };
 }
 
-/** The alerts about this host since the start of its line, oldest first. The name of an event contains its host. */
+/** The alerts for this host since the start of its plotted line, oldest first. An event's name includes its host. */
 export function hostAlerts(alerts: readonly AlertRecord[], host: string, second: number): readonly AlertRecord[] {
   const since = (second - pastSeconds) * 1_000;
   const seen = new Set<string>();

@@ -14,12 +14,12 @@ const y = (percent: number): number => 50 - percent * 0.43;
 interface HostPlotProps {
   readonly host: DataHost;
   readonly writing: DataSource['writing'];
-  /** The last second that was written. */
+  /** The most recent second for which data was written. */
   readonly second: number;
   /** The CPU usage, in per cent, above which a task warns. Null if no such task is known. */
   readonly limit: number | null;
   readonly alerts: readonly AlertRecord[];
-  /** Called when the user clicks a moment in the next minute, which is this many seconds from now. */
+  /** Called when the user clicks a time in the next minute, with the number of seconds from now. */
   readonly onPlan: (afterSeconds: number) => void;
 }
 
@@ -64,7 +64,7 @@ export function HostPlot({ host, writing, second, limit, alerts, onPlan }: HostP
           strokeDasharray="3 3"
         />
         <rect x={now} width={width - now} height={height} fill="var(--kl-hover)" onClick={plan}>
-          <title>{`Click to start the chosen shape here. Shift with 1 to 4 starts one in ${laterSeconds} s.`}</title>
+          <title>{`Click to start the chosen shape here. Press Shift and a number from 1 to 4 to start one in ${laterSeconds} s.`}</title>
         </rect>
       </svg>
       {alerts.map((alert) => (

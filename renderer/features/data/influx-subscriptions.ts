@@ -1,5 +1,6 @@
 /**
- * The subscriptions of one InfluxDB, and which of them the user has ticked. Both are kept while other screens are open.
+ * The subscriptions on one InfluxDB, and which of them the user has selected. Both are kept while other screens are
+ * open.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { HostError, RequestOutput, ShownSubscription } from '../../../electron/contract/requests.ts';
@@ -50,7 +51,7 @@ export async function readInflux(lab: LabHandle, url: string | null): Promise<vo
   store.setState({ isReading: false, answer: answer.value, ticked });
 }
 
-/** Returns the error if a subscription was not dropped. The list is read again in any case. */
+/** Returns an error if a subscription could not be dropped. The list is reloaded either way. */
 export async function dropInflux(lab: LabHandle, dropped: readonly ShownSubscription[]): Promise<HostError | null> {
   const { url } = influxOf(lab).getState();
   const subscriptions = dropped.map(({ database, retentionPolicy, name }) => ({ database, retentionPolicy, name }));
@@ -60,15 +61,13 @@ export async function dropInflux(lab: LabHandle, dropped: readonly ShownSubscrip
 }
 
 export interface Place {
-  /** `telegraf.autogen` */
+  /** The database and retention policy, such as `telegraf.autogen`. */
   readonly name: string;
   readonly subscriptions: readonly ShownSubscription[];
   readonly isFine: boolean;
 }
 
-/**
- * Groups the subscriptions by database and retention policy. Groups in which a subscription doesn't work come first.
- */
+/** Groups the subscriptions by database and retention policy. Groups with a broken subscription come first. */
 export function placesOf(subscriptions: readonly ShownSubscription[]): readonly Place[] {
   const places = new Map<string, ShownSubscription[]>();
   for (const each of subscriptions) {
@@ -80,7 +79,10 @@ export function placesOf(subscriptions: readonly ShownSubscription[]): readonly 
     .toSorted((a, b) => Number(a.isFine) - Number(b.isFine));
 }
 
-/** `kapacitor-1 gets every point twice. Two more subscriptions lead nowhere.` Null if all is well. */
+/**
+ * Summarises subscription problems, for example `kapacitor-1 gets every point twice. Two more subscriptions lead
+ * nowhere.` Null if there are none.
+ */
 export function influxStory(subscriptions: readonly ShownSubscription[]): string | null {
   const twice = [
     ...new Set(subscriptions.flatMap(({ state, member }) => (state === 'duplicate' ? [member ?? ''] : []))),

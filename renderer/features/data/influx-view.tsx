@@ -28,7 +28,7 @@ import { DropDialog } from './drop-dialog.tsx';
 import { influxOf, influxStory, keyOf, placesOf, readInflux, type Place } from './influx-subscriptions.ts';
 import { SubscriptionInspector } from './subscription-inspector.tsx';
 
-/** Finds harmful subscriptions, says why they are harmful, and drops only those that the user ticks. */
+/** Finds harmful subscriptions, explains why they are harmful, and drops only those that the user selects. */
 export default function InfluxView(): ReactElement {
   const lab = useLab();
   const store = influxOf(lab);
@@ -95,7 +95,7 @@ export default function InfluxView(): ReactElement {
           {answer === null && isReading && <LoadingPanel what="Reading the subscriptions" note="Takes up to 6 s." />}
           {error !== null && (
             <ErrorPanel
-              title="The subscriptions were not read."
+              title="The subscriptions could not be read."
               original={error.message}
               next={answer === null ? 'Start InfluxDB, or correct the address.' : 'The list below is out of date.'}
               actions={<Button onClick={() => readInflux(lab, url)}>Try again</Button>}
@@ -119,7 +119,7 @@ export default function InfluxView(): ReactElement {
   );
 }
 
-/** Says what is wrong with the subscriptions, if anything. It keeps its height while they are being read. */
+/** Describes any problems with the subscriptions. The component keeps its height while they load. */
 function Story({ subscriptions }: { readonly subscriptions: readonly ShownSubscription[] | null }): ReactElement {
   const problem = influxStory(subscriptions ?? []);
   return (
@@ -140,7 +140,7 @@ function Story({ subscriptions }: { readonly subscriptions: readonly ShownSubscr
         subscriptions.length > 0 && (
           <>
             <Icon of={Check} size={16} className="text-alive" />
-            Every subscription delivers.
+            All subscriptions are working.
           </>
         )
       )}
@@ -210,7 +210,7 @@ function AddressBar(): ReactElement {
 
 const columns = 'grid grid-cols-[24px_1.4fr_1fr_1fr_116px_84px] items-center gap-3 border-b border-line-1 pr-3.5 pl-5';
 
-/** If all subscriptions in this group work, only one line is shown until the user opens it. */
+/** If all subscriptions in this group work, it stays collapsed to one line until the user expands it. */
 function PlaceRows({ place }: { readonly place: Place }): ReactElement {
   const [isOpen, setOpen] = useState(!place.isFine);
   return (
@@ -254,10 +254,7 @@ function PlaceRows({ place }: { readonly place: Place }): ReactElement {
   );
 }
 
-/**
- * If there is no room for the whole address, the port stays visible. The addresses of members on one computer differ
- * only in their port.
- */
+/** The port stays visible when the address is truncated, because members on the same computer differ only by port. */
 function Address({ of: address }: { readonly of: string }): ReactElement {
   const port = /:\d+$/.exec(address)?.[0] ?? '';
   return (

@@ -14,9 +14,9 @@ const rowPx = 26;
 const columns = 'grid grid-cols-[1.1fr_1fr_1fr_1fr_1fr_1fr_1.6fr] items-center gap-3 pr-3.5 pl-5';
 const withMs = (at: number): string => clock(at, 3);
 
-/** The newest points, one row for each host and second. */
+/** The newest points, one row per host per second. */
 export function LastPoints({ second, taken }: { readonly second: number; readonly taken: Taken }): ReactElement {
-  // Members report each second of data a moment later, so the newest second is not shown yet.
+  // Members report each second's data with a short delay, so the newest second is not shown yet.
   const newest = second - 1;
   const box = useRef<HTMLDivElement>(null);
   const [heldAt, setHeldAt] = useState<number | null>(null);
@@ -71,7 +71,7 @@ export function LastPoints({ second, taken }: { readonly second: number; readonl
 interface RowsProps {
   readonly newest: number;
   readonly taken: Taken;
-  /** The element that scrolls. */
+  /** The scroll container. */
   readonly box: RefObject<HTMLDivElement | null>;
 }
 
@@ -121,8 +121,8 @@ interface RowProps {
   readonly host: string;
   readonly idle: number;
   /**
-   * The names in one string, separated by spaces. React compares strings by their text, so it can see that a row has
-   * not changed.
+   * The names as one space-separated string. React compares strings by value, so it can tell that a row has not
+   * changed.
    */
   readonly members: string;
   readonly arrived: string;

@@ -1,4 +1,4 @@
-/** Line protocol in the editor: colours, wavy lines under mistakes, and an example to start with. */
+/** Editor support for line protocol: syntax highlighting, wavy underlines for errors, and a starter example. */
 import { StreamLanguage } from '@codemirror/language';
 import { Prec, type Extension } from '@codemirror/state';
 import { keymap, placeholder } from '@codemirror/view';
@@ -6,7 +6,7 @@ import { problems } from '../../ui/editor/problems.ts';
 import { checkLines } from './check-lines.ts';
 
 interface Place {
-  /** Measurement and tags come before the first space, then the fields, then the time. */
+  /** The measurement and tags come before the first space, followed by the fields and then the timestamp. */
   part: 'measurement' | 'tags' | 'fields' | 'time';
   isValue: boolean;
 }

@@ -30,7 +30,7 @@ import { WouldHappen } from './would-happen.tsx';
 
 const noTasks: readonly ListedTask[] = [];
 
-/** The user's own line protocol, sent to chosen members. */
+/** Lets the user send their own line protocol to selected members. */
 export default function LinesView(): ReactElement {
   const lab = useLab();
   const store = ownLinesOf(lab);
@@ -157,7 +157,7 @@ function LinesSide({ lines, running, tasks }: LinesSideProps): ReactElement {
       </SideSection>
       <WouldHappen lines={lines} place={place} pace={pace} tasks={tasks} />
       <SideSection title="Time">
-        <p className="text-xs text-ink-2">Lines without a time get the time when they are sent.</p>
+        <p className="text-xs text-ink-2">Lines without a timestamp use the current time.</p>
       </SideSection>
     </SideColumn>
   );
@@ -168,7 +168,7 @@ function notesOf(lines: readonly CheckedLine[], pace: Pace): ReadonlyMap<number,
     lines.map(({ number, problem, hasTime }, index) => {
       if (problem !== null) return [number, { text: 'not sent', tone: 'bad' }];
       const when = pace === 'all' || index === 0 ? 'now' : `in ${index} s`;
-      return [number, { text: hasTime ? `${when}, with its own time` : when }];
+      return [number, { text: hasTime ? `${when}, with its own timestamp` : when }];
     }),
   );
 }
@@ -203,7 +203,7 @@ function PlaceMenu({
   );
 }
 
-/** Explains the first line that a member would refuse, and offers to correct it. */
+/** Explains the first line that a member would reject, and offers to fix it. */
 function Mistake({
   lines,
   text,

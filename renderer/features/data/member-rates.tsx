@@ -96,7 +96,7 @@ const taskRates = z.object({
       id: z.string(),
       status: z.string(),
       dbrps: z.array(z.object({ db: z.string(), rp: z.string() })),
-      // A task that is not running has none.
+      // Absent if the task is not running.
       stats: z.object({ 'task-stats': z.object({ throughput: z.number().optional() }).nullish() }).nullish(),
     }),
   ),

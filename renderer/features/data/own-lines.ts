@@ -1,4 +1,7 @@
-/** The user's own lines, and how they are sent. They are kept while the user looks at other screens. */
+/**
+ * The line protocol that the user has entered, and the options for sending it. Both are kept when the user switches
+ * screens.
+ */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { RequestOutput } from '../../../electron/contract/requests.ts';
 import type { LabHandle } from '../../shared/lab-context.tsx';
@@ -14,7 +17,7 @@ export interface Sending {
 
 export interface OwnLines {
   readonly text: string;
-  /** `telegraf.autogen` */
+  /** The database and retention policy, such as `telegraf.autogen`. */
   readonly place: string;
   readonly pace: Pace;
   /** Members that do not receive the lines. */
@@ -42,7 +45,7 @@ export function ownLinesOf(lab: LabHandle): StoreApi<OwnLines> {
   return made;
 }
 
-/** Sends all lines at once, or one each second, until all have been sent, one is refused, or the user stops it. */
+/** Sends the lines all at once or one per second, until all have been sent, one is rejected, or the user cancels. */
 export async function sendLines(
   lab: LabHandle,
   lines: readonly CheckedLine[],
@@ -59,7 +62,7 @@ export async function sendLines(
       index + 1 < batches.length && oneSecond(),
     ]);
     if (next !== null) return store.setState({ sending: null, outcome: { isGood: false, text: next } });
-    // The user has stopped the sending in the meantime.
+    // The user has cancelled in the meantime.
     if (store.getState().sending !== sending) return;
   }
   const text = `${lines.length === 1 ? '1 line' : `${lines.length} lines`} sent to ${members.length === 1 ? (members[0] ?? '') : `${members.length} members`}.`;

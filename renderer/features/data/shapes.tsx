@@ -25,7 +25,7 @@ export function ShapeDrawing({ of, scale = 1 }: { readonly of: Shape; readonly s
   );
 }
 
-/** The shapes that a host's data can take. Each has a small drawing, not only a name. */
+/** The shapes that a host's data can take. Each has a small drawing as well as a name. */
 export function ShapeChoice({
   host,
   shape,
@@ -51,19 +51,18 @@ export function ShapeChoice({
   );
 }
 
-/** A shape that was chosen with Shift begins after this many seconds. */
+/** A shape chosen while holding Shift starts after this many seconds. */
 export const laterSeconds = 30;
 
 /**
- * Up and Down move to the next host, 1 to 4 choose a shape, and H makes the host run hot. With Shift, the shape begins
- * later.
+ * Up and Down move between hosts, 1 to 4 choose a shape, and H makes the host run hot. Holding Shift delays the start.
  */
 export function onHostKey(
   event: KeyboardEvent<HTMLElement>,
   choose: (shape: Shape, afterSeconds?: number) => void,
 ): void {
   if (event.ctrlKey || event.metaKey || event.altKey) return;
-  // With Shift, the key's text depends on the keyboard's layout.
+  // Use the key code, because with Shift the character depends on the keyboard layout.
   const [, digit] = /^(?:Digit|Numpad)(\d)$/.exec(event.code) ?? [];
   const chosen = event.key.toLowerCase() === 'h' ? 'spike' : shapes.options[Number(digit ?? event.key) - 1];
   const row = event.currentTarget;
@@ -75,7 +74,7 @@ export function onHostKey(
         : undefined;
   if (chosen === undefined && next === undefined) return;
   event.preventDefault();
-  // Otherwise the radio group would also move its selection.
+  // Stop the event here, or the radio group would also move its selection.
   event.stopPropagation();
   if (chosen !== undefined) choose(chosen, event.shiftKey ? laterSeconds : 0);
   next?.querySelector<HTMLElement>('[role=radio][tabindex="0"]')?.focus();

@@ -11,13 +11,13 @@ import { influxOf } from './influx-subscriptions.ts';
 import { SideSection } from './side-section.tsx';
 
 const effects: Readonly<Record<SubscriptionState, string>> = {
-  receives: 'Each point written to this database is forwarded at once.',
+  receives: 'Each point written to this database is forwarded immediately.',
   duplicate: 'Counts and sums on this member are higher than on the others, so its alerts can differ.',
   stale: 'InfluxDB tries to send each point, fails, and writes an error to its log.',
   unreachable: 'InfluxDB tries to send each point, and keeps the unsent points in memory.',
 };
 
-/** Explains why a subscription has its state and what that means, and shows the statement that drops it. */
+/** Explains why a subscription is in its current state and what that means, and shows the statement that drops it. */
 export function SubscriptionInspector({
   subscription,
   onDrop,

@@ -8,7 +8,7 @@ export interface Receiver {
   readonly process: ProcessState;
 }
 
-/** Where the sample data is written: to the members, or to the lab's InfluxDB, which sends it on to them. */
+/** Where the sample data is written: to the members, or to the lab's InfluxDB, which forwards it to them. */
 export function useReceivers(): readonly Receiver[] {
   const members = useHost((host) => host.members);
   const influxd = useHost((host) => (host.data.url === null ? undefined : host.processes.find(isInflux)));

@@ -18,13 +18,13 @@ interface WouldHappenProps {
   readonly lines: readonly CheckedLine[];
   readonly place: string;
   readonly pace: Pace;
-  /** All tasks of the lab. Only those that are enabled and read from this place are run. */
+  /** All of the lab's tasks. Only enabled tasks that read from this database and retention policy are run. */
   readonly tasks: readonly ListedTask[];
 }
 
 const pauseMs = 400;
 
-/** Runs the enabled tasks on the lines, in a worker of this page. Nothing is sent. */
+/** Runs the enabled tasks on the lines in a web worker. Nothing is sent. */
 export function WouldHappen({ lines, place, pace, tasks }: WouldHappenProps): ReactElement {
   const readers = tasks.filter(
     ({ type, status, dbrps }) =>
@@ -34,7 +34,7 @@ export function WouldHappen({ lines, place, pace, tasks }: WouldHappenProps): Re
   const isWrong = lines.some(({ problem }) => problem !== null);
   const empty =
     lines.length === 0
-      ? 'Write a line to see which alerts it would raise.'
+      ? 'Enter a line to see which alerts it would raise.'
       : readers.length === 0
         ? `No enabled task reads ${place}.`
         : isWrong
@@ -65,7 +65,7 @@ export function WouldHappen({ lines, place, pace, tasks }: WouldHappenProps): Re
   );
 }
 
-/** Null until all tasks have been tried. */
+/** Returns null until every task has finished its trial run. */
 function useExpected(
   lines: readonly CheckedLine[],
   place: string,

@@ -14,7 +14,7 @@ import { Segmented } from '../../ui/segmented.tsx';
 import { textDiff, TextDiffView } from '../../ui/text-diff.tsx';
 import { isDifference, type Row } from './rows.ts';
 
-/** One member's differing version, compared with what the others have. */
+/** Shows how one member's version differs from the others'. */
 export function DifferenceDetail({
   row,
   members,
@@ -83,7 +83,7 @@ export function DifferenceDetail({
   );
 }
 
-/** The numbers of two lines that are shown side by side, counted from 0. Null if a side has no such line. */
+/** The 0-based numbers of two lines shown side by side. Null if a side has no corresponding line. */
 interface Pair {
   readonly old: number | null;
   readonly now: number | null;

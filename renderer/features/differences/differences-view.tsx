@@ -1,4 +1,4 @@
-/** Compares tasks, templates, handlers and options across all members, and can make one member like the others. */
+/** Compares tasks, templates, handlers and options across all members, and can make one member match the others. */
 import { Equal, RefreshCw } from 'lucide-react';
 import { useMemo, useState, type KeyboardEvent, type ReactElement } from 'react';
 import type { Comparison } from '../../../electron/contract/configuration.ts';
@@ -43,7 +43,7 @@ export default function DifferencesView(): ReactElement {
         <ErrorPanel
           title="The members could not be compared."
           original={compared.error.message}
-          next="Start a member, or see its log. Then compare again."
+          next="Start a member, or check its log. Then compare again."
         />
       )}
     </>
@@ -176,7 +176,7 @@ function AlignButton({
       ]}
       trigger={
         <Button look="primary" isOff={isBusy}>
-          Bring one member in line
+          Make one member match the others
         </Button>
       }
     />

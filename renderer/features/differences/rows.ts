@@ -1,4 +1,4 @@
-/** What the comparison of members shows: groups of rows, the member that differs most, and the steps that align it. */
+/** The data for the member comparison: groups of rows, the member that differs most, and the steps to align it. */
 import { cellsOf, itemsToAlign, type Cell } from '../../../electron/contract/alignment.ts';
 import type { ComparedItem, Comparison } from '../../../electron/contract/configuration.ts';
 import type { LabMember } from '../../../electron/contract/state.ts';
@@ -58,7 +58,7 @@ export interface Step {
   readonly note: string;
 }
 
-/** The equivalent command for one item, if the member does not belong to a lab. */
+/** The command line that updates one item on a member outside a lab. */
 export function itemCommand(member: LabMember | undefined, { kind, id }: Pick<ComparedItem, 'kind' | 'id'>): string {
   if (kind === 'option')
     return `curl -X POST "${member?.api ?? '$KAPACITOR_URL'}/kapacitor/v1/config/${id.split('.')[0] ?? ''}" # ${id}`;
@@ -67,8 +67,8 @@ export function itemCommand(member: LabMember | undefined, { kind, id }: Pick<Co
 }
 
 /**
- * Templates come first, because tasks use them. Options come last, because changing them restarts a lab's member. In a
- * cluster that runs elsewhere, they are changed through the API, which needs no restart.
+ * Templates come first, because tasks use them. Options come last, because changing them restarts a lab member. In a
+ * remote cluster, options are changed through the API, which needs no restart.
  */
 export function stepsFor(
   rows: readonly Row[],
@@ -91,7 +91,7 @@ function stepFor(item: ComparedItem, member: string, like: string, isLab: boolea
   const isNew = texts[member] === null;
   if (kind === 'option') {
     const isSecret = optionSecrets(id, texts[like] ?? '').length > 0;
-    const note = isLab ? `Restarts ${member}.` : 'Takes effect at once, and stays in effect until it is reset.';
+    const note = isLab ? `Restarts ${member}.` : 'Takes effect immediately and lasts until you reset it.';
     return { item, title: `Set ${id} to ${isSecret ? 'a secret value' : texts[like]}`, note };
   }
   if (kind === 'template')
@@ -104,7 +104,7 @@ function stepFor(item: ComparedItem, member: string, like: string, isLab: boolea
     return {
       item,
       title: `Define the handler ${id}`,
-      note: isNew ? `It is new on ${member}.` : 'It applies to all later alerts of its topic.',
+      note: isNew ? `It is new on ${member}.` : 'It applies to all future alerts in its topic.',
     };
   const note = isNew ? `It is new on ${member}.` : 'The task restarts, and its counts start again at zero.';
   return { item, title: `Define ${id}`, note };

@@ -1,4 +1,4 @@
-/** Runs the steps that make one member like another, one after another, and keeps the result of each. */
+/** Runs the steps that make one member match another, in order, and records each result. */
 import { CircleX, Equal } from 'lucide-react';
 import { useState } from 'react';
 import { itemName } from '../../../electron/contract/alignment.ts';
@@ -17,7 +17,7 @@ export interface StepResult {
 
 export interface Align {
   readonly isRunning: boolean;
-  /** By item name. */
+  /** Each step's result, keyed by item name. */
   readonly results: ReadonlyMap<string, StepResult>;
   readonly leftOut: ReadonlySet<string>;
   readonly toggle: (item: string) => void;

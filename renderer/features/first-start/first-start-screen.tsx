@@ -1,6 +1,6 @@
 /**
- * The screen before a lab runs: what will run, one button to start it, then each step with its time. The Topology
- * screen replaces it once the members report.
+ * The screen shown before a lab is running: what will run, a button to start it, then each step with its timing. The
+ * Topology screen replaces it once the members report in.
  */
 import { Check, CircleX, Clock, Keyboard, Play, Plug, RotateCcw, ScrollText, X } from 'lucide-react';
 import { useCallback, useEffect, useState, type ReactElement, type ReactNode } from 'react';
@@ -69,7 +69,7 @@ function Plan(): ReactElement {
     void actions.startLab().finally(() => setAsked(false));
   }, [actions]);
   useEffect(() => {
-    // Enter starts the lab, unless another control has the focus.
+    // Enter starts the lab, unless another control has focus.
     const onKey = (event: KeyboardEvent): void => {
       const isFree = document.activeElement === null || document.activeElement === document.body;
       if (event.key === 'Enter' && isFree && !event.defaultPrevented) start();
@@ -107,9 +107,7 @@ function Plan(): ReactElement {
         <h2 className="mb-1.5 text-xs font-medium text-ink-3">What will run</h2>
         <PlanTable plan={lab.plan} />
         {lab.plan.keepsAlerts && (
-          <p className="mt-2.5 text-xs text-ink-2">
-            The tasks of this lab come from elsewhere, so all its alerts go to its inbox.
-          </p>
+          <p className="mt-2.5 text-xs text-ink-2">This lab runs imported tasks, so all alerts go to its inbox.</p>
         )}
         <p className="mt-2.5 text-xs text-ink-3">{busyPorts(lab.plan.portNotes)}</p>
       </div>
@@ -205,7 +203,7 @@ function Progress(): ReactElement {
             aria-expanded={shownLog !== null}
             onClick={() => setShownLog(shownLog === null ? logMember : null)}
           >
-            {isFailed ? 'Show log' : `Show log of ${logMember}`}
+            {isFailed ? 'Show log' : `Show log for ${logMember}`}
           </Button>
         )}
       </div>

@@ -19,7 +19,7 @@ const height = 520;
 const ghostLabel = { size: 15, lines: 2, isStrong: true } as const;
 const center: Point = { x: 283.3, y: 240 };
 
-/** The map of the planned members. Each is drawn as a placeholder until it reports. */
+/** The map of the planned members. Each is drawn as a placeholder until it reports in. */
 export function GhostMap(): ReactElement {
   const box = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {

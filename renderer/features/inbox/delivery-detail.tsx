@@ -87,8 +87,8 @@ function DetailHead({ delivery, host }: Pick<DetailProps, 'delivery' | 'host'>):
       </p>
       {isExample && (
         <p className="mt-1 text-xs text-suspect">
-          {handlerKind(kind)?.form.title ?? kind} is not set up in the configuration of this lab, so the address and
-          keys are examples.
+          {handlerKind(kind)?.form.title ?? kind} is not set up in this lab’s configuration, so the address and keys are
+          examples.
         </p>
       )}
     </div>
@@ -141,7 +141,7 @@ function Body({ delivery, bodyRef }: Pick<DetailProps, 'delivery' | 'bodyRef'>):
   );
 }
 
-/** Saves the mail as a file that mail programs open. */
+/** Saves the email as a file that mail clients can open. */
 function saveMail({ headers, body, event, at }: InboxDelivery): void {
   const lines = [...headers, ['Date', new Date(at).toUTCString()]].map(([name, value]) => `${name}: ${value}`);
   const mail = `${lines.join('\r\n')}\r\n\r\n${body}`;

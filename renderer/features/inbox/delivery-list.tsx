@@ -30,7 +30,7 @@ interface DeliveryListProps {
   readonly unseen: number;
   readonly onShowNew: () => void;
   readonly onScrolled: (isAtTop: boolean) => void;
-  /** Called when Enter moves the focus to the body. */
+  /** Called when the user presses Enter to move the focus to the delivery's body. */
   readonly onEnter: () => void;
 }
 
@@ -119,7 +119,7 @@ function keyOf(line: Line | undefined): string | undefined {
   return line?.kind === 'group' ? line.group.key : line && String(line.delivery.seq);
 }
 
-/** Up and Down go through the deliveries, Left and Right from event to event. */
+/** Up and Down move between deliveries; Left and Right move between events. */
 function nextDelivery(
   key: string,
   groups: readonly EventGroup[],

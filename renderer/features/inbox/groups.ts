@@ -1,4 +1,4 @@
-/** Groups deliveries by event, and says how long after the event each of them arrived. */
+/** Groups deliveries by event, and calculates how long after the event each one arrived. */
 import type { InboxDelivery } from '../../../electron/contract/inbox.ts';
 import type { AlertRecord, LevelName } from '../../../electron/contract/state.ts';
 import { startOf } from '../../../electron/contract/alert-times.ts';
@@ -11,8 +11,8 @@ export interface EventGroup {
   /** Oldest first. */
   readonly deliveries: readonly InboxDelivery[];
   /**
-   * Several members have delivered the same thing. `inline`: this is normal, because each member runs inline handlers
-   * itself.
+   * Set if several members have made the same delivery. `inline` means this is expected, because each member runs
+   * inline handlers itself.
    */
   readonly repeated: 'twice' | 'inline' | null;
 }
@@ -63,7 +63,7 @@ export function delayOf(delivery: InboxDelivery, alerts: readonly AlertRecord[])
   return Math.max(0, delivery.at - (alert === null ? delivery.eventAt : startOf(alert)));
 }
 
-/** The previous message about the same thing to the same recipients. `deliveries` are sorted newest first. */
+/** The previous delivery for the same event ID to the same recipients. `deliveries` is sorted newest first. */
 export function messageBefore(
   delivery: InboxDelivery,
   deliveries: readonly InboxDelivery[],

@@ -44,7 +44,7 @@ export default function InboxView(): ReactElement {
         actions={<InboxActions isEmpty={deliveries === null || deliveries.length === 0} />}
       />
       {deliveries === null && error !== null ? (
-        <ErrorPanel title="The inbox could not be read." original={error} next="It will be read again soon." />
+        <ErrorPanel title="The inbox could not be read." original={error} next="Retrying shortly." />
       ) : deliveries === null ? (
         <LoadingColumns what="Reading the inbox" list={isNarrow ? 'w-[300px]' : 'w-[372px]'} />
       ) : deliveries.length === 0 ? (
@@ -77,9 +77,9 @@ function DeliveryFact({
 function InboxActions({ isEmpty }: { readonly isEmpty: boolean }): ReactElement {
   const actions = useActions();
   const { isBundled, keepsAlerts, catchesAlerts } = useHost((host) => host.lab.plan);
-  const label = 'Send all alerts of this lab here instead';
+  const label = 'Send all alerts from this lab here instead';
   const why = !isBundled
-    ? 'Other Kapacitor programs always send to the real targets.'
+    ? 'This lab runs a custom kapacitord, which always sends to the real targets.'
     : keepsAlerts
       ? 'This lab holds copied tasks, so none of its alerts may reach the real targets.'
       : 'Applies only to alerts that would leave this computer. Programs on this computer still get their alerts.';
@@ -126,7 +126,7 @@ function NoDeliveries(): ReactElement {
           )
         }
       >
-        While the switch above is on, alerts for Slack, mail and other services arrive here. Nobody is woken.
+        While the switch above is on, alerts for Slack, mail and other services arrive here. Nobody is paged.
       </EmptyPanel>
     </div>
   );

@@ -7,7 +7,7 @@ import { useHost } from '../../shared/lab-context.tsx';
 import { Fact } from '../../shared/screen-header.tsx';
 import { counted } from '../../state/words.ts';
 
-/** Shown while alerts may leave this computer: how many topic handlers send to something outside it. */
+/** Shown while alerts are allowed to leave this computer. Counts the topic handlers that send to external targets. */
 export function OutsideTargets(): ReactElement {
   const topics = useHost((host) => host.topics);
   const [member = null] = useAnswering();
@@ -26,7 +26,7 @@ const localKinds = new Set(['publish', 'aggregate', 'log', 'exec']);
 export function leavesComputer({ kind, options }: Pick<HandlerSpec, 'kind' | 'options'>): boolean {
   if (localKinds.has(kind)) return false;
   const target = kind === 'post' ? options?.['url'] : kind === 'tcp' ? options?.['address'] : undefined;
-  // All other kinds send to an external service, no matter what the options say.
+  // All other handler kinds send to an external service, regardless of their options.
   return (
     target === undefined ||
     !/^(?:\w+:\/\/)?(?:[^/@]*@)?(?:localhost|127\.[\d.]+|\[::1\])(?::|\/|$)/.test(textOf(target))

@@ -10,7 +10,7 @@ export interface LogFilter {
 
 export const levels: readonly LogLine['level'][] = ['debug', 'info', 'warn', 'error'];
 
-/** The task that a line is about, from its field `task`. */
+/** The task that a line refers to, taken from its `task` field. */
 export function taskOf({ text }: LogLine): string | null {
   return /\btask=("[^"]*"|\S+)/.exec(text)?.[1]?.replaceAll('"', '') ?? null;
 }

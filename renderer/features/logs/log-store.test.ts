@@ -27,7 +27,7 @@ test('shows the first lines of a restarted lab, and repeated lines only once', (
   send(firstRun);
   // The page has reconnected, and the host resends all the lines that it still has.
   send([...firstRun, line(3, 1_200, 'stopped')]);
-  // The lab has been restarted: its log counts from 1 again.
+  // The lab has restarted, so its log numbering starts from 1 again.
   send([line(1, 9_000, 'opened store again'), line(2, 9_100, 'listening again')]);
   vi.runAllTimers();
   expect(logs.getState().lines.map(({ text }) => text)).toEqual([

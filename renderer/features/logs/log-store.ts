@@ -27,7 +27,7 @@ export function logsOf(bridge: LabBridge): StoreApi<LogState> {
   ofLabs.set(bridge, logs);
   let waiting: LogLine[] = [];
   let timer: ReturnType<typeof setTimeout> | null = null;
-  /** The newest line of each member. */
+  /** The newest line from each member. */
   const seen = new Map<string, LogLine>();
   const flush = (): void => {
     timer = null;
@@ -40,8 +40,8 @@ export function logsOf(bridge: LabBridge): StoreApi<LogState> {
   };
   bridge.subscribe('log', '*', (lines) => {
     for (const line of lines) {
-      // After a reconnection the host repeats the lines it still holds. A restarted lab counts from 1 again, but its
-      // lines are newer.
+      // After a reconnect, the host resends the lines it still has. A restarted lab numbers its lines from 1 again, but
+      // their timestamps are newer.
       const newest = seen.get(line.member);
       if (newest !== undefined && line.seq <= newest.seq && line.at <= newest.at) continue;
       seen.set(line.member, line);

@@ -105,7 +105,7 @@ function Choice({
   );
 }
 
-/** The live log or, while the window shows the past, the whole log of the last hour. */
+/** The live log or, while the window is showing history, the full log for the last hour. */
 function useLines(): LogState {
   const { bridge, feed } = useLab();
   const live = useStore(logsOf(bridge));
@@ -116,7 +116,7 @@ function useLines(): LogState {
 
 function useTasks(): readonly string[] {
   const { lines } = useLines();
-  // It is enough to search the newest lines, because a running task logs regularly.
+  // Searching only the newest lines is enough, because a running task logs regularly.
   const names = new Set(lines.slice(-tasksFrom).map(taskOf));
   return [...names].filter((name) => name !== null).toSorted();
 }
@@ -132,7 +132,7 @@ export function LogsPane(): ReactElement {
   if (lines.length === 0) {
     return (
       <EmptyPanel icon={ScrollText} title={isRead ? 'No lines yet' : 'Reading the logs'}>
-        {isRead ? 'Log messages of the members appear here.' : null}
+        {isRead ? 'Log messages from the members appear here.' : null}
       </EmptyPanel>
     );
   }
@@ -158,8 +158,8 @@ export function LogsPane(): ReactElement {
 }
 
 /**
- * Follows the newest line. Scrolling up pauses this and counts the lines that arrive meanwhile. While the window shows
- * the past, the list follows the moment that is shown.
+ * Auto-scrolls to the newest line. Scrolling up pauses auto-scroll, and new lines are counted in the meantime. In
+ * history view, the list follows the displayed time.
  */
 function Lines({ lines }: { readonly lines: readonly LogLine[] }): ReactElement {
   const at = useMoment((moment) => moment.at);
@@ -189,7 +189,7 @@ function Lines({ lines }: { readonly lines: readonly LogLine[] }): ReactElement 
     if (element === null) return;
     const isAtEnd = element.scrollHeight - element.scrollTop - element.clientHeight < rowPx;
     if (isFollowing && !isAtEnd) pause();
-    // A line that has the focus stays in sight.
+    // Keep a focused line in view.
     else if (isAtEnd && document.activeElement?.parentElement?.closest('[role="log"]') !== element) setFollowing(true);
   };
   const onKey = (event: KeyboardEvent): void => {
@@ -235,7 +235,7 @@ function Lines({ lines }: { readonly lines: readonly LogLine[] }): ReactElement 
   );
 }
 
-/** Moves the focus up or down by one line. If no line has the focus, the lowest visible line gets it. */
+/** Moves focus up or down one line. If no line has focus, the last visible line gets it. */
 function focusLine(box: HTMLElement, step: number): void {
   const drawn = [...box.querySelectorAll('button')];
   const at = drawn.findIndex((line) => line === document.activeElement);
@@ -254,11 +254,11 @@ const inks: Readonly<Record<LogLine['level'], string>> = {
 interface LineProps {
   readonly line: LogLine;
   readonly top: number;
-  /** Logged after the moment that is shown. */
+  /** True if the line was logged after the displayed time. */
   readonly isLater: boolean;
 }
 
-/** One log line. Clicking its time shows the lab at that moment. The text can be selected. */
+/** One log line. Clicking its timestamp shows the lab at that moment. The text can be selected. */
 const Line = memo(function Line({ line, top, isLater }: LineProps): ReactElement {
   const { replay } = useLab().feed;
   return (

@@ -1,4 +1,4 @@
-/** Finds out what the data contains, so that a form can offer it: measurements with their fields and tags. */
+/** Discovers the measurements, fields and tags in the data, so that a form can offer them. */
 import { hasValue, type Block } from '../../../member/influx/block.ts';
 import { LineProtocolParser } from '../../../member/influx/line-protocol/parse.ts';
 import type { PreviewWrite } from '../../../member/pipeline/preview/input.ts';
@@ -10,11 +10,11 @@ export interface KnownMeasurement {
   readonly points: number;
   /** Only numeric fields. Those with the most points come first. */
   readonly fields: readonly string[];
-  /** Keyed by tag name, with all values of the tag. */
+  /** All values for each tag, keyed by tag name. */
   readonly tags: ReadonlyMap<string, readonly string[]>;
 }
 
-/** Measurements with the most points come first. Invalid lines are ignored, because members refuse them. */
+/** Measurements with the most points come first. Invalid lines are ignored, because members reject them. */
 export function measurementsIn(writes: readonly PreviewWrite[]): readonly KnownMeasurement[] {
   const parser = new LineProtocolParser();
   const encoder = new TextEncoder();

@@ -1,4 +1,4 @@
-/** What people read when the rule fires. A menu explains the variables and inserts them. */
+/** The message that recipients see when the rule fires. A menu explains the variables and inserts them. */
 import { Braces } from 'lucide-react';
 import { useRef, type ReactElement } from 'react';
 import { usualMessages, type Rule } from '../../shared/rules/rule.ts';
@@ -10,13 +10,13 @@ import { takeName } from './rule-words.ts';
 interface MessageFieldProps {
   readonly rule: Rule;
   readonly onChange: (message: string) => void;
-  /** The message of an event that the rule would have sent. */
+  /** The message from an event that the rule would have sent. */
   readonly example: string | null;
 }
 
 export function MessageField({ rule, onChange, example }: MessageFieldProps): ReactElement {
   const { message } = rule;
-  /** Where the user was typing. Null until the field has had the focus. */
+  /** The last cursor position. Null until the field has been focused. */
   const cursor = useRef<number | null>(null);
   const insert = (variable: string): void => {
     const at = cursor.current ?? message.length;
@@ -29,7 +29,7 @@ export function MessageField({ rule, onChange, example }: MessageFieldProps): Re
         label="Message"
         value={message}
         placeholder={usualMessages.threshold}
-        hint={example === null ? 'Members fill in the parts in braces.' : `For example: ${example}`}
+        hint={example === null ? 'Placeholders in braces are filled in for each alert.' : `For example: ${example}`}
         onChange={onChange}
         onSelect={(event) => (cursor.current = event.currentTarget.selectionEnd)}
       />
@@ -47,7 +47,7 @@ export function MessageField({ rule, onChange, example }: MessageFieldProps): Re
   );
 }
 
-/** Each variable with what it stands for. */
+/** Each variable with its meaning. */
 function variablesOf({ kind, take, field, each }: Rule): readonly (readonly [string, string])[] {
   const values = {
     threshold: [['{{ index .Fields "value" }}', `the ${takeName(take)} ${field}`]],

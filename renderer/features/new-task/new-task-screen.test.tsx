@@ -1,12 +1,12 @@
 import { act, fireEvent, screen } from '@testing-library/react';
 import { beforeEach, expect, test } from 'vitest';
-// The window loads this screen only when it is first opened. Importing it here makes it open at once.
+// The window lazy-loads this screen. Importing it here makes it open immediately.
 import './new-task-screen.tsx';
 import type { ListedTask } from '../../shared/api/tasks.ts';
 import { changeNewTask, discardNewTask, openNewTask, openVariables } from '../../shared/rules/new-task.ts';
 import { renderLab, type RenderedLab } from '../../testing/render-lab.tsx';
 
-// Discards the draft of the previous test.
+// Discards the draft left by the previous test.
 beforeEach(discardNewTask);
 
 async function newTask(): Promise<RenderedLab> {
@@ -39,11 +39,11 @@ test('begins with the data that there is, and shows at once where the rule would
 test('is defined on all members, with a name that is free', async () => {
   const lab = await newTask();
   type('spinbutton', 'warning threshold', '20');
-  type('textbox', 'Name of the task', 'cpu high');
+  type('textbox', 'Task name', 'cpu high');
   expect(screen.getByText('Use letters, digits, -, . and _.')).toBeTruthy();
-  type('textbox', 'Name of the task', 'cpu_high');
+  type('textbox', 'Task name', 'cpu_high');
   expect(screen.getByText('There is already a task named cpu_high.')).toBeTruthy();
-  type('textbox', 'Name of the task', 'idle');
+  type('textbox', 'Task name', 'idle');
   fireEvent.click(screen.getByRole('button', { name: 'Define on 3 members' }));
   await lab.pass(500);
   expect(lab.host.cluster.state.commands.slice(-3).map(({ line }) => line)).toEqual(
@@ -112,21 +112,21 @@ test('says that nobody is notified if the rule has no topic', async () => {
   type('spinbutton', 'critical threshold', '10');
   type('combobox', 'Topic', '');
   await lab.pass(1_000);
-  expect(screen.getByRole('status', { name: 'Outcome of the rule' }).textContent).toBe(
+  expect(screen.getByRole('status', { name: 'Rule result' }).textContent).toBe(
     'Nobody would be notified. alert4 fires 2 times, but has neither a topic nor a handler.',
   );
 });
 
 test('a task can begin with an empty script', async () => {
   const lab = await newTask();
-  // The button that opened the screen is gone, so the title has the focus.
+  // The button that opened the screen is gone, so focus moves to the title.
   expect(document.activeElement?.textContent).toBe('New task');
   fireEvent.click(screen.getByRole('radio', { name: 'Empty script' }));
   await lab.pass(500);
   const define = screen.getByRole('button', { name: 'Define on 3 members' });
   expect(define.getAttribute('aria-disabled')).toBe('true');
   act(() => changeNewTask({ own: `stream|from()|alert().crit(lambda: "usage_idle" < 10.0).topic('cpu')` }));
-  type('textbox', 'Name of the task', 'mine');
+  type('textbox', 'Task name', 'mine');
   await lab.pass(1_000);
   fireEvent.click(define);
   await lab.pass(500);

@@ -1,4 +1,4 @@
-/** What the chart of a rule shows: the values that the rule compares, and where it would have fired. */
+/** The data for a rule's chart: the values that the rule compares, and where it would have fired. */
 import type { PreviewOutcome, PreviewPoint, PreviewShown } from '../../../member/pipeline/preview/outcome.ts';
 import type { Rule } from '../../shared/rules/rule.ts';
 import type { SeverityShape } from '../../ui/glyphs.tsx';
@@ -15,7 +15,7 @@ interface RuleEvent {
 export interface RuleEvents {
   readonly series: readonly ChartSeries[];
   readonly events: readonly RuleEvent[];
-  /** What people would read. Null if nothing would have fired. */
+  /** The message that recipients would see. Null if nothing would have fired. */
   readonly message: string | null;
 }
 
@@ -69,7 +69,7 @@ function criticalSpans(events: readonly RuleEvent[], from: number, to: number): 
   return spans;
 }
 
-/** A round number between 1/200 and 1/20 of the range of the values. */
+/** The step size for thresholds: a round number between 1/200 and 1/20 of the value range. */
 export function stepFor({ series }: RuleEvents): number {
   let [low, high] = [0, 0];
   for (const { points } of series)
@@ -90,14 +90,14 @@ function seriesOf(outcome: PreviewShown, rule: Rule): readonly ChartSeries[] {
     const line = lines.get(name) ?? [];
     lines.set(name, line);
     const before = line.at(-1);
-    // A line drawn across a period without data would look like data.
+    // Break the line at gaps, or it would suggest data where there is none.
     if (before !== undefined && at - before.at > silenceMs(line)) line.push({ at: before.at, value: null });
     line.push({ at, value });
   }
   return [...lines].map(([name, line]) => ({ name, points: line }));
 }
 
-/** Several times the usual interval between points. */
+/** How long a pause must be to count as a gap: several times the usual interval between points. */
 function silenceMs(line: readonly { readonly at: number }[]): number {
   const [first, second] = line;
   return first === undefined || second === undefined ? Infinity : 4 * Math.max(1_000, second.at - first.at);

@@ -38,7 +38,7 @@ export function RuleFiring({ draft, events, outcome, step }: RuleFiringProps): R
     <section aria-label="Where it would have fired" className="shrink-0 border-t border-line-2 pb-1.5">
       <div className="flex h-10 items-center gap-2 pr-3.5 pl-5">
         <h2 className="font-[550] whitespace-nowrap">Where it would have fired</h2>
-        {outcome?.kind === 'shown' && <OutcomeLine label="Outcome of the rule" of={firedSentence(outcome, fired)} />}
+        {outcome?.kind === 'shown' && <OutcomeLine label="Rule result" of={firedSentence(outcome, fired)} />}
         {!isNarrow && isForm && why === null && rule.kind !== 'deadman' && (
           <span className="overflow-hidden text-xs text-ellipsis whitespace-nowrap text-ink-3">
             Drag a dashed line to change its threshold
@@ -76,7 +76,7 @@ function firedSentence(outcome: PreviewOutcome, { marks, names }: FiredInRange):
   return { tone: 'fine', strong: counted(marks.length, 'event'), rest: about === '' ? '' : ` for ${about}` };
 }
 
-/** Why there is no chart. Null if there is one. */
+/** The reason why no chart can be shown. Null if there is a chart. */
 function useReason({ writes, dataError, known }: RuleDraft, outcome: PreviewOutcome | null): ReactElement | null {
   const lastPointAt = useHost((host) => host.data.lastPointAt);
   if (writes === null)

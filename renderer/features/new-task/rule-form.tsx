@@ -1,4 +1,4 @@
-/** The rule as a form. Each field changes its line of the script at once. */
+/** The rule as a form. Each field updates its line in the script immediately. */
 import { useId, type ReactElement, type ReactNode } from 'react';
 import {
   amountOf,
@@ -26,7 +26,7 @@ interface RuleFormProps {
   readonly known: readonly KnownMeasurement[];
   /** How much one key press changes a threshold. */
   readonly step: number;
-  /** The message of an event that the rule would have sent. */
+  /** The message from an event that the rule would have sent. */
   readonly example: string | null;
 }
 
@@ -171,7 +171,7 @@ function withValue(options: readonly Option[], value: string, name: string): rea
   return options.some((option) => option.value === value) ? options : [...options, { value, name }];
 }
 
-/** Offers the values found in the data. Without data, it is a text field. */
+/** Offers the values found in the data. Falls back to a text field if there is no data. */
 function Choice({
   label,
   value,
@@ -266,7 +266,7 @@ function Levels({
   );
 }
 
-/** Any name works: a topic appears when a task publishes to it. */
+/** Any topic name is valid, because a topic is created when a task publishes to it. */
 function TopicField({
   value,
   onChange,

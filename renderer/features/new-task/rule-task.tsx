@@ -86,8 +86,8 @@ function nameFor({ kind, measurement, field, limits }: Rule): string {
 }
 
 /**
- * Shows the rule in words, or says that the form can't show the script. Both have the same height, so that nothing
- * moves while the user types.
+ * Describes the rule in a sentence, or says that the form can't show the script. Both messages have the same height, so
+ * the layout doesn't shift while the user types.
  */
 function RuleStory({ draft }: { readonly draft: RuleDraft }): ReactElement {
   const { rule, isForm, returnToForm, restore } = draft;
@@ -119,7 +119,7 @@ interface RuleScriptProps {
   readonly draft: RuleDraft;
   readonly name: string;
   readonly problem: string | null;
-  /** An existing task keeps its name. */
+  /** True for an existing task, whose name can't be changed here. */
   readonly isFixed: boolean;
   readonly editor: RefObject<EditorView | null>;
 }

@@ -1,4 +1,4 @@
-/** A rule as one sentence. Parts that are still missing are shown as gaps. */
+/** A rule as one sentence. Missing parts are shown as blanks. */
 import type { Comparison, Rule, RuleLevel } from '../../shared/rules/rule.ts';
 import type { StoryPart } from '../../state/story.ts';
 import { listed } from '../../state/words.ts';
@@ -20,7 +20,7 @@ export const directionWords: Readonly<Record<Rule['direction'], string>> = {
   down: 'falls by more than',
 };
 
-/** `%` for fields that are usually percentages. */
+/** Returns the unit `%` for fields that are usually percentages. */
 export function unitOf(rule: Rule): string {
   if (rule.kind === 'relative' && rule.isPercent) return ' %';
   return rule.take !== 'count' && /^usage_|percent|pct/i.test(rule.field) ? ' %' : '';
@@ -71,12 +71,12 @@ export function takeName(take: Rule['take']): string {
   return takeWords[take].replace(' of', '');
 }
 
-/** `10 s` for `10s`, `5 min` for `5m`. */
+/** Formats a duration for display: `10s` becomes `10 s`, and `5m` becomes `5 min`. */
 export function spaced(duration: string): string {
   return duration.replaceAll(/(\d)([a-zµ]+)/g, (_, digit, unit) => `${digit} ${unit === 'm' ? 'min' : unit} `).trim();
 }
 
-/** Uses a real minus sign, and no exponent for everyday numbers. */
+/** Uses a true minus sign, and no exponent for numbers of ordinary size. */
 export function numberText(value: number): string {
   return String(value).replace('-', '−');
 }

@@ -42,7 +42,7 @@ export function ScriptTask({ task }: { readonly task: NewTask }): ReactElement {
           <TaskName name={name} problem={problem} isFixed={false} />
           <span className="ml-auto flex items-center gap-2.5 text-xs text-ink-2">
             {dbrps.length === 0 ? (
-              'The script names its databases.'
+              'The databases are set in the script.'
             ) : (
               <>
                 <Place label="Database" value={rule.db} known={databases} onChange={(db) => place({ db })} />

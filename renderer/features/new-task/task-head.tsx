@@ -1,4 +1,4 @@
-/** The header of a new task, with the button that defines it. */
+/** The header for a new task, with the button that defines it. */
 import { ArrowLeft, ChevronDown } from 'lucide-react';
 import { useEffect, useMemo, useRef, type ReactElement } from 'react';
 import { z } from 'zod';
@@ -30,16 +30,16 @@ export function useNameProblem({ changes }: NewTask, name: string): string | nul
 interface TaskNameProps {
   readonly name: string;
   readonly problem: string | null;
-  /** An existing task keeps its name. */
+  /** True for an existing task, whose name can't be changed here. */
   readonly isFixed: boolean;
 }
 
-/** The name above the script, and what is wrong with it. */
+/** The name shown above the script, with any validation error. */
 export function TaskName({ name, problem, isFixed }: TaskNameProps): ReactElement {
   return (
     <>
       <input
-        aria-label="Name of the task"
+        aria-label="Task name"
         aria-invalid={problem !== null || undefined}
         aria-describedby={problem === null ? undefined : 'name-problem'}
         value={name}
@@ -65,7 +65,7 @@ export function TaskName({ name, problem, isFixed }: TaskNameProps): ReactElemen
 interface TaskHeadProps {
   readonly task: NewTask;
   readonly content: TaskContent;
-  /** True if something is missing or wrong. The screen then says what it is. */
+  /** True if something is missing or invalid. The screen then explains the problem. */
   readonly isOff: boolean;
 }
 

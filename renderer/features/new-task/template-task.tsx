@@ -39,12 +39,12 @@ export function TemplateTask({ task }: { readonly task: NewTask }): ReactElement
           <code className="mono mt-1 block">kapacitor define-template NAME -tick FILE</code>
         </EmptyPanel>
       ) : error === null ? (
-        <LoadingPanel what={`Reading the templates of ${member ?? 'the lab'}`} />
+        <LoadingPanel what={`Reading templates from ${member ?? 'the lab'}`} />
       ) : (
         <ErrorPanel
           title="The templates could not be read."
           original={error.message}
-          next="Start a member, or see its log."
+          next="Start a member, or check its log."
         />
       )}
     </>
@@ -88,7 +88,7 @@ function TemplateBody({ task, template, templates }: TemplateBodyProps): ReactEl
             onChange={(id) => changeNewTask({ template: id })}
           />
           <TextField
-            label="Name of the task"
+            label="Task name"
             value={task.name}
             isMono
             readOnly={task.changes !== null}
@@ -206,7 +206,7 @@ function Variables({ rows, values }: VariablesProps): ReactElement {
   );
 }
 
-/** A click on *changed* restores the default. */
+/** Clicking *changed* restores the default. */
 function VariableRow({
   row,
   onChange,
@@ -243,7 +243,7 @@ function VariableRow({
           {isChanged && preset !== null ? (
             <button
               type="button"
-              aria-label={`Restore the default of ${name}, ${preset}`}
+              aria-label={`Restore the default for ${name}, ${preset}`}
               title={`Default: ${preset}`}
               onClick={() => onChange(null)}
               className="text-2xs text-focus hover:underline"

@@ -7,7 +7,7 @@ import { numberText, spaced } from './rule-words.ts';
 
 interface Typed<T> {
   readonly text: string;
-  /** The value that `text` stands for. If the field's value is now a different one, `text` is out of date. */
+  /** The value that `text` represents. If the field's value has since changed, `text` is out of date. */
   readonly value: T;
 }
 
@@ -122,10 +122,10 @@ function readNumber(text: string): { readonly value: number | null } | { readonl
   const written = text.trim().replace('−', '-').replace(',', '.');
   if (written === '') return { value: null };
   const value = Number(written);
-  return Number.isFinite(value) ? { value } : { error: 'Write a number.' };
+  return Number.isFinite(value) ? { value } : { error: 'Enter a number.' };
 }
 
-/** Avoids the rounding errors of repeated steps. */
+/** Prevents rounding errors from accumulating over repeated steps. */
 export function stepped(value: number, by: number): number {
   return Number((value + by).toPrecision(12));
 }

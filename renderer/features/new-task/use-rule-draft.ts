@@ -11,7 +11,9 @@ import type { LineNote } from '../../ui/editor/line-notes.ts';
 import { measurementsIn, type KnownMeasurement } from './measurements.ts';
 import { placeOf } from './rule-form.tsx';
 
-/** The lab keeps this much data. A relative rule needs the older part, so the script always runs on all of it. */
+/**
+ * All the data that the lab retains. Relative rules need older data too, so the script always runs on the full period.
+ */
 const recent = { kind: 'recent', seconds: 900 } as const;
 
 const none: readonly KnownMeasurement[] = [];
@@ -26,9 +28,9 @@ export interface RuleDraft {
    * that it could show.
    */
   readonly isForm: boolean;
-  /** Writes the script from the form again. */
+  /** Regenerates the script from the form. */
   readonly returnToForm: () => void;
-  /** Brings back what the form has replaced. Null if there is nothing to bring back. */
+  /** Restores the text that the form overwrote. Null if there is nothing to restore. */
   readonly restore: (() => void) | null;
   /** Marks the lines that the form has just changed. */
   readonly notes: ReadonlyMap<number, LineNote>;

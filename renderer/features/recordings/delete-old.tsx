@@ -1,4 +1,4 @@
-/** Offers to delete old recordings once all of them together take up a lot of space. */
+/** Offers to delete old recordings once the total size of all recordings gets large. */
 import { Trash2 } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import { useMemberApi } from '../../shared/api/member-api.ts';
@@ -34,7 +34,7 @@ export function DeleteOld({ recordings }: { readonly recordings: readonly Record
   if (!canChange || size < muchSpace || (old.length === 0 && shown === null)) return null;
   return (
     <div className="border-t border-line-1 px-3 py-2 text-xs text-ink-2">
-      <span className="pl-2">All recordings take {bytes(size)}.</span>
+      <span className="pl-2">Recordings take up {bytes(size)}.</span>
       <Button
         look="ghost"
         {...(isNarrow ? {} : { icon: Trash2 })}

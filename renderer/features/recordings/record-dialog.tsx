@@ -19,7 +19,7 @@ interface RecordDialogProps {
   readonly kind: RecordKind;
   readonly onKind: (kind: RecordKind) => void;
   readonly onClose: () => void;
-  /** Called when the recording has begun. */
+  /** Called once recording has started. */
   readonly onRecord: (member: string, id: string) => void;
 }
 

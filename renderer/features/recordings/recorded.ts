@@ -23,7 +23,7 @@ export interface Recorded extends z.infer<typeof recording> {
 }
 
 export interface AllRecorded {
-  /** Newest first. Null until a member has answered. */
+  /** Newest first. Null until a member has responded. */
   readonly recordings: readonly Recorded[] | null;
   /** Why the recordings could not be read. */
   readonly error: string | null;
@@ -46,12 +46,12 @@ export function useRecorded(): AllRecorded {
   }, [lives]);
 }
 
-/** The answer of `/recordings/ID/data`. */
+/** The response from `/recordings/ID/data`. */
 export const recordedData = z.object({
   points: z.number(),
   from: z.string().nullable(),
   to: z.string().nullable(),
-  /** Older members do not report this. */
+  /** Members running an older version don't report this field. */
   dbrps: z.array(z.object({ db: z.string(), rp: z.string() })).default([]),
   writes: z.array(z.object({ db: z.string(), rp: z.string(), lines: z.string() })),
   queries: z.array(z.string()),
@@ -59,14 +59,14 @@ export const recordedData = z.object({
 
 export interface RecordedFacts {
   readonly points: number;
-  /** The times of the earliest and the latest point. */
+  /** The timestamps of the earliest and latest points. */
   readonly from: number;
   readonly to: number;
-  /** The databases of a stream, such as `telegraf.autogen`. */
+  /** The stream's databases, such as `telegraf.autogen`. */
   readonly places: readonly string[];
 }
 
-/** How much a recording contains. The amount no longer changes once the recording has ended. */
+/** How much data a recording contains. The amount is final once the recording has ended. */
 export function useRecordedFacts({ member, id, status }: Recorded): RecordedFacts | null {
   const everyMs = status === 'running' ? 1_000 : 3_600_000;
   const path = `/recordings/${encodeURIComponent(id)}/data?limit=0&${status}`;
@@ -97,7 +97,7 @@ export function idFor(title: string): string {
 
 const dayMs = 86_400_000;
 
-/** `stream, 2 min 30 s` */
+/** Describes a recording's type and length, such as `stream, 2 min 30 s`. */
 export function kindText({ type }: Recorded, facts: RecordedFacts | null): string {
   const kind = type === 'stream' ? 'stream' : 'query';
   if (facts === null) return kind;

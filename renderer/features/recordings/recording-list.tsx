@@ -21,7 +21,7 @@ interface RecordingListProps {
 
 export function RecordingList({ recordings, chosen, onChoose }: RecordingListProps): ReactElement {
   const { isNarrow } = useFrame();
-  // With 0 as the current time, `dayName` returns the full date for each of these days.
+  // Passing 0 as the current time makes `dayName` return the full date for every recording.
   const days = recordings.map(({ at }) => dayName(at, 0));
   const isGrouped = new Set(days).size > 1;
   const move = (event: KeyboardEvent): void => {

@@ -59,7 +59,7 @@ export function RecordingView({ recorded }: { readonly recorded: Recorded }): Re
     <>
       <section
         aria-label={titleOf(id)}
-        // Space plays, Left and Right go from difference to difference, and Up and Down scroll.
+        // Space plays, Left and Right jump between differences, and Up and Down scroll.
         tabIndex={0}
         onKeyDown={onKeyDown}
         className="flex min-w-0 flex-1 flex-col overflow-y-auto outline-none focus-visible:shadow-[inset_0_0_0_2px_var(--kl-focus)]"
@@ -84,15 +84,11 @@ export function RecordingView({ recorded }: { readonly recorded: Recorded }): Re
           {canChange && <DeleteRecording recorded={recorded} />}
         </div>
         {status === 'failed' ? (
-          <ErrorPanel
-            title="Nothing was recorded."
-            original={error}
-            next="Delete it, correct the cause and try again."
-          />
+          <ErrorPanel title="Nothing was recorded." original={error} next="Delete it, fix the problem and try again." />
         ) : status === 'running' ? (
-          <LoadingPanel what={`Recording on ${member}`} note="You can replay it as soon as it has ended." />
+          <LoadingPanel what={`Recording on ${member}`} note="You can replay it as soon as it has finished." />
         ) : tasks === null ? (
-          <LoadingPanel what={`Reading the tasks of ${member}`} />
+          <LoadingPanel what={`Reading tasks from ${member}`} />
         ) : tasks.length === 0 ? (
           <EmptyPanel icon={FileCode2} title={`${member} has no ${type} task`}>
             {type === 'batch'
@@ -131,7 +127,7 @@ export function RecordingView({ recorded }: { readonly recorded: Recorded }): Re
   );
 }
 
-/** The tasks that can take this recording. Null until they have been read. */
+/** The tasks that this recording can be replayed through. Null until they have loaded. */
 function useTasksFor({ member, type }: Recorded): readonly ListedTask[] | null {
   const { value } = useLive(member, tasksPath, taskList);
   return useMemo(() => value?.tasks.filter((task) => task.type === type) ?? null, [value, type]);
@@ -206,7 +202,7 @@ function SendToo({
   const run = async (): Promise<void> => {
     const json = { recording: id, task, 'recording-time': true, clock: isReal ? 'real' : 'fast' };
     const begun = await api.change(member, { method: 'POST', path: '/replays', json, command });
-    if (begun.ok) showNote({ title: `${member} replays ${titleOf(id)} and sends the alerts.`, icon: Send });
+    if (begun.ok) showNote({ title: `${member} is replaying ${titleOf(id)} and sending the alerts.`, icon: Send });
     else showNote({ title: 'Nothing was replayed.', original: begun.error.message, tone: 'bad' });
   };
   return (

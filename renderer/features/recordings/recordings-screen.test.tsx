@@ -1,6 +1,6 @@
 import { act, renderHook, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
-// The window loads this screen only when it is first opened. Importing it here makes it open at once.
+// This screen is lazy-loaded. Importing it here makes it open immediately.
 import './recordings-screen.tsx';
 import { useDraft } from '../../shared/drafts.ts';
 import { renderLab, type RenderedLab } from '../../testing/render-lab.tsx';

@@ -1,4 +1,4 @@
-/** The recordings of all members, and what a script does with each. A view of the Tasks screen. */
+/** A view of the Tasks screen that lists all members' recordings and shows how a script behaves on each. */
 import { CircleDot, Database, Film, PanelRightOpen } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import { useMemberApi } from '../../shared/api/member-api.ts';
@@ -87,12 +87,16 @@ export default function RecordingsScreen(): ReactElement {
         </EmptyPanel>
       ) : error === null ? (
         <LoadingColumns
-          what="Reading the recordings of each member"
+          what="Reading recordings from each member"
           list={isNarrow ? 'w-[190px]' : 'w-[236px]'}
           inspector="w-[344px]"
         />
       ) : (
-        <ErrorPanel title="The recordings could not be read." original={error} next="Start a member, or see its log." />
+        <ErrorPanel
+          title="The recordings could not be read."
+          original={error}
+          next="Start a member, or check its log."
+        />
       )}
       {kind !== null && (
         <RecordDialog
@@ -106,7 +110,7 @@ export default function RecordingsScreen(): ReactElement {
   );
 }
 
-/** Makes a recording from the data that the lab has just written. */
+/** Creates a recording from the data that the lab has just written. */
 function useLastMinutesAsRecording(onRecord: (member: string, id: string) => void): () => Promise<void> {
   const { bridge, feed } = useLab();
   const api = useMemberApi();
@@ -140,7 +144,7 @@ interface Write {
   readonly lines: string;
 }
 
-/** The lab writes once per second. This joins consecutive writes to the same database and retention policy. */
+/** The lab writes once per second. Consecutive writes to the same database and retention policy are merged here. */
 function joined(writes: readonly Write[]): readonly Write[] {
   const all: Write[] = [];
   for (const write of writes) {

@@ -44,7 +44,7 @@ export function ReplayChart({ replayed, range, playedMs, chosen, onChoose }: Rep
       className="mx-2.5"
     >
       {(scale) => {
-        // The axis counts from the start of the recording.
+        // Times on the axis are relative to the start of the recording.
         const lane = { ...scale, x: (at: number) => scale.x(at - from) };
         return (
           <>
@@ -76,7 +76,7 @@ export function ReplayChart({ replayed, range, playedMs, chosen, onChoose }: Rep
   );
 }
 
-/** The limits in the edited script that the other version does not have. */
+/** The thresholds that appear in the edited script but not in the other version. */
 function changedLimits(before: readonly ChartLimit[], edited: PreviewShown | null): readonly ChartLimit[] {
   const after = edited === null ? [] : (tryChart(edited)?.limits ?? []);
   return after
@@ -146,7 +146,7 @@ interface PairProps {
 function Pair({ row, scale, isChosen, onChoose }: PairProps): ReactElement {
   const { change, before, after } = row;
   return (
-    // Keyboard users can choose the same rows in the table.
+    // Keyboard users can select the same rows in the table.
     <g onClick={onChoose} className="cursor-pointer">
       {before !== null && after !== null && (
         <line

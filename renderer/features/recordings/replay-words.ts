@@ -1,4 +1,4 @@
-/** What changed between two replays, in words. */
+/** Describes what changed between two replays. */
 import type { ComparedAlerts } from '../../../member/tasks/recordings/compare-alerts.ts';
 import type { PreviewAlert } from '../../../member/pipeline/preview/outcome.ts';
 import type { StoryPart } from '../../state/story.ts';
@@ -31,7 +31,7 @@ export function lengthText(ms: number): string {
   return hours === 0 ? `+${minutes}:${tail}` : `+${hours}:${String(minutes).padStart(2, '0')}:${tail}`;
 }
 
-/** Why the two versions differ in this row, as far as the alerts alone can tell. */
+/** Why the two versions differ in this row, judging by the alerts alone. */
 export function whyText(row: Compared): string {
   if (row.change === 'same') return '';
   if (row.change === 'moved') {
@@ -80,7 +80,7 @@ function few(names: readonly string[]): string {
   return names.length > 4 ? counted(names.length, 'alert ID') : listed(names);
 }
 
-/** The sentence for a replay without a second version. */
+/** Summarises a replay when there is no second script version to compare with. */
 export function singleSentence(alerts: readonly PreviewAlert[], task: string): readonly StoryPart[] {
   const raised = alerts.filter(({ level }) => level !== 'OK');
   if (raised.length === 0) return [{ strong: task }, ' raises no alert on this recording.'];

@@ -81,7 +81,7 @@ function useRun(task: ListedTask | null, script: string | null, data: TryData | 
 }
 
 export interface Playhead {
-  /** How much of the recording has been played. Infinity when all of it has. */
+  /** How much of the recording has been played. Infinity once playback is complete. */
   readonly playedMs: number;
   readonly isPlaying: boolean;
   readonly play: (speed: Speed) => void;
@@ -90,12 +90,12 @@ export interface Playhead {
 
 interface Play {
   readonly rate: number;
-  /** When `playedMs` was 0, in wall-clock time. */
+  /** The wall-clock time at which `playedMs` was 0. */
   readonly since: number;
   readonly pausedAtMs: number | null;
 }
 
-/** Alerts appear when the playhead reaches them. `At once` shows all of them. */
+/** Alerts appear when the playhead reaches them. The `At once` option shows them all immediately. */
 export function usePlayhead(lengthMs: number): Playhead {
   const [play, setPlay] = useState<Play | null>(null);
   const now = useNow(play === null ? 1000 : 100);

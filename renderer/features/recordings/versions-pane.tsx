@@ -1,4 +1,4 @@
-/** The inspector of a replay: what differs between the two scripts, how that changed the alerts, and what to do next. */
+/** The replay inspector: how the two scripts differ, how that changed the alerts, and what to do next. */
 import { FlaskConical, PanelRightClose } from 'lucide-react';
 import type { ReactElement } from 'react';
 import type { ListedTask } from '../../shared/api/tasks.ts';
@@ -63,7 +63,7 @@ export function VersionsPane({ recorded, task, draft, rows }: VersionsPaneProps)
       </div>
       {draft === null ? (
         <p className="px-4 py-3 text-ink-2">
-          Edit the script of <b className="font-[550] text-ink-1">{task.id}</b> without defining it, and see here what
+          Edit the script for <b className="font-[550] text-ink-1">{task.id}</b> without defining it, and see here what
           would change on this recording.
         </p>
       ) : (

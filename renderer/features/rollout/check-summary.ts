@@ -1,4 +1,4 @@
-/** Sums up what the checks of all changes have found. */
+/** Summarises the check results for all changes. */
 import type { RolloutChange, RolloutCheck } from '../../../electron/contract/connections.ts';
 
 export interface CheckLine {
@@ -8,15 +8,15 @@ export interface CheckLine {
 
 const passed = {
   script: 'All scripts compile',
-  database: 'The cluster reads their databases',
+  database: 'The cluster already uses their databases',
 };
 
 function problemOf(id: string, { of, result }: RolloutCheck): string {
-  if (of === 'database') return `The database of ${id} may not exist`;
+  if (of === 'database') return `The database for ${id} may not exist`;
   return result === 'error' ? `${id} does not compile` : `${id} was not compiled`;
 }
 
-/** `away` is a member that does not answer, or null. */
+/** The `away` parameter names an unresponsive member, or is null. */
 export function checkSummary(changes: readonly RolloutChange[], away: string | null): readonly CheckLine[] {
   const linesOf = (of: keyof typeof passed): readonly CheckLine[] => {
     const found = changes.flatMap(({ id, checks }) =>

@@ -1,4 +1,4 @@
-/** Shows what was checked before a rollout: for all changes together, and the problems of one of them. */
+/** Shows the pre-rollout checks: a summary for all changes, and the problems with an individual change. */
 import { Check, TriangleAlert } from 'lucide-react';
 import type { ReactElement } from 'react';
 import type { RolloutChange } from '../../../electron/contract/connections.ts';

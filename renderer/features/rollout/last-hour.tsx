@@ -1,5 +1,5 @@
 /**
- * Plays the last hour of the cluster's data through both versions of a task: the current one, and the one after the
+ * Replays the last hour of the cluster's data through both versions of a task: the current one, and the one after the
  * rollout.
  */
 import { History } from 'lucide-react';
@@ -19,18 +19,18 @@ type Version = NonNullable<RolloutChange['versions']>['before'];
 interface Alerts {
   /** When each alert was raised. */
   readonly times: readonly number[];
-  /** False if there was too much data to play all of it. */
+  /** False if there was too much data to replay in full. */
   readonly isWhole: boolean;
 }
 
-/** `before` and `after` are the alerts of each version, or a text that says why its script did not run. */
+/** `before` and `after` hold each version's alerts, or a message explaining why its script did not run. */
 interface Played {
   readonly at: number;
   readonly before: Alerts | string;
   readonly after: Alerts | string;
 }
 
-/** The worker ends a script after 5 s. */
+/** The worker aborts a script after 5 s. */
 const longestMs = 4_000;
 
 export function LastHour({ versions }: { readonly versions: NonNullable<RolloutChange['versions']> }): ReactElement {
@@ -58,7 +58,7 @@ export function LastHour({ versions }: { readonly versions: NonNullable<RolloutC
       <div className="flex flex-wrap items-center gap-x-3 gap-y-2">
         <h2 className="font-semibold whitespace-nowrap">The last hour</h2>
         <span className="min-w-48 flex-1 text-xs text-ink-3">
-          Reads the points from the InfluxDB of {name}. Nothing is sent.
+          Reads the points from {name}’s InfluxDB. Nothing is sent.
         </span>
         <Button icon={History} isOff={isBusy} className="ml-auto" onClick={play}>
           {isBusy ? 'Running it' : 'Run it through both versions'}

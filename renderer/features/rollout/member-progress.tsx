@@ -1,4 +1,4 @@
-/** One member in a rollout: whether it has the changes, and how busy it is without and with them. */
+/** One member in a rollout: whether it has the changes, and its load before and after them. */
 import { Check, HeartPulse, Undo2, X, type LucideIcon } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
 import type { MemberFigures, RolloutState } from '../../../electron/contract/connections.ts';
@@ -27,7 +27,7 @@ const icons: Readonly<Partial<Record<Member['state'], readonly [LucideIcon, stri
   failed: [X, 'text-dead'],
 };
 
-/** Draws a line between members that are side by side. It is solid once the changes have passed it. */
+/** Draws a line between adjacent members. The line turns solid once the rollout has moved past it. */
 const line = classes(
   'before:absolute before:top-[54px] before:-left-[69px] before:hidden before:w-[108px] before:border-t-2',
   '@min-[700px]:not-first:before:block',
@@ -72,7 +72,7 @@ export function MemberProgress({ member, isRunning, now, isInLine, action }: Mem
 const radius = 46;
 const round = 2 * Math.PI * radius;
 
-/** The outer arc shows how much longer the member will be watched. */
+/** The outer arc shows how much longer the member will be monitored. */
 function Dial({
   number,
   state,
@@ -132,7 +132,7 @@ interface FiguresProps extends Readonly<Member['figures']> {
 
 function Figures({ name, before, now, isBack }: FiguresProps): ReactElement {
   return (
-    <table aria-label={`Figures of ${name}`} className="num mt-3 w-full table-fixed text-xs">
+    <table aria-label={`Statistics for ${name}`} className="num mt-3 w-full table-fixed text-xs">
       <thead className="text-2xs text-ink-3">
         <tr>
           <td />

@@ -1,4 +1,4 @@
-/** Shows how far a rollout is: each member in turn, what happened to it, and how to undo it. */
+/** Shows a rollout's progress: each member in turn, what happened to it, and how to undo the changes. */
 import { HeartPulse, Pause, Play, Undo2 } from 'lucide-react';
 import type { ReactElement } from 'react';
 import type { RolloutState } from '../../../electron/contract/connections.ts';
@@ -123,18 +123,18 @@ function sentence({ status, reason, members, items }: RolloutState, name: string
   switch (status) {
     case 'running':
       return watched === undefined
-        ? `${name} gets the changes, one member after another.`
+        ? `${name} is being updated, one member at a time.`
         : `${watched} has the changes and is being watched.${isNext}`;
     case 'paused':
       return `Paused.${isNext}`;
     case 'done':
       return items.some(({ skipped }) => skipped.length > 0)
         ? `${name} has ${counted(items.length, 'change')}. Not every change applied to every member.`
-        : `All members of ${name} have ${counted(items.length, 'change')}.`;
+        : `Applied ${counted(items.length, 'change')} to all members of ${name}.`;
     case 'rolling-back':
       return `${reason ?? ''} All changes are being rolled back.`;
     case 'rolled-back':
-      return `${reason ?? ''} ${name} is as it was before.`;
+      return `${reason ?? ''} ${name} is back to its previous state.`;
     case 'stuck':
       return reason ?? '';
   }

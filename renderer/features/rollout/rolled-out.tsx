@@ -1,4 +1,4 @@
-/** Which member has which change. */
+/** Shows which changes have been applied to each member. */
 import { Bell, Check, FileCode2, LayoutTemplate, Undo2, X, type LucideIcon } from 'lucide-react';
 import type { ReactElement } from 'react';
 import type { DefinitionName, RolloutState } from '../../../electron/contract/connections.ts';
@@ -30,7 +30,7 @@ const sharedMarks: Readonly<Record<RolloutState['status'], string>> = {
   done: 'changed on all members at once',
   'rolling-back': 'as before',
   'rolled-back': 'as before',
-  // The text beside the reason says whether the new handlers are still in place.
+  // No status is shown here. The text next to the failure reason says whether the new handlers are still in place.
   stuck: '–',
 };
 
@@ -39,7 +39,7 @@ export function RolledOut({
 }: {
   readonly state: RolloutState;
 }): ReactElement | null {
-  // Original Kapacitors don't share their handlers.
+  // Members running the original Kapacitor don't share their handlers.
   const areOriginals = useLacks('members');
   // With more members, the columns would be too narrow.
   if (members.length > 5) return null;

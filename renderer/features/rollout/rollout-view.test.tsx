@@ -1,13 +1,13 @@
 import { screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
-// The window loads this view only when it is first opened. Importing it here makes it open at once.
+// This view is lazy-loaded. Importing it here makes it open immediately.
 import './rollout-view.tsx';
 import { renderLab } from '../../testing/render-lab.tsx';
 
 test('says why nothing can be rolled out while a member does not answer', async () => {
   const lab = await renderLab('remote-open', { screen: 'tasks', views: { tasks: 'rollout' } });
   await lab.pass(100);
-  expect(screen.getByText('kapacitor-3 does not answer, so nothing can be rolled out.')).toBeTruthy();
+  expect(screen.getByText('kapacitor-3 is not responding, so nothing can be rolled out.')).toBeTruthy();
 });
 
 test('after a rollback, no member is said to be changed later', async () => {
@@ -23,7 +23,7 @@ test('shows what each member does without and with the changes', async () => {
   await lab.pass(100);
   expect(screen.getByText('kapacitor-2 has the changes and is being watched. kapacitor-3 is next.')).toBeTruthy();
   const figures = (name: string): readonly string[] =>
-    within(screen.getByRole('table', { name: `Figures of ${name}` }))
+    within(screen.getByRole('table', { name: `Statistics for ${name}` }))
       .getAllByRole('row')
       .slice(1)
       .map((row) => [...row.children].map(({ textContent }) => textContent).join(' | '));

@@ -1,4 +1,4 @@
-/** Applies changes made in a lab to the cluster that it was copied from, one member after another. */
+/** Applies a lab's changes to the cluster that the lab was copied from, one member at a time. */
 import { GitCompare, RefreshCw } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import { canRollOut, type RolloutChange, type RolloutState } from '../../../electron/contract/connections.ts';
@@ -72,11 +72,11 @@ function Compare(): ReactElement {
           />
           {!canChange && <p className="text-xs text-ink-3">{name} is read-only. You can compare, but not roll out.</p>}
           {canChange && away !== null && (
-            <p className="text-xs text-suspect">{away} does not answer, so nothing can be rolled out.</p>
+            <p className="text-xs text-suspect">{away} is not responding, so nothing can be rolled out.</p>
           )}
         </div>
         {lab === null ? (
-          <EmptyPanel icon={GitCompare} title="Bring changes back from a lab">
+          <EmptyPanel icon={GitCompare} title="Roll out changes from a lab">
             Copy {name} into a lab, change tasks and handlers there, then compare here.
           </EmptyPanel>
         ) : (
@@ -91,7 +91,7 @@ function Changes({ lab, rollout }: { readonly lab: string; readonly rollout: Rol
   const { changes, error, chosen, choose } = rollout;
   const { isNarrow, isSlim } = useFrame();
   const [shown, setShown] = useState<string | null>(null);
-  if (error !== null) return <ErrorPanel title="The lab and the cluster were not compared." original={error} />;
+  if (error !== null) return <ErrorPanel title="The lab could not be compared with the cluster." original={error} />;
   if (changes === null) return <LoadingColumns what="Comparing the lab with the cluster" list="w-[270px]" />;
   const change = changes.find((each) => keyOf(each) === shown) ?? changes[0];
   if (change === undefined)

@@ -6,7 +6,7 @@ import { defineCommand } from '../../shared/api/define-command.ts';
 import { presentHost, useLab } from '../../shared/lab-context.tsx';
 import { showNote } from '../../ui/toasts.tsx';
 
-/** How long a changed member must be healthy before the next one is changed. */
+/** How long an updated member must stay healthy before the next one is updated. */
 export const watchMs = 60_000;
 
 export const keyOf = ({ kind, id, topic }: DefinitionName): string => JSON.stringify([kind, id, topic]);

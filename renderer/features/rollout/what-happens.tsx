@@ -7,7 +7,7 @@ import { classes } from '../../ui/class-names.ts';
 import { Checks } from './checks.tsx';
 import { watchMs } from './use-rollout.ts';
 
-/** Explains, before a rollout starts, in which order members change and when the changes are rolled back. */
+/** Shown before a rollout starts. Explains the order in which members are updated and what triggers a rollback. */
 export function WhatHappens({ changes }: { readonly changes: readonly RolloutChange[] }): ReactElement {
   const names = useHost((host) => host.members.map(({ name }) => name).join('\n')).split('\n');
   const wait = `${watchMs / 1_000} s`;

@@ -14,7 +14,7 @@ import { Icon } from '../../ui/icon.tsx';
 import { EmptyPanel } from '../../ui/panels.tsx';
 import { useNow } from '../../ui/use-now.ts';
 
-/** Lessons on the running lab. Each step does something, waits for its effect, then waits for the trainer. */
+/** Lessons that use the running lab. Each step performs an action, waits for its effect, then waits for the trainer. */
 export function ScenariosScreen(): ReactElement {
   const scenarios = useHost((host) => host.scenarios);
   return (
@@ -79,7 +79,7 @@ function ScenarioCard({ scenario }: { readonly scenario: ScenarioSummary }): Rea
         <span className="mono ml-auto overflow-hidden text-xs text-ellipsis whitespace-nowrap text-ink-3">
           {scenarioCommand(scenario.name)}
         </span>
-        <CopyButton label={`Copy command of ${scenario.title}`} text={scenarioCommand(scenario.name)} />
+        <CopyButton label={`Copy command for ${scenario.title}`} text={scenarioCommand(scenario.name)} />
       </div>
     </li>
   );

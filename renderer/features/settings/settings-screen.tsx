@@ -139,10 +139,7 @@ function Appearance(): ReactElement {
           ]}
         />
       </Line>
-      <Line
-        title="Reduce motion"
-        text="Stops the pulses on links and the movement of panes. Countdowns change once a second."
-      >
+      <Line title="Reduce motion" text="Turns off link and pane animations. Countdowns update once a second.">
         <Segmented<MotionChoice>
           label="Reduce motion"
           value={reduceMotion}
@@ -181,7 +178,7 @@ function Times(): ReactElement {
   const local = localZone(useNow(1000));
   return (
     <Part name="Time">
-      <Line title="Clock" text="The status bar always shows the zone.">
+      <Line title="Clock" text="The status bar always shows the time zone.">
         <Segmented<ClockZone>
           label="Clock"
           value={clockZone}

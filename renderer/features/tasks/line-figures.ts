@@ -1,4 +1,4 @@
-/** The live counts at the ends of a script's lines. */
+/** The live counts shown at the end of script lines. */
 import { figure, percent } from '../../state/words.ts';
 import type { ScriptNodes } from '../../shared/tickscript/script-nodes.ts';
 import type { LineNote } from '../../ui/editor/line-notes.ts';
@@ -10,7 +10,7 @@ const levels = [
   ['.crit(', 'crits_triggered'],
 ] as const;
 
-/** Empty if the script's nodes differ from those of the running task, because the counts would then mislead. */
+/** Empty if the script's nodes differ from the running task's, because the counts would be misleading. */
 export function lineFigures(
   { nodes }: Pipeline,
   nodesOfScript: ScriptNodes,
@@ -22,7 +22,7 @@ export function lineFigures(
   for (const node of nodes) {
     const [first, ...others] = nodesOfScript.linesOf(node.name);
     if (first === undefined || Object.keys(node.stats).length <= 1) continue;
-    // If a line has several nodes, it shows the count of the last one.
+    // A line with several nodes shows the last node's count.
     notes.set(first, noteOf(node));
     for (const line of others) {
       const level = levels.find(([call]) => text[line - 1]?.trimStart().startsWith(call));

@@ -1,4 +1,4 @@
-/** The nodes of a running task with their figures, as `kapacitor show` prints them, for one member or several. */
+/** A running task's nodes and their statistics, as `kapacitor show` prints them, for one or more members. */
 import type { TaskDetail } from '../../shared/api/tasks.ts';
 import { figure } from '../../state/words.ts';
 
@@ -24,9 +24,7 @@ export interface Pipeline {
 
 type NodeStats = Readonly<Record<string, number>>;
 
-/**
- * Adds up what several members have counted. Times are averaged. For the number of series, the highest value is used.
- */
+/** Sums the counters from several members. Times are averaged, and the series count is the maximum. */
 export function pipelineOf(details: readonly TaskDetail[]): Pipeline {
   const stats = new Map<string, NodeStats[]>();
   const edges = new Map<string, PipelineEdge>();
@@ -117,7 +115,7 @@ function totalOf({ edges }: Sample): number {
   return edges.reduce((sum, { processed }) => sum + processed, 0);
 }
 
-/** How many points or batches pass each second. Null before the second reading. */
+/** Throughput in points or batches per second. Null until there are two readings. */
 export function rateOf(samples: readonly Sample[], from: string, to: string): number | null {
   const [first, last] = [samples[0], samples.at(-1)];
   if (first === undefined || last === undefined || first === last) return null;

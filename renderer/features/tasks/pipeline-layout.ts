@@ -1,4 +1,4 @@
-/** Places the nodes of a pipeline, from top to bottom. Nothing is scaled, so text keeps its size. */
+/** Lays out a pipeline's nodes from top to bottom. Nothing is scaled, so text keeps its size. */
 import { Graph, layout } from '@dagrejs/dagre';
 
 interface Shape {
@@ -16,7 +16,7 @@ export interface Line {
   readonly from: string;
   readonly to: string;
   readonly path: string;
-  /** Where the rate is written. */
+  /** The position of the rate label. */
   readonly label: { readonly x: number; readonly y: number };
 }
 
@@ -30,7 +30,7 @@ export interface PipelineLayout {
 export const nodeHeight = 56;
 const gap = { rank: 30, node: 12, margin: 14 } as const;
 
-/** `room` is the width of the pane. A wide pipeline may need more. */
+/** The `room` parameter is the pane's width. A wide pipeline may exceed it. */
 export function layoutOf({ nodes, edges }: Shape, room: number): PipelineLayout {
   const isBranched = edges.some((edge) => edges.some((other) => other !== edge && other.from === edge.from));
   const widest = room - 2 * gap.margin;

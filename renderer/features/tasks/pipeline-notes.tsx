@@ -1,4 +1,4 @@
-/** Sentences about a running task: why it produces nothing, and which nodes cost too much. */
+/** Notes about a running task: why it produces no output, and which nodes are too expensive. */
 import { Info, TriangleAlert } from 'lucide-react';
 import { useMemo, type ReactElement } from 'react';
 import type { ScriptNodes } from '../../shared/tickscript/script-nodes.ts';
@@ -23,7 +23,7 @@ interface PipelineNotesProps {
 }
 
 export function PipelineNotes({ row, live, script, isEdited, onNode }: PipelineNotesProps): ReactElement {
-  // While the panel below the editor runs the same script on the same data, it already explains this.
+  // If the panel below the editor is running the same script on the same data, it already shows the explanation.
   const isExplained = useTryChoice(({ kind }) => kind === 'recent') && !isEdited;
   const { pipeline, arriving, growth } = live;
   return (
@@ -39,7 +39,10 @@ export function PipelineNotes({ row, live, script, isEdited, onNode }: PipelineN
   );
 }
 
-/** A task with alerts produces something when one has fired. Without alerts, data must reach one of its last nodes. */
+/**
+ * A task with alerts is silent until one fires. A task without alerts is silent until data reaches one of its leaf
+ * nodes.
+ */
 function isSilent({ nodes, edges }: Pipeline): boolean {
   const alerts = nodes.filter(({ stats }) => stats['alerts_triggered'] !== undefined);
   if (alerts.length > 0) return alerts.every(({ stats }) => stats['alerts_triggered'] === 0);
@@ -50,7 +53,7 @@ function isSilent({ nodes, edges }: Pipeline): boolean {
 
 const secondsBack = 120;
 
-/** Runs the script on the latest data, because only that shows what arrives at each node. */
+/** Runs the script on the latest data, which is the only way to see what reaches each node. */
 function WhySilent({ row, onNode }: Pick<PipelineNotesProps, 'row' | 'onNode'>): ReactElement | null {
   const { script, vars, dbrps } = row.model;
   const { data } = useTryData({ kind: 'recent', seconds: secondsBack });

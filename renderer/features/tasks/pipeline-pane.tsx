@@ -27,7 +27,7 @@ interface PipelinePaneProps {
   readonly script: ScriptNodes;
   /** The script in the editor differs from the one that is running. */
   readonly isEdited: boolean;
-  /** The member whose figures are shown. Null shows the totals of all members. */
+  /** The member whose statistics are shown. Null shows totals across all members. */
   readonly member: string | null;
   readonly onMember: (member: string | null) => void;
   readonly node: string | null;
@@ -99,7 +99,7 @@ export function PipelinePane({
   );
 }
 
-/** Figures older than this are marked with their age. */
+/** Statistics older than this are labelled with their age. */
 const staleMs = 5_000;
 
 function State({ row, live }: Pick<PipelinePaneProps, 'row' | 'live'>): ReactElement {
@@ -141,7 +141,7 @@ function Picture({
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   const { pipeline } = live;
-  // The figures change each second, but the shape of the pipeline does not.
+  // The statistics change every second, but the pipeline's shape does not.
   const shape = JSON.stringify({
     nodes: pipeline.nodes.map(({ name }) => ({ name })),
     edges: pipeline.edges.map(({ from, to }) => ({ from, to })),
@@ -176,7 +176,7 @@ const levelCounts: readonly (readonly [SeverityShape, string])[] = [
   ['CRITICAL', 'crits_triggered'],
 ];
 
-/** All figures about one node. */
+/** All the statistics for one node. */
 function NodeFigures({
   node: { title, stats },
   held,
@@ -187,7 +187,7 @@ function NodeFigures({
 }): ReactElement {
   const { errors = 0, avg_exec_time_ns: ns = 0, working_cardinality: series = 0, collected, emitted } = stats;
   return (
-    <section aria-label={`Figures of ${title}`} className="mb-2.5 last:mb-0">
+    <section aria-label={`Statistics for ${title}`} className="mb-2.5 last:mb-0">
       <div className="mb-2 flex items-baseline gap-2">
         <h3 className="font-[550]">{title}</h3>
         <span className="num ml-auto text-xs text-ink-3">

@@ -28,11 +28,11 @@ interface PipelinePictureProps {
   readonly layout: PipelineLayout;
   /** Points or batches per second between two nodes. Null until this is known. */
   readonly rate: (from: string, to: string) => number | null;
-  /** The topic to which an alert node publishes. */
+  /** The topic that an alert node publishes to. */
   readonly topicOf: (name: string) => string | undefined;
   readonly chosen: string | null;
   readonly onChoose: (name: string) => void;
-  /** The task is not running, so there are no figures. */
+  /** The task is not running, so there are no statistics. */
   readonly isStill: boolean;
 }
 

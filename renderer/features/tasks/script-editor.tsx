@@ -13,11 +13,11 @@ import type { DraftState } from '../../shared/drafts.ts';
 type Figures = Pick<ComponentProps<typeof TickEditor>, 'notes' | 'marked' | 'vars' | 'isTemplate' | 'isReadOnly'>;
 
 interface ScriptEditorProps extends Figures, Omit<DraftState, 'text'> {
-  /** What the button would define now. */
+  /** The definition that the editor's button would send to the members. */
   readonly content: TaskContent;
-  /** The status that the task gets on members that do not have it yet. */
+  /** The task's initial status on members that do not have it yet. */
   readonly status: 'enabled' | 'disabled';
-  /** The script as it is on the members. */
+  /** The script as saved on the members. */
   readonly saved: string;
   readonly holders: readonly string[];
   readonly chips?: ReactNode;

@@ -1,4 +1,4 @@
-/** What a node costs, and when the cost is too high (feature S20). */
+/** Determines a node's resource usage, and when it is too high (feature S20). */
 import { parseDuration } from '../../../member/tick/text/duration.ts';
 import type { ScriptNode } from '../../shared/tickscript/script-nodes.ts';
 import { figure } from '../../state/words.ts';
@@ -6,7 +6,7 @@ import { shortTime, type PipelineNode } from './pipeline-figures.ts';
 
 export const costLimits = { series: 10_000, nsPerPoint: 1_000_000, heldPoints: 1_000_000 } as const;
 
-/** The number of series of each node at one moment. */
+/** A snapshot of each node's series count. */
 export interface SeriesReading {
   readonly atMs: number;
   readonly series: Readonly<Record<string, number>>;
@@ -25,8 +25,8 @@ const growthParts = 3;
 const shortestGrowthMs = 30_000;
 
 /**
- * How many series a node gains per minute. Null unless the number keeps growing. When a node sees its hosts for the
- * first time, the number also grows, but soon stops.
+ * How many series a node gains per minute. Null unless the count keeps growing. The count also rises when a node first
+ * sees its hosts, but soon levels off.
  */
 export function growthOf(readings: readonly SeriesReading[], node: string): number | null {
   const counts = readings.map(({ atMs, series }) => ({ atMs, count: series[node] ?? 0 }));
@@ -57,10 +57,10 @@ interface NodeCost {
   readonly held: number | null;
 }
 
-/** The warnings about a node. Each is a sentence that continues after the node's name. */
+/** The warnings for a node. Each completes a sentence that starts with the node's name. */
 export function costWarnings({ node: { title, stats }, growth, held }: NodeCost): readonly string[] {
   const { working_cardinality: series = 0, avg_exec_time_ns: ns = 0 } = stats;
-  const perPoint = title === 'window' ? 'Each keeps its last points' : 'Each needs memory';
+  const perPoint = title === 'window' ? 'Each series keeps its latest points' : 'Each series uses memory';
   const remedy = 'Group by fewer tags, or drop old series with |barrier().idle(10m).delete(TRUE).';
   return [
     ...(growth === null

@@ -1,5 +1,6 @@
 /**
- * Joins the lists of all members: which tasks and templates exist, which members have them, and whose version differs.
+ * Merges the lists from all members: which tasks and templates exist, which members have them, and whose version
+ * differs.
  */
 import type { ListedTask, ListedTemplate } from '../../shared/api/tasks.ts';
 
@@ -8,7 +9,7 @@ export interface Row<T> {
   /** The version that most members have. If there is a tie, the first member's version. */
   readonly model: T;
   readonly holders: readonly string[];
-  /** Members whose version differs from the model. */
+  /** Members whose version differs from the most common one. */
   readonly differing: readonly string[];
 }
 
@@ -19,7 +20,7 @@ export interface TaskRow extends Row<ListedTask> {
 
 export type TemplateRow = Row<ListedTemplate>;
 
-/** `lists` has the tasks of each member that has answered. Rows are sorted by ID. */
+/** `lists` holds the tasks from each member that has responded. Rows are sorted by ID. */
 export function taskRows(lists: ReadonlyMap<string, readonly ListedTask[]>): readonly TaskRow[] {
   const enabled = new Map(
     [...lists].map(([member, tasks]) => [
@@ -40,7 +41,7 @@ export function templateRows(lists: ReadonlyMap<string, readonly ListedTemplate[
   return joined(lists, ({ script }) => withoutEndings(script));
 }
 
-/** Spaces at the ends of lines are ignored. */
+/** Trailing spaces on each line are ignored. */
 function withoutEndings(script: string): string {
   return script.replace(/[^\S\n]+$/gm, '').trimEnd();
 }

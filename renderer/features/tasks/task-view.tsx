@@ -15,7 +15,7 @@ import type { TaskRow } from './task-rows.ts';
 import { usePipeline } from './use-pipeline.ts';
 import { Chip } from '../../ui/chip.tsx';
 
-/** One task: its script, and its pipeline with live figures. */
+/** One task: its script, and its pipeline with live statistics. */
 export function TaskView({ row }: { readonly row: TaskRow }): ReactElement {
   const { id, model, holders } = row;
   const { isNarrow } = useFrame();
@@ -26,7 +26,7 @@ export function TaskView({ row }: { readonly row: TaskRow }): ReactElement {
   const member = holders.find((name) => name === shownMember) ?? (shownMember === '' ? null : holders[0]);
   const read = useMemo(() => (member === null || member === undefined ? holders : [member]), [member, holders]);
   const live = usePipeline(id, read);
-  // Only the details contain the template's ID.
+  // The template ID is only available in the task details.
   const templateId =
     [...(live?.details.values() ?? [])].find(({ value }) => value !== null)?.value?.['template-id'] ?? '';
   const [node, setNode] = useState<string | null>(null);

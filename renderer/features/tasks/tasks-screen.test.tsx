@@ -2,7 +2,7 @@ import { fireEvent, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { present } from '../../../member/base/assert.ts';
 import { renderLab, type RenderedLab } from '../../testing/render-lab.tsx';
-// The window loads this screen only when it is first opened. Importing it here makes it open at once.
+// This screen is lazy-loaded. Importing it here makes it open immediately.
 import './tasks-screen.tsx';
 
 async function tasks(scene = 'topology'): Promise<RenderedLab> {

@@ -82,12 +82,12 @@ export default function TasksScreen(): ReactElement {
           />
         )
       ) : error === null ? (
-        <LoadingColumns what="Reading the tasks of each member" list="w-[200px]" inspector="w-[min(388px,42%)]" />
+        <LoadingColumns what="Reading tasks from each member" list="w-[200px]" inspector="w-[min(388px,42%)]" />
       ) : (
         <ErrorPanel
           title="The tasks could not be read."
           original={error.message}
-          next="Start a member, or see its log."
+          next="Start a member, or check its log."
         />
       )}
     </>
@@ -97,7 +97,7 @@ export default function TasksScreen(): ReactElement {
 function TaskFacts({ rows }: { readonly rows: readonly TaskRow[] }): ReactElement | null {
   const { isSlim } = useFrame();
   const differing = rows.filter((row) => row.differing.length > 0).length;
-  // There is no room for these facts.
+  // The slim layout has no room for the task counts.
   if (isSlim) return null;
   return (
     <>

@@ -5,7 +5,7 @@ import { ScriptEditor } from './script-editor.tsx';
 import { TemplateMenu } from './task-menu.tsx';
 import type { TemplateRow } from './task-rows.ts';
 
-/** Shows a template. Defining it again changes its tasks at once. */
+/** Shows a template. Redefining it updates its tasks immediately. */
 export function TemplateView({ row }: { readonly row: TemplateRow }): ReactElement {
   const { id, model, holders } = row;
   const { text: script, ...draft } = useDraft(`template ${id}`, model.script);

@@ -12,14 +12,14 @@ export interface LivePipeline {
   /** How many series a node gains per minute. Null unless the number keeps growing. */
   readonly growth: (node: string) => number | null;
   readonly details: ReadonlyMap<string, Live<TaskDetail>>;
-  /** If a member no longer answers, its last figures are kept, with their age. */
+  /** If a member stops responding, its last statistics are kept, along with their age. */
   readonly readAt: number | null;
   readonly isRunning: boolean;
 }
 
 const everyMs = 1_000;
 
-/** The pipeline of a task on these members, updated every second. Null until one of them has answered. */
+/** A task's pipeline on these members, updated every second. Null until one of them has responded. */
 export function usePipeline(id: string, members: readonly string[]): LivePipeline | null {
   const details = useEachLive(members, taskPath(id), taskDetail, { everyMs });
   const [samples, setSamples] = useState<readonly Sample[]>([]);
@@ -27,7 +27,7 @@ export function usePipeline(id: string, members: readonly string[]): LivePipelin
   const known = useMemo(() => [...details.values()].flatMap(({ value }) => value ?? []), [details]);
   const pipeline = useMemo(() => pipelineOf(known), [known]);
   const readAt = Math.max(0, ...[...details.values()].map((live) => live.readAt ?? 0));
-  // Totals are used only when all members have answered. Otherwise they would jump.
+  // Totals are used only once all members have responded. Otherwise the numbers would jump.
   const isWhole = known.length === members.length;
   const next = isWhole ? withSample(samples, { atMs: readAt, edges: pipeline.edges }) : samples;
   if (next !== samples) setSamples(next);

@@ -1,4 +1,7 @@
-/** What the screen can do to a task on all members that have it. Disabling and deleting can be undone for ten seconds. */
+/**
+ * The screen's task actions, applied on every member that has the task. Disabling and deleting can be undone for ten
+ * seconds.
+ */
 import { CircleX, Pause, Play, RotateCw, Trash2 } from 'lucide-react';
 import type { HostError } from '../../../electron/contract/requests.ts';
 import type { Result } from '../../../member/base/result.ts';
@@ -94,7 +97,7 @@ async function removeTemplate({ id, model, holders }: TemplateRow, changes: Task
   });
 }
 
-/** Returns the members on which the action succeeded. A note names the others, with their errors. */
+/** Returns the members on which the action succeeded. A toast lists the others, with their errors. */
 async function onEach(
   members: readonly string[],
   failure: string,

@@ -27,7 +27,7 @@ export function TerminalPane({ member }: { readonly member: string }): ReactElem
     <div
       role="group"
       aria-label={`Terminal ${member}`}
-      // The shell receives every Tab, so F6 moves to the next terminal instead.
+      // The shell captures the Tab key, so F6 moves to the next terminal instead.
       data-region="terminal"
       onFocus={() => {
         setFocus(true);
@@ -116,7 +116,7 @@ function Shell({ shell, canClose }: { readonly shell: TerminalSession; readonly 
       )}
       {state.kind === 'ended' && (
         <div className="absolute inset-x-0 bottom-0 flex items-center gap-3 border-t border-line-1 bg-canvas px-3.5 py-1.5 text-xs">
-          <span className="num text-ink-2">The shell ended with exit code {state.code}.</span>
+          <span className="num text-ink-2">The shell exited with code {state.code}.</span>
           <Button icon={RotateCcw} onClick={() => shell.open()}>
             Restart
           </Button>
@@ -127,7 +127,7 @@ function Shell({ shell, canClose }: { readonly shell: TerminalSession; readonly 
           <ErrorPanel
             title={`The shell for ${shell.member} did not start.`}
             original={state.error.message}
-            next="Fix the cause, then try again."
+            next="Fix the problem, then try again."
             actions={<Button onClick={() => shell.open()}>Try again</Button>}
           />
         </div>

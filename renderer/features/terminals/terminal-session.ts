@@ -142,9 +142,7 @@ export class TerminalSession {
   }
 }
 
-/**
- * xterm measures in window pixels, so it can't be zoomed like the rest of the page. It gets a larger or smaller font.
- */
+/** xterm measures in window pixels, so it can't be zoomed like the rest of the page. Its font is scaled instead. */
 function fontSize(): number {
   return 12 * (Number(document.documentElement.style.getPropertyValue('--zoom')) || 1);
 }

@@ -68,7 +68,7 @@ export class Terminals {
     return Object.values(this.shells).flat();
   }
 
-  /** Sends typed text to its own shell, or to every shell if *Type to all* is on. */
+  /** Sends input to the shell it was typed in, or to every shell if *Type to all* is on. */
   private typed(session: TerminalSession, data: string): void {
     if (this.store.getState().isTypingToAll) for (const each of this.sessions) each.write(data);
     else session.write(data);

@@ -15,7 +15,7 @@ import { Segmented } from '../../ui/segmented.tsx';
 import { TerminalPane } from './terminal-pane.tsx';
 import { useTerminals, useTerminalState } from './terminal-store.ts';
 
-/** More panes than this are too small to read. */
+/** With more panes than this, each would be too small to read. */
 const mostPanes = 4;
 
 export function TerminalsTools(): ReactElement {
@@ -93,7 +93,7 @@ export function TerminalsPane(): ReactElement {
     return () => clearTimeout(timer);
   }, [terminals, wanted]);
   useEffect(() => {
-    // Theme and text size are attributes of the document, set by choice or by the system.
+    // Theme and text size are document attributes, set by the user or by the system.
     const observer = new MutationObserver(() => terminals.restyle());
     observer.observe(document.documentElement, { attributes: true, attributeFilter: ['data-theme', 'style'] });
     return () => observer.disconnect();

@@ -1,5 +1,6 @@
 /**
- * The last hour, below the past timeline. It shows which part the timeline covers, and what happened around that part.
+ * An overview of the last hour, below the history timeline. It shows the range that the timeline covers, and what
+ * happened before and after.
  */
 import type { ReactElement } from 'react';
 import { useStore } from 'zustand';
@@ -59,7 +60,7 @@ export function Overview({ width }: { readonly width: number }): ReactElement {
         <>
           <path d={`M${xOf(recorded)} 12V48`} stroke="var(--kl-line-3)" />
           {xOf(recorded) > labelColumn + 150 && (
-            // Left of the frame that marks the visible part.
+            // Keep this label to the left of the frame that marks the visible range.
             <text
               x={Math.min(xOf(recorded), xOf(from)) - 8}
               y="33"

@@ -1,4 +1,4 @@
-/** The timeline while the window shows the past. The timeline stays still, and the playhead moves. */
+/** The timeline in history view. The timeline stays still, and the playhead moves. */
 import { useEffect, useMemo, type ReactElement } from 'react';
 import { useStore } from 'zustand';
 import { useLab, useMoment, useWorldNow } from '../../shared/lab-context.tsx';
@@ -91,7 +91,7 @@ interface PlayheadProps {
   readonly width: number;
 }
 
-/** A slider, so that the keyboard and screen readers can move through time. */
+/** A slider, so that keyboard and screen reader users can move through time. */
 function Playhead({ x, at, present, height, width }: PlayheadProps): ReactElement {
   const { replay } = useLab().feed;
   const { from, to } = replay.range();

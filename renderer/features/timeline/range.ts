@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 
 export type RangeName = '15 s' | '2 min' | '15 min' | '1 h';
 
-/** How long a period is visible, and how much of it lies in the future. */
+/** The length of the visible range, and how much of it is in the future. */
 export const ranges: Readonly<Record<RangeName, { readonly ms: number; readonly aheadPart: number }>> = {
   '15 s': { ms: 16_300, aheadPart: 0.264 },
   '2 min': { ms: 132_000, aheadPart: 0.125 },
@@ -15,10 +15,7 @@ export const rangeNames = Object.keys(ranges) as readonly RangeName[];
 
 export interface View {
   readonly range: RangeName;
-  /**
-   * The moment at the left edge while the window shows the past. It stays the same as long as the chosen moment is
-   * visible.
-   */
+  /** The time at the left edge in history view. It stays fixed as long as the selected time is visible. */
   readonly from: number;
 }
 
@@ -30,7 +27,7 @@ export function useRange(): RangeName {
 }
 
 /**
- * Returns which moment must be at the left edge so that `at` is visible. `present` is the current time in the live
+ * Returns the time that must be at the left edge for `at` to be visible. `present` is the current time in the live
  * timeline.
  */
 export function viewFrom({ range, from }: View, at: number, present: number): number {

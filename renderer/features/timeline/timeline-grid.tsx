@@ -1,4 +1,4 @@
-/** What the live timeline and the past one have in common: the time axis and the names of the lanes. */
+/** The parts shared by the live and history timelines: the time axis and the lane names. */
 import type { ReactElement } from 'react';
 import { axisTicks, type TimelineFrame, type TimelineScene } from '../../state/timeline.ts';
 import { clock, hourMinute } from '../../state/words.ts';

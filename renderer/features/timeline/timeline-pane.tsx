@@ -1,4 +1,6 @@
-/** The live timeline. Past events are to the left of the line, and expected deadlines to the right. */
+/**
+ * The live timeline. Past events are to the left of the current-time marker, and upcoming deadlines are to the right.
+ */
 import { useEffect, useMemo, useRef, useState, type ReactElement, type RefObject } from 'react';
 import { isMotionReduced } from '../../shared/appearance.ts';
 import { useIsPast, useLab, useWorld } from '../../shared/lab-context.tsx';
@@ -156,7 +158,7 @@ function WordLayer({
   );
 }
 
-/** The content is drawn relative to this instant and then only moved. The instant is renewed from time to time. */
+/** The content is drawn once relative to this anchor time, then just shifted. The anchor is reset periodically. */
 function useAnchor(ms: number): number {
   const [anchor, setAnchor] = useState(wallNow);
   useEffect(() => {
@@ -179,7 +181,7 @@ function useDrift(
       for (const group of groups) group.current?.setAttribute('transform', `translate(${(nowX - drift).toFixed(2)} 0)`);
     };
     move();
-    // Drawing costs time, and nobody sees a step of less than half a pixel.
+    // Redrawing is expensive, and a move of less than half a pixel is invisible.
     const timer = setInterval(move, Math.max(frameMs, 0.5 / pxPerMs));
     return () => clearInterval(timer);
   });

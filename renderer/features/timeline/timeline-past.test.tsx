@@ -10,7 +10,7 @@ const nameOf = (name: string) =>
 
 test('Pause shows the past: the map of each moment, the journal, and nothing that changes the lab', async () => {
   const { user, pass, asked } = await renderLab('failover');
-  // Only the window decides whether gossip is drawn. The lab is not asked, so its timing can't change.
+  // Showing gossip is purely a display setting. No request goes to the lab, so the lab's timing is unaffected.
   const before = asked().length;
   await user.click(screen.getByRole('switch', { name: 'Show gossip' }));
   expect(asked().length).toBe(before);
@@ -26,7 +26,7 @@ test('Pause shows the past: the map of each moment, the journal, and nothing tha
   screen.getByRole('slider', { name: 'Moment' }).focus();
   await user.keyboard('{Home}');
   expect(nameOf('kapacitor-2')).toMatch(/suspect, dead in \d\.\d s/);
-  // Shortcuts that change the lab do nothing either.
+  // Shortcuts that change the lab are also disabled.
   await user.keyboard('{Control>}z{/Control}');
   expect(asked()).not.toContain('faults.undo');
   await user.keyboard('{Escape}');

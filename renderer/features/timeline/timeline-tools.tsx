@@ -29,7 +29,7 @@ export function TimelineTools(): ReactElement {
     if (!replay.isPast) replay.goTo(wallNow());
     replay.step(direction);
   };
-  /** Pausing the live view shows the current moment as part of the past. */
+  /** Pausing the live view switches to history view at the current time. */
   const toggle = (): void => {
     if (!replay.isPast) replay.goTo(wallNow());
     else if (isRunning) replay.pause();
@@ -46,7 +46,7 @@ export function TimelineTools(): ReactElement {
       className={small}
     />
   );
-  // A cluster that runs elsewhere has no journal.
+  // A remote cluster has no journal.
   if (!isLab) return ranges;
   return (
     <>

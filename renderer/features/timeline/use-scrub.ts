@@ -4,8 +4,8 @@ import { rangeNames, ranges, rangeStore } from './range.ts';
 import { labelColumn } from './timeline-grid.tsx';
 
 /**
- * Shows the moment under the pointer while its button is held. `timeAt` returns the moment at an x position in a
- * picture of this width. Alerts on the timeline still react to clicks.
+ * Scrubs to the time under the pointer while the button is held down. `timeAt` converts an x position in a drawing of
+ * this width to a time. Alerts on the timeline remain clickable.
  */
 export function useScrub(width: number, timeAt: (x: number) => number): (event: PointerEvent<SVGSVGElement>) => void {
   const { replay } = useLab().feed;
@@ -26,9 +26,7 @@ export function useScrub(width: number, timeAt: (x: number) => number): (event: 
   };
 }
 
-/**
- * Ctrl and the wheel change the range. While the window shows the past, the moment under the pointer stays where it is.
- */
+/** Ctrl+wheel changes the range. In history view, the time under the pointer stays in place. */
 export function useWheelZoom(box: RefObject<HTMLElement | null>): void {
   useEffect(() => {
     const element = box.current;
@@ -42,7 +40,7 @@ export function useWheelZoom(box: RefObject<HTMLElement | null>): void {
       const part = Math.max(0, (event.clientX - left - labelColumn) / Math.max(1, width - labelColumn));
       rangeStore.setState({ range: next, from: from + part * (ranges[range].ms - ranges[next].ms) });
     };
-    // React's own listener could not prevent the browser's zoom.
+    // Uses a native listener, because React's can't prevent the browser from zooming.
     element?.addEventListener('wheel', zoom, { passive: false });
     return () => element?.removeEventListener('wheel', zoom);
   }, [box]);

@@ -1,4 +1,4 @@
-/** The form of a handler. Its fields come from the definition of the kind, and each changes one key of the YAML. */
+/** The handler form. Its fields come from the handler kind's definition, and each edits one YAML key. */
 import { Check, CircleX } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import type { HandlerSpec } from '../../../member/alerts/event.ts';
@@ -111,7 +111,7 @@ function TypedField({
 }: OptionFieldProps & { readonly hint: string | undefined }): ReactElement {
   const written = textFor(shape, value);
   const [typed, setTyped] = useState({ text: written, from: written });
-  // The YAML was changed elsewhere, so what was typed here no longer counts.
+  // If the YAML was changed elsewhere, ignore what was typed here.
   const text = typed.from === written ? typed.text : written;
   const change = (next: string): void => {
     const read = valueOf(shape, next);
@@ -127,7 +127,7 @@ const mistakes: Readonly<Partial<Record<FormField['shape'], string>>> = {
   duration: 'Must be a duration such as 30s or 5m.',
   number: 'Must be a whole number.',
   json: 'Must be JSON.',
-  map: 'Write one name and its value on each line, such as Accept: text/plain.',
+  map: 'Enter one name and value per line, such as Accept: text/plain.',
 };
 
 function textFor(shape: FormField['shape'], value: JsonValue | undefined): string {
@@ -148,7 +148,7 @@ function textFor(shape: FormField['shape'], value: JsonValue | undefined): strin
   }
 }
 
-/** Null for an empty field. Undefined for text that is not a value yet. */
+/** Null for an empty field. Undefined if the text is not yet a valid value. */
 function valueOf(shape: FormField['shape'], text: string): JsonValue | undefined {
   if (text.trim() === '') return null;
   switch (shape) {
@@ -182,7 +182,7 @@ function jsonOf(text: string): JsonValue | undefined {
   }
 }
 
-/** The `match` field, with its effect on the last events or the error in it. */
+/** The `match` field. Shows the expression's effect on recent events, or an error if it is invalid. */
 function MatchField({
   match,
   events,

@@ -1,4 +1,4 @@
-/** The chosen handler, as a form and as YAML. Both edit the same text. */
+/** The selected handler, as a form and as YAML. Both edit the same text. */
 import { Info, Trash2 } from 'lucide-react';
 import { useMemo, type ReactElement } from 'react';
 import type { HandlerSpec } from '../../../member/alerts/event.ts';
@@ -25,7 +25,7 @@ const chosenRow = '[role="rowheader"] [aria-current]';
 
 interface HandlerPaneProps {
   readonly editing: Editing;
-  /** The other handlers of the same topic. */
+  /** The other handlers on the same topic. */
   readonly others: readonly HandlerSpec[];
   readonly events: readonly EventColumn[];
 }
@@ -46,8 +46,8 @@ export function HandlerPane({ editing, others, events }: HandlerPaneProps): Reac
     <section
       aria-label={`Handler ${name}`}
       onKeyDown={(event) => {
-        // Escape returns to the list, unless a menu or a completion has already handled it. In the editor, Escape
-        // instead lets the next Tab move on to the controls below.
+        // Escape returns to the list, unless a menu or autocomplete has already handled it. In the editor, Escape
+        // instead lets the next Tab move focus to the controls below.
         const isInText = event.target instanceof Element && event.target.closest('.cm-editor') !== null;
         if (event.key === 'Escape' && !event.defaultPrevented && !isInText)
           document.querySelector<HTMLElement>(chosenRow)?.focus();
@@ -167,7 +167,7 @@ function PaneHead({ editing }: { readonly editing: Editing }): ReactElement {
   );
 }
 
-/** Points out what may be surprising about the handler, if anything. */
+/** Points out anything surprising about the handler. */
 function Note({
   handler,
   others,
@@ -187,7 +187,7 @@ function Note({
         )}
         {note.kind === 'nothing' && (
           <>
-            <b className="font-[550] text-ink-1">No event like the recent ones would match</b>, whatever its level.
+            <b className="font-[550] text-ink-1">None of the recent events would match</b>, whatever its level.
           </>
         )}
         {note.kind === 'twice' && (
@@ -198,7 +198,9 @@ function Note({
         )}
       </span>
       {note.kind === 'no-ok' && (
-        <Button onClick={() => editing.setText(withValue(editing.text, ['match'], note.match))}>Let OK pass</Button>
+        <Button onClick={() => editing.setText(withValue(editing.text, ['match'], note.match))}>
+          Include OK events
+        </Button>
       )}
     </div>
   );

@@ -53,12 +53,12 @@ function mapSecrets(kind: string, options: JsonObject, change: (value: JsonValue
 }
 
 export interface TextProblem {
-  /** Counted from 1. */
+  /** 1-based. */
   readonly line: number;
   readonly message: string;
 }
 
-/** Reads a definition. Secrets that are still dots get their values from `saved`. */
+/** Parses a definition. Secrets that are still masked take their values from the `saved` handler. */
 export function readHandler(text: string, saved: HandlerSpec | null): Result<HandlerSpec, TextProblem> {
   const lines = new LineCounter();
   const document = parseDocument(text, { lineCounter: lines });
@@ -69,7 +69,7 @@ export function readHandler(text: string, saved: HandlerSpec | null): Result<Han
   }
   const value: unknown = document.toJS();
   if (!isMap(document.contents) || typeof value !== 'object' || value === null)
-    return err({ line: 1, message: 'The text must have keys such as id, kind and options.' });
+    return err({ line: 1, message: 'The YAML must have keys such as id, kind and options.' });
   // If a document was parsed without errors, it contains only JSON values.
   const { id, topic, kind, match, options } = value as JsonObject;
   const lineOf = (key: string): number => {
@@ -96,7 +96,7 @@ export function readHandler(text: string, saved: HandlerSpec | null): Result<Han
   });
 }
 
-/** Sets one key of the text. Null removes it. */
+/** Sets one key in the text. Null removes the key. */
 export function withValue(text: string, path: readonly string[], value: JsonValue): string {
   const document = parseDocument(text);
   if (value === null) {
@@ -115,7 +115,7 @@ export function withValue(text: string, path: readonly string[], value: JsonValu
   return document.toString(written).trimEnd();
 }
 
-/** Changes the kind, and removes the options that only the old kind has. Members would refuse them. */
+/** Changes the kind and removes options specific to the old kind, which members would reject. */
 export function withKind(text: string, kind: string): string {
   const before = parseDocument(text).get('kind');
   const optionsOf = (name: unknown): readonly string[] =>

@@ -89,7 +89,7 @@ export function TestAlert({ handler, save }: TestAlertProps): ReactElement {
   );
 }
 
-/** The first owner that is alive sends the alert, as it would send a real one. */
+/** The first live owner sends the test alert, just as it would a real one. */
 function useTest(handler: HandlerSpec): {
   readonly outcome: Outcome | null;
   readonly send: (level: LevelName) => Promise<void>;
@@ -126,8 +126,8 @@ function useTest(handler: HandlerSpec): {
 const notOurs = 'This member cannot test a single handler. The original Kapacitor lacks this.';
 
 /**
- * Only our own members have this route. If they don't know the handler, their error says `unknown handler`. Any other
- * `not-found` comes from a different implementation.
+ * Only our implementation has this route, and it reports a missing handler as `unknown handler`. Any other `not-found`
+ * error comes from a different implementation.
  */
 function refusalOf({ code, message }: HostError): string {
   return code === 'not-found' && !message.includes('unknown handler') ? notOurs : message;

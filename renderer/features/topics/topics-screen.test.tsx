@@ -1,8 +1,7 @@
 import { fireEvent, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { renderLab, type RenderedLab } from '../../testing/render-lab.tsx';
-// The window loads this screen only when it is first opened. It must be imported here, because the test's clock stands
-// still.
+// This screen is lazy-loaded. It must be imported here, because the test's clock is frozen.
 import './topics-screen.tsx';
 
 async function openTopics(scene: string): Promise<RenderedLab> {
@@ -116,7 +115,7 @@ test('given a read-only connection, then handlers can be read, and nothing offer
   await lab.user.click(screen.getByRole('button', { name: 'slack-ops' }));
   expect(screen.getByRole('textbox', { name: 'YAML of slack-ops' }).getAttribute('aria-readonly')).toBe('true');
   expect(screen.getByRole('textbox', { name: 'Channel' })).toHaveProperty('value', '#ops');
-  for (const name of ['New handler', 'Save handler', 'Delete slack-ops', 'Send test alert', 'Let OK pass'])
+  for (const name of ['New handler', 'Save handler', 'Delete slack-ops', 'Send test alert', 'Include OK events'])
     expect(screen.queryByRole('button', { name })).toBeNull();
 });
 

@@ -145,11 +145,7 @@ function Body({ data, rows, topic, editing }: BodyProps): ReactElement {
         <TopicHead topic={topic} />
         <div className="min-h-0 flex-1 overflow-y-auto">
           {topic.state.handlers === null && topic.state.error !== null ? (
-            <ErrorPanel
-              title="The handlers could not be read."
-              original={topic.state.error}
-              next="They will be read again soon."
-            />
+            <ErrorPanel title="The handlers could not be read." original={topic.state.error} next="Retrying shortly." />
           ) : topic.state.handlers === null ? (
             <LoadingPanel what={`Reading the handlers from ${data.member ?? 'a member'}`} />
           ) : (
@@ -176,8 +172,8 @@ function Body({ data, rows, topic, editing }: BodyProps): ReactElement {
       </div>
       <div className={classes('flex min-w-0 flex-col', isSlim ? 'shrink-0' : 'min-h-0 max-w-[542px] basis-[44%]')}>
         {choice === null && topic.state.handlers === null ? null : choice === null ? (
-          <EmptyPanel icon={FileCode} title="No handler chosen">
-            Create one to send the events of {topic.topic} somewhere.
+          <EmptyPanel icon={FileCode} title="No handler selected">
+            Create one to send events from {topic.topic} somewhere.
           </EmptyPanel>
         ) : (
           <HandlerPane editing={editing} others={others} events={own} />
@@ -187,7 +183,10 @@ function Body({ data, rows, topic, editing }: BodyProps): ReactElement {
   );
 }
 
-/** All handlers, including unsaved changes to the one being edited, so that the dots follow each change. */
+/**
+ * All handlers, including unsaved changes to the one being edited, so that the table's match dots update with every
+ * edit.
+ */
 function withEdited({ handlers }: TopicData, { choice, valid }: Editing): ReadonlyMap<string, readonly HandlerSpec[]> {
   if (choice === null || valid === null) return handlers;
   const before = handlers.get(choice.topic) ?? [];
@@ -197,7 +196,10 @@ function withEdited({ handlers }: TopicData, { choice, valid }: Editing): Readon
   return new Map(handlers).set(choice.topic, next);
 }
 
-/** Who handles the topic's events now. If the member does not answer, also says how old this information is. */
+/**
+ * Shows who currently handles the topic's events. If the member is not responding, also shows how old this information
+ * is.
+ */
 function TopicHead({ topic }: { readonly topic: TopicRow }): ReactElement {
   const host = useHost((state) => state);
   const now = useNow(1000);

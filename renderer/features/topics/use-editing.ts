@@ -19,7 +19,7 @@ export interface Choice {
   readonly id: string | null;
 }
 
-/** Why a change was not made, in the member's words or in ours. */
+/** Why a change was rejected: either the member's message or our own. */
 export interface Refusal {
   readonly did: 'created' | 'saved' | 'deleted';
   readonly message: string;
@@ -59,7 +59,7 @@ function newHandler(topic: string, others: readonly HandlerSpec[]): HandlerSpec 
   return { id: `handler-${number}`, topic, kind: 'slack', options: null, match: '' };
 }
 
-/** `topic` is the one that is shown. Its first handler is chosen until the user chooses another one. */
+/** `topic` is the topic on screen. Its first handler is selected until the user selects another. */
 export function useEditing(data: TopicData, topic: string | null): Editing {
   const api = useMemberApi();
   const address = useAddress(data.member);
@@ -102,7 +102,7 @@ export function useEditing(data: TopicData, topic: string | null): Editing {
     choose: (handler) => setWanted({ topic: handler.topic, id: handler.id }),
     create: () => {
       if (topic === null) return;
-      // If the user has already begun a new handler, continue with that one.
+      // If the user has already started a new handler, keep that draft.
       if (begun.text === '') begun.edit(handlerText(newHandler(topic, data.handlers.get(topic) ?? [])));
       setWanted({ topic, id: null });
     },
@@ -123,8 +123,8 @@ export function useEditing(data: TopicData, topic: string | null): Editing {
 }
 
 /**
- * The chosen handler as the members have it. After a change, the version that was sent is shown until the members have
- * been read again.
+ * The selected handler as stored on the members. After a change, the submitted version is shown until the members have
+ * been polled again.
  */
 function useChosen(data: TopicData, topic: string | null, wanted: Choice | null) {
   const [sent, setSent] = useState<{ readonly handler: HandlerSpec; readonly before: unknown } | null>(null);
@@ -154,7 +154,7 @@ function useValid(key: string, read: Result<HandlerSpec, TextProblem>): HandlerS
   return valid;
 }
 
-/** Finds mistakes that members would accept, although the handler can't work. */
+/** Finds mistakes that members would accept but that stop the handler from working. */
 function problemOf(handler: HandlerSpec, choice: Choice, { handlers }: TopicData): string | null {
   if (handler.topic !== choice.topic)
     return `A handler can't move to another topic. Create a new one for ${handler.topic} and delete this one.`;

@@ -18,9 +18,9 @@ export interface Source {
 }
 
 export interface TopicRow extends TopicOwners {
-  /** How many events the topic has had. Null until an owner has been read. */
+  /** The topic's event count. Null until it has been fetched from an owner. */
   readonly events: number | null;
-  /** Null if no source is known yet, because the tasks have not been read. */
+  /** Null if no source is known yet because the tasks have not loaded. */
   readonly sources: readonly Source[] | null;
   readonly state: TopicHandlers;
 }
@@ -28,7 +28,7 @@ export interface TopicRow extends TopicOwners {
 export interface TopicData {
   readonly rows: readonly TopicRow[];
   readonly handlers: ReadonlyMap<string, readonly HandlerSpec[]>;
-  /** The member from which the data is read. Null if none answers. */
+  /** The member that the data is read from. Null if no member responds. */
   readonly member: string | null;
   /** A task whose script names a topic. Null if there is none. */
   readonly publisher: string | null;
@@ -48,7 +48,7 @@ export function useTopicData(): TopicData {
   return useMemo(() => {
     const handlers = new Map(names.map((name) => [name, states.get(name)?.handlers ?? []]));
     const collected = new Map<string, number>();
-    // Only the owners of a topic count its events.
+    // Only a topic's owners keep an event count for it.
     for (const { value } of lists.values())
       for (const { id, collected: count } of value?.topics ?? [])
         collected.set(id, Math.max(count, collected.get(id) ?? 0));
@@ -80,7 +80,7 @@ export function sourcesOf(
   const naming = tasks.filter(({ script }) =>
     Array.from(script.matchAll(/\.topic\(\s*'((?:[^'\\]|\\.)*)'\s*\)/g)).some(([, name]) => name === topic),
   );
-  // An event that was forwarded names the task that published it first.
+  // A forwarded event still refers to the task that originally published it.
   const publishing = through.length > 0 ? [] : alerts.filter((alert) => alert.topic === topic && alert.task !== '');
   const names = new Set([...naming.map(({ id }) => id), ...publishing.map(({ task }) => task)]);
   return [

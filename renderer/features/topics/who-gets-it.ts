@@ -1,6 +1,6 @@
 /**
- * Finds out which handler receives which of the last events. The members' own code evaluates `match`, so a change shows
- * its effect before it is saved.
+ * Determines which recent events each handler receives. It evaluates `match` with the members' own code, so a change
+ * can be previewed before it is saved.
  */
 import type { AlertRecord } from '../../../electron/contract/state.ts';
 import type { HandlerSpec, MatchContext, Matcher } from '../../../member/alerts/event.ts';
@@ -18,18 +18,18 @@ export interface EventColumn {
   readonly name: string;
   readonly level: AlertRecord['level'];
   readonly at: number;
-  /** Null if no member has reported what the event looked like. */
+  /** Null if no member has reported the event's details. */
   readonly context: MatchContext | null;
 }
 
-/** The last events of a topic, oldest first. `alerts` are sorted newest first. */
+/** A topic's most recent events, oldest first. `alerts` is sorted newest first. */
 export function lastEvents(alerts: readonly AlertRecord[], topic: string, count: number): readonly EventColumn[] {
   const own = alerts.filter((alert) => alert.topic === topic);
   return own
     .slice(0, count)
     .map((alert, index): EventColumn => {
       const { key, event, level, at, facts, task } = alert;
-      // An event that is new to the topic counts as having been OK before, as it does for members.
+      // If an event is new to the topic, its previous level defaults to OK, as it does on members.
       const before = own.slice(index + 1).find((other) => other.event === event)?.level ?? 'OK';
       const context = facts && {
         level: levels.indexOf(level),
@@ -53,7 +53,7 @@ const runtime: MatchRuntime = {
 const keptMatchers = 200;
 const matchers = new Map<string, Result<Matcher, string>>();
 
-/** The compiled `match` of a handler. An empty one matches everything. */
+/** A handler's compiled `match` expression. An empty expression matches everything. */
 export function matcherOf(match: string): Result<Matcher, string> {
   const known = matchers.get(match);
   if (known !== undefined) return known;
@@ -63,7 +63,7 @@ export function matcherOf(match: string): Result<Matcher, string> {
   return matcher;
 }
 
-/** Also false if the expression fails for this event, because members then do not send it. */
+/** Also false if evaluating the expression fails, because members do not send the event in that case. */
 export function doesMatch(match: string, context: MatchContext | null): boolean {
   const matcher = matcherOf(match);
   if (!matcher.ok || context === null) return false;
@@ -113,7 +113,7 @@ export function handlerRows(
   });
 }
 
-/** The loop of topics that a handler would create, such as `a`, `b`, `a`. Null if events cannot come back. */
+/** The topic loop that a handler would create, such as `a`, `b`, `a`. Null if there is no loop. */
 export function publishLoop(handler: HandlerSpec, handlers: HandlersByTopic): readonly string[] | null {
   const follow = (topic: string, way: readonly string[]): readonly string[] | null => {
     if (topic === handler.topic) return [...way, topic];
@@ -139,7 +139,7 @@ export type MatchNote =
 
 /**
  * Points out surprising effects of a handler's `match`: it matches no event, it matches alerts but not the OK event
- * that ends them, or another handler sends the same events to the same place.
+ * that resolves them, or another handler sends the same events to the same destination.
  */
 export function noteOn(
   handler: HandlerSpec,

@@ -1,4 +1,4 @@
-/** The handlers of a topic, and which of the last events each handler receives. */
+/** A topic's handlers, and which recent events each one receives. */
 import { Plus } from 'lucide-react';
 import type { ReactElement } from 'react';
 import type { HandlerSpec } from '../../../member/alerts/event.ts';
@@ -20,7 +20,7 @@ interface WhoTableProps {
   readonly chosen: HandlerSpec | null;
   readonly onChoose: (handler: HandlerSpec) => void;
   readonly onShowTopic: (topic: string) => void;
-  /** Undefined if the user may not change the cluster. */
+  /** Undefined if the user is not allowed to change the cluster. */
   readonly onNew?: () => void;
   readonly onDelete?: (handler: HandlerSpec) => void;
 }
@@ -51,7 +51,7 @@ export function WhoTable({ rows, events, chosen, onNew, ...rest }: WhoTableProps
       <div role="table" aria-label="Who gets which event" onKeyDown={moveInRows}>
         <div role="row" style={columns} className="sticky top-0 z-10 grid border-b border-line-1 bg-canvas pr-3.5 pl-5">
           <div role="columnheader" className="flex min-h-[52px] flex-col justify-center text-xs text-ink-3">
-            <span>Handlers of this topic</span>
+            <span>Handlers for this topic</span>
             {events.length > 0 && <span>and which of the last events each one gets</span>}
           </div>
           {events.map(({ key, name, level, at }) => (
@@ -95,7 +95,7 @@ interface RowProps extends Pick<WhoTableProps, 'events' | 'onChoose' | 'onShowTo
   readonly columns: { readonly gridTemplateColumns: string };
   readonly isLastInside: boolean;
   readonly isChosen: boolean;
-  /** The Tab key reaches only one row of the table, and this is it. */
+  /** True if this row is the table's only tab stop. */
   readonly isStop: boolean;
 }
 
@@ -196,7 +196,10 @@ function RowHead({ row, isLastInside, isChosen, isStop, onChoose, onShowTopic, o
   );
 }
 
-/** A short description, such as `Slack, #ops`. A kind that this version does not know is described by its name. */
+/**
+ * A short description, such as `Slack, #ops`. Falls back to the kind's name if this version does not recognise the
+ * kind.
+ */
 export function aboutHandler({ kind, options }: HandlerSpec): string {
   return handlerKind(kind)?.form.about(options ?? {}) ?? kind;
 }

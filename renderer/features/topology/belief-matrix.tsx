@@ -37,8 +37,8 @@ function Agreement({ matrix: { verdict, since } }: { readonly matrix: Matrix }):
 }
 
 /**
- * Up to four members get words, up to nine get shapes, and up to twenty get small shapes, so the table never scrolls
- * sideways.
+ * Cells show words for up to four members, shapes for up to nine, and small shapes for up to twenty, so the table never
+ * scrolls horizontally.
  */
 type Density = 'words' | 'shapes' | 'small';
 

@@ -59,13 +59,13 @@ function CalmSections(): ReactElement {
   );
 }
 
-/** Original Kapacitors can't report this. An empty section would look as if all were well. */
+/** Lists what the original Kapacitor can't report. An empty section would suggest that everything is fine. */
 function UnknownSection({ lacksMembers }: { readonly lacksMembers: boolean }): ReactElement {
   return (
     <Section title="Not known here" className="flex-1">
       <ul className="flex list-disc flex-col gap-1.5 pl-4 text-xs text-ink-2">
         {lacksMembers && <li>Whether the members see each other. Original Kapacitors have no member list.</li>}
-        <li>Who has sent an alert, and how often. Topics show the current levels.</li>
+        <li>Which member sent an alert, and how many times. Topics show the current levels.</li>
       </ul>
     </Section>
   );

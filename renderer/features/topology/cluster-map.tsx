@@ -40,8 +40,7 @@ export function ClusterMap({ size }: { readonly size: Size }): ReactElement {
   const { links, lit, isSelected } = useShownLinks(model, hovered);
   const focus = useMapFocus({ model, links, stage, onMenu: openMenu });
   const hasLegend = !isNarrow && model.places.kind !== 'row' && model.places.kind !== 'rows';
-  // If the map has little height, the buttons would cover the inbox. They then appear only after the user has moved or
-  // zoomed the map.
+  // On a short map the buttons would cover the inbox, so they appear only after the user has panned or zoomed.
   const hasZoom = isMoved || model.places.inbox.y + model.places.card.height / 2 < size.height - 44;
   return (
     <div
@@ -99,8 +98,8 @@ interface ShownLinks {
 }
 
 /**
- * Up to three members show all links. Larger clusters show only links with something to report, and those of the
- * hovered member.
+ * With up to three members, all links are shown. Larger clusters show only links with something to report, plus the
+ * hovered member's links.
  */
 function useShownLinks({ members, links, places }: MapModel, hovered: string | null): ShownLinks {
   const selection = useSession((state) => state.selection);
@@ -113,7 +112,8 @@ function useShownLinks({ members, links, places }: MapModel, hovered: string | n
     `link:${key}` === hovered || ((a === lit || b === lit) && (there.state !== 'down' || back.state !== 'down'));
   const isShown = (link: LinkFacts): boolean =>
     link.hasFault || link.there.isUnanswered || link.back.isUnanswered || isMeant(link) || isSelected(link);
-  // Lanes would cover the areas of a split, and in rows they would pass behind other members.
+  // Link lanes would overlap the areas drawn for a split cluster, and in a row layout they would pass behind other
+  // members.
   const hasRoom = places.kind === 'triangle' || places.kind === 'column' || places.kind === 'circle';
   if (!hasRoom) return { links: links.filter(isSelected), lit, isSelected };
   return { links: members.length <= 3 ? links : links.filter(isShown), lit, isSelected };
@@ -125,7 +125,7 @@ interface PulsesProps {
   readonly size: Size;
 }
 
-/** Draws probes and acks. They pass under signs, labels and the topic. */
+/** Draws probes and acks. They pass under fault icons, labels and the topic. */
 function Pulses({ model: { places, spots, middleOf }, links, size }: PulsesProps): ReactElement {
   const signed = links.filter((link) => link.sign !== null || (link.label !== null && places.kind === 'triangle'));
   const key = JSON.stringify([...signed.map(middleOf), ...(places.kind === 'circle' ? [places.center] : [])]);

@@ -15,7 +15,7 @@ import { Icon } from '../../ui/icon.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { Section } from './inspector-parts.tsx';
 
-/** The newest alert that was delivered by more than one side, and the reason for this. */
+/** The most recent alert that was delivered by more than one side, and why. */
 export function DoubledSection(): ReactElement | null {
   const { doubled, owners } = useTopicScene();
   const host = useWorld((world) => world.host);
@@ -59,7 +59,7 @@ function Step({ at, children }: { readonly at: string; readonly children: ReactN
 
 export function HealSection(): ReactElement {
   return (
-    <Section title="When the cut is healed" className="flex-1">
+    <Section title="When the partition heals" className="flex-1">
       <p className="text-xs text-ink-2">The sides compare what they have handled. Nothing is sent again.</p>
     </Section>
   );
@@ -93,7 +93,7 @@ export function SplitFoot(): ReactElement | null {
   );
 }
 
-/** What is safe, and what is being missed, while no member is running. */
+/** Shown while no member is running. Explains what is preserved and what data is being missed. */
 export function DownSections(): ReactElement {
   const since = useHost((host) => Math.max(0, ...host.members.map((member) => member.processSince)));
   const open = useHost(openEvents);

@@ -6,7 +6,7 @@ import type { Drag } from './use-map-drag.ts';
 import type { MapModel } from './use-map-model.ts';
 import { classes } from '../../ui/class-names.ts';
 
-/** Draws what a drag will do, in the colour of faults. */
+/** Previews the fault that a drag would create, using the fault colour. */
 export function DragMarks({
   drag,
   model,
@@ -74,8 +74,8 @@ function hintOf(drag: Drag, links: readonly LinkFacts[]): string {
     const first = links.find((link) => link.key === drag.crossed[0]);
     if (first === undefined) return 'Draw over a link to cut it';
     return drag.crossed.length === 1
-      ? `Cut ${numberOf(first.a)} and ${numberOf(first.b)} both ways`
-      : `Cut ${counted(drag.crossed.length, 'link')} both ways`;
+      ? `Cut the link between ${numberOf(first.a)} and ${numberOf(first.b)}`
+      : `Cut ${counted(drag.crossed.length, 'link')} in both directions`;
   }
   if (drag.kind === 'along') {
     const link = links.find((each) => each.key === drag.link);

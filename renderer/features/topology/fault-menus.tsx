@@ -1,6 +1,6 @@
 /**
- * Menus that break and heal members and links. Items that do not apply are disabled instead of hidden, so shortcut
- * letters never change. The matching command line is shown below.
+ * Menus for injecting and healing faults on members and links. Items that do not apply are disabled instead of hidden,
+ * so shortcut letters never change. The equivalent command line is shown below the items.
  */
 import {
   ArrowLeftRight,
@@ -30,7 +30,7 @@ import { Icon } from '../../ui/icon.tsx';
 import { PointMenu, type MenuItem, type MenuPoint } from '../../ui/menu.tsx';
 import type { LabMember } from '../../../electron/contract/state.ts';
 
-/** What Slow and Lossy set if the user has not chosen values. */
+/** The defaults for Slow and Lossy, used if the user has not chosen values. */
 export const faultDefaults = { delayMs: 200, loss: 0.2 } as const;
 
 interface MemberMenuProps {

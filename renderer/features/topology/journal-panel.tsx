@@ -1,6 +1,6 @@
 /**
- * While the window shows the past, the inspector is a journal: what happened around the moment, and who believed what
- * then.
+ * In history view, the inspector becomes a journal: what happened around the selected time, and what each member
+ * believed then.
  */
 import { Flag, Inbox, ListFilter, Undo2 } from 'lucide-react';
 import { useMemo, useState, type ReactElement } from 'react';
@@ -43,7 +43,7 @@ export function JournalPanel(): ReactElement {
   );
 }
 
-/** React calls this for each new moment, because the line that marks the moment then has a new key. */
+/** React calls this whenever the selected time changes, because the marker line gets a new key. */
 function scrollToMiddle(marker: HTMLLIElement | null): void {
   marker?.scrollIntoView?.({ block: 'center' });
 }

@@ -62,7 +62,7 @@ function LaneLine({ lane }: { readonly lane: Lane }): ReactElement {
   );
 }
 
-/** Sets faults with custom values. The link's menu has the usual ones. */
+/** Sets faults with custom values. The link's menu offers the common presets. */
 function BreakSection({
   a,
   b,

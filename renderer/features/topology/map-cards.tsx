@@ -39,7 +39,7 @@ export function DataCard(props: CardProps): ReactElement {
   );
 }
 
-/** What is known about the data source or the receivers of a cluster that runs elsewhere. */
+/** What is known about a remote cluster's data source or receivers. */
 function PlainCard({
   at,
   icon,
@@ -118,7 +118,7 @@ export function InboxCard(props: InboxProps): ReactElement {
   );
 }
 
-/** Names the newest arrival for a moment. While the cluster is split, also names an alert that arrived twice. */
+/** Briefly shows the latest delivery. While the cluster is split, also shows an alert that arrived twice. */
 function LabInbox({ at, model, sender }: InboxProps): ReactElement {
   const deliveries = useHost((host) => host.lab.deliveries);
   const last = useHost((host) => lastDelivery(host.alerts));
@@ -167,7 +167,7 @@ function lastDelivery(alerts: readonly { readonly deliveries: readonly { readonl
     .reduce((latest, alert) => Math.max(latest, ...alert.deliveries.map((delivery) => delivery.at)), 0);
 }
 
-/** For a single member: shows two empty places and a button to add members. */
+/** For a single member: shows two empty slots and a button to add members. */
 export function LonelyNote({ at }: { readonly at: Point }): ReactElement {
   const actions = useActions();
   const canAdd = useCanBreak();

@@ -36,7 +36,7 @@ export function MapLegend({
   );
 }
 
-/** The two lanes of a link, and the faults they can have. */
+/** Legend entries for a link's two lanes and their possible faults. */
 function LinkLines(): ReactElement {
   return (
     <>
@@ -70,7 +70,7 @@ function LinkLines(): ReactElement {
   );
 }
 
-/** With many members, the map draws only the links that matter. */
+/** Legend entries for large clusters, where the map draws only the relevant links. */
 function ManyLines(): ReactElement {
   return (
     <>

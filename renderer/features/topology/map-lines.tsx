@@ -31,8 +31,7 @@ function SingleFeeds({ model: { members, places, spots, isPast } }: { readonly m
     const end = at.x - radius - 14;
     const start = data.y + (at.y - data.y) * 0.11;
     if (Math.abs(at.y - data.y) < 2) return `M${from} ${data.y}H${end}`;
-    // While a scenario's card is below it, the data card moves up. The lowest line then passes above the scenario's
-    // card.
+    // The data card moves up when a scenario card is below it, so that the lowest line passes above the scenario card.
     const turn = from + (data.y < places.center.y && at.y > places.center.y ? 0.82 : 0.45) * (at.x - from);
     return `M${from} ${start}C${turn} ${start} ${turn} ${at.y} ${end} ${at.y}`;
   };
@@ -64,7 +63,7 @@ function SingleFeeds({ model: { members, places, spots, isPast } }: { readonly m
   );
 }
 
-/** Draws one arrow for all members: to the circle, to the first area, or to the first ring of a row. */
+/** Draws a single data arrow for all members. It points to the circle, the first area, or the first ring in a row. */
 function SharedFeed({ model: { places, members, isPast } }: { readonly model: MapModel }): ReactElement | null {
   const { data, radius, areas, kind, spots } = places;
   const from = data.x + mapCard.width + 8;
@@ -98,7 +97,7 @@ function SharedFeed({ model: { places, members, isPast } }: { readonly model: Ma
   );
 }
 
-/** With four or more members, one faint line stands for all healthy links. */
+/** With four or more members, one faint line represents all healthy links. */
 export function HealthyLinks({ model: { places } }: { readonly model: Pick<MapModel, 'places'> }): ReactElement | null {
   const spots = [...places.spots.values()];
   const [first, last] = [spots[0], spots.at(-1)];
@@ -171,7 +170,7 @@ function SideArea({ area, others }: { readonly area: Area; readonly others: read
   );
 }
 
-/** Says who carries on, and which members they believe dead. */
+/** Says which members keep running, and which members they consider dead. */
 function captionOf({ side, isShort, width }: Area, others: readonly string[]): readonly [string, string] {
   const isAlone = side.length === 1;
   const names = listed(side.map(numberOf));
@@ -197,7 +196,7 @@ function FaultLine({
   const middle = model.places.center.y;
   const isOurs = model.links.some((link) => link.hasFault);
   const ink = isOurs ? 'var(--kl-fault)' : 'var(--kl-suspect-fill)';
-  // Between three members, the links have their own signs, so the line needs none.
+  // With three members, each link has its own fault icon, so the dividing line doesn't need one.
   const d = isPair
     ? `M${x} ${right.y + 4}V${bottom - 128}`
     : `M${x} ${top + 10}V${middle - 18}M${x} ${middle + 18}V${bottom - 10}`;

@@ -15,13 +15,13 @@ interface MapLinksProps {
   readonly onHover: (key: string | null) => void;
   readonly onMenu: OpenAt;
   readonly onFocusKey?: (key: string) => void;
-  /** Called when the user clicks a link beside its grip. */
+  /** Called when the user clicks a link anywhere but on its drag handle. */
   readonly onChoose: (link: LinkFacts, event: MouseEvent<SVGGElement>) => void;
   /** Draws thick lines, so that an audience can see them. */
   readonly isLarge?: boolean;
 }
 
-/** A grip appears once the pointer has rested on a link for this long. */
+/** A link's drag handle appears once the pointer has hovered over the link for this long. */
 const hoverDelayMs = 80;
 
 export function MapLinks(props: MapLinksProps): ReactElement {
@@ -90,7 +90,7 @@ function draftOf(drag: Drag | null, link: LinkFacts): 'both' | 'there' | 'back' 
   return drag.isFar && (link.a === drag.name || link.b === drag.name) ? 'both' : null;
 }
 
-/** The link under the pointer, once the pointer has rested on it. */
+/** The link under the pointer, after the hover delay. */
 function useRested(key: string | null): string | null {
   const [rested, setRested] = useState<string | null>(null);
   useEffect(() => {

@@ -21,7 +21,7 @@ interface MapMemberProps extends RingHandlers {
   readonly tabIndex: number;
 }
 
-/** A member's ring. Its accessible name includes the countdown, so it changes with time. */
+/** A member's ring. Its accessible name includes the countdown, so the name changes over time. */
 export function MapMember({ topic, owner, hasRankInName, ...ring }: MapMemberProps): ReactElement {
   const now = useNow(ring.facts.deadAt === null && owner?.role !== 'waits' ? 1000 : 100);
   const label =

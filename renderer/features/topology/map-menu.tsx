@@ -6,7 +6,7 @@ import type { MapModel } from './use-map-model.ts';
 
 type Kind = 'member' | 'link';
 
-/** Opens the fault menu of a member or link at the position of the pointer. */
+/** Opens the fault menu for a member or link at the pointer position. */
 export type OpenAt = (kind: Kind, key: string, event: MouseEvent<SVGGElement>) => void;
 
 type MenuModel = Pick<MapModel, 'members' | 'links' | 'ranks' | 'topic'>;

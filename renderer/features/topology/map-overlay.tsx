@@ -50,7 +50,7 @@ function senderOf({ scene }: MapModel): string | null {
   return scene.owners.find((owner) => owner.role === 'delivers')?.name ?? null;
 }
 
-/** Shown when the host does not answer: says how old the map is. */
+/** Shows how stale the map is when the host is not responding. */
 function AsOf(): ReactElement | null {
   const since = useWorld((world) => (world.connection === 'lost' ? world.connectionSince : null));
   if (since === null) return null;

@@ -186,7 +186,7 @@ describe("the cluster's size", () => {
 
   test('explains what a single member lacks', async () => {
     await renderLab('one');
-    expect(story()).toBe('One member runs alone. No alert yet.');
+    expect(story()).toBe('Only one member is running. No alert yet.');
     expect(screen.getByText('No other member can take over.')).toBeTruthy();
   });
 });

@@ -26,7 +26,7 @@ export function TopologyScreen(): ReactElement {
   const { isNarrow } = useFrame();
   const isInspectorOpen = useInspectorOpen();
   const isLow = size !== null && size.height < lowBelow;
-  // A drawer lies over the map, so it can open even if the map has little height.
+  // A drawer overlays the map, so it can open even if the map is short.
   const isInspectorShown = isInspectorOpen && (isNarrow || !isLow);
   return (
     <>
@@ -108,7 +108,7 @@ function TopologyActions({ isLow }: { readonly isLow: boolean }): ReactElement {
   );
 }
 
-/** While no member is running, this is the only useful action. */
+/** Starts all members, which is the only useful action while none is running. */
 function StartAll(): ReactElement {
   const count = useHost((host) => host.members.length);
   const names = useHost((host) => host.members.map((member) => member.name).join('\n'));

@@ -13,7 +13,7 @@ export function useBreaking(
   const actions = useActions();
   const canBreak = useCanBreak();
   return useMapDrag(
-    // Without targets, no drag can set a fault.
+    // If faults aren't allowed, pass no drag targets, so that dragging can't inject one.
     {
       spots: canBreak ? model.spots : new Map(),
       links: canBreak ? model.links : [],
@@ -35,7 +35,7 @@ export function useBreaking(
   );
 }
 
-/** Converts page coordinates into the map's own pixels, whatever its zoom and the text size. */
+/** Converts page coordinates to map pixels, accounting for zoom and text size. */
 export function toMap(layer: HTMLElement | null, size: Size, x: number, y: number): Point {
   const box = layer?.getBoundingClientRect();
   if (box === undefined || box.width === 0) return { x, y };

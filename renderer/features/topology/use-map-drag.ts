@@ -1,6 +1,6 @@
 /**
- * Sets faults by dragging. Dragging across lanes cuts both directions. Dragging a grip along its link cuts that
- * direction. Pulling a member out of the circle cuts all its links. Nothing happens until the pointer is released.
+ * Injects faults by dragging. Dragging across a link cuts both directions. Dragging a link's handle along the link cuts
+ * that direction. Pulling a member out of the circle cuts all its links. Nothing happens until the pointer is released.
  */
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { crosses, type Point } from '../../state/map-geometry.ts';
@@ -11,7 +11,7 @@ export type Drag =
   | { readonly kind: 'along'; readonly link: string; readonly towards: 'there' | 'back' | null }
   | { readonly kind: 'member'; readonly name: string; readonly at: Point; readonly isFar: boolean };
 
-/** How far a grip must be pulled, or a member moved, before the drag takes effect. */
+/** How far a link's handle or a member must be dragged before the drag takes effect. */
 const alongPx = 24;
 const outwardPx = 60;
 const strokePx = 6;
@@ -20,7 +20,7 @@ export interface DragTargets {
   readonly spots: ReadonlyMap<string, Point>;
   readonly links: readonly LinkFacts[];
   readonly center: Point;
-  /** Converts page coordinates into the map's own pixels. */
+  /** Converts page coordinates to map pixels. */
   readonly toMap: (x: number, y: number) => Point;
 }
 
@@ -35,7 +35,7 @@ export interface MapDrag {
   readonly beginAcross: (x: number, y: number) => void;
   readonly beginAlong: (link: LinkFacts, x: number, y: number) => void;
   readonly beginMember: (name: string, x: number, y: number) => void;
-  /** True right after a drag that set a fault, so that the click that ends it is ignored. */
+  /** True right after a drag has set a fault, so that the click at the end of the drag is ignored. */
   readonly wasDragged: () => boolean;
 }
 

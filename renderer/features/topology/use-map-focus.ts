@@ -15,7 +15,7 @@ interface FocusOptions {
 
 export interface MapFocus {
   /**
-   * Tab reaches one item on each side of a split, or a single one without a split. Arrow keys move from there to the
+   * There is one tab stop on each side of a split, or just one if there is no split. Arrow keys move from there to the
    * nearest item.
    */
   readonly isTabStop: (key: string) => boolean;
@@ -42,7 +42,7 @@ export function useMapFocus({ model, links, stage, onMenu }: FocusOptions): MapF
   const [wanted, setKey] = useState<string | null>(null);
   const selected = useSession(({ selection }) => itemOf(selection));
   const [lastSelected, setLastSelected] = useState<string | null>(null);
-  // A member that was selected elsewhere, such as in the sidebar, is the next one that Tab reaches.
+  // A member selected elsewhere, such as in the sidebar, becomes the tab stop.
   if (selected !== lastSelected) {
     setLastSelected(selected);
     if (selected !== null) setKey(selected);
@@ -103,7 +103,7 @@ function spotsOf({ members, spots, places, middleOf }: MapModel, links: readonly
   ];
 }
 
-/** On each side, Tab reaches the item that was focused last, or else the side's first member. */
+/** Each side's tab stop is the most recently focused item, falling back to the side's first member. */
 function tabStops(items: readonly Spot[], { places }: MapModel, wanted: string | null): readonly string[] {
   const current = items.find((item) => item.key === wanted) ?? items[0];
   if (current === undefined) return [];

@@ -13,7 +13,7 @@ import { ranksOf, shownTopic, type Ranks } from '../../state/topics.ts';
 import type { Size } from '../../ui/use-size.ts';
 import { useTopicScene } from '../../shared/map/use-topic-scene.ts';
 
-/** Everything the map draws, derived from the world once per change. */
+/** Everything the map draws, recomputed once each time the lab's state changes. */
 export interface MapModel {
   readonly members: readonly MemberFacts[];
   readonly links: readonly LinkFacts[];
@@ -25,13 +25,13 @@ export interface MapModel {
   readonly routes: readonly DeliveryRoute[];
   readonly ownerOf: (name: string) => Owner | undefined;
   /**
-   * True if a second ring marks the member as the one that delivers: after a takeover, or if no delivery line starts at
-   * the member.
+   * True if a second ring marks the member as the sender: after a takeover, or if no delivery line starts at the
+   * member.
    */
   readonly isSender: (name: string) => boolean;
-  /** The lab does not answer: the map shows the last known state, and nothing on it moves. */
+  /** True if the lab is not responding. The map is then frozen at the last known state. */
   readonly isPast: boolean;
-  /** Where a link's sign or label is drawn. */
+  /** Where a link's fault icon or label is drawn. */
   readonly middleOf: (link: LinkFacts) => Point;
 }
 
@@ -45,7 +45,7 @@ export function useMapModel({ width, height }: Size): MapModel {
   const members = useMemo(() => (host === null ? [] : allMembers(host)), [host]);
   const isPast = useWorld((world) => world.connection === 'lost');
   const links = useMemo(() => {
-    // Members without a member list may not even know each other.
+    // Draw no links if the API has no member list, because the members may not be aware of each other.
     const all = host === null || host.connection?.lacks.includes('members') === true ? [] : allLinks(host, facts);
     return isPast ? all.map(stilled) : all;
   }, [host, facts, isPast]);
@@ -102,7 +102,7 @@ function silenced(scene: TopicScene): TopicScene {
   return { ...scene, owners, arrival: null };
 }
 
-/** Returns the same object until a member joins, leaves or changes sides, so that nothing else is drawn again. */
+/** Returns the same object until a member joins, leaves or changes sides, to avoid unnecessary re-renders. */
 function usePlaces(
   groups: readonly Group[],
   { width, height, leftInset }: Size & { readonly leftInset: number },

@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useState, type RefObject } from 'react';
 
-/** Pan and zoom: the middle button or two fingers move the map, Ctrl and the wheel zoom at the pointer. */
+/** Pan and zoom: the middle button or two fingers pan the map, and Ctrl+wheel zooms at the pointer. */
 interface MapView {
   readonly x: number;
   readonly y: number;

@@ -41,7 +41,7 @@ export function ReportDialog({ onClose }: { readonly onClose: () => void }): Rea
             ) : (
               <>
                 <span className="mono truncate">{file}</span>
-                <CopyButton label="Copy path of the report" text={file} />
+                <CopyButton label="Copy report path" text={file} />
               </>
             )}
           </span>
@@ -59,7 +59,7 @@ export function ReportDialog({ onClose }: { readonly onClose: () => void }): Rea
       {text !== null && (
         <pre
           tabIndex={0}
-          aria-label="Text of the report"
+          aria-label="Report text"
           role="region"
           className="mono min-h-0 overflow-auto border-t border-line-1 bg-sunken px-[22px] py-3 text-xs whitespace-pre-wrap text-ink-2"
         >

@@ -85,7 +85,7 @@ interface Trouble {
 
 const nothingYet: Trouble = { facts: null, error: null };
 
-/** After a failure, the last known facts stay on screen. */
+/** If the request fails, the last known diagnostics stay on screen. */
 function withAnswer(before: Trouble, answer: Answer<TroubleFacts>): Trouble {
   return answer.ok ? { facts: answer.value, error: null } : { facts: before.facts, error: answer.error };
 }

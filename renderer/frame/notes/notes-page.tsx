@@ -1,6 +1,6 @@
 /**
- * The speaker's notes, in a window of their own: what to say at this step, what the audience sees, and what comes next.
- * The window follows the lab by itself and has the same keys as the presentation.
+ * The speaker's notes, in a separate window: what to say at this step, what the audience sees, and what comes next. The
+ * window tracks the lab independently and has the same shortcuts as the presentation.
  */
 import { Pause, Play, RotateCcw, StepForward } from 'lucide-react';
 import { useEffect, type ReactElement } from 'react';
@@ -35,7 +35,7 @@ export function NotesPage({ lab }: { readonly lab: LabHandle }): ReactElement {
 
 function Content(): ReactElement {
   const run = useWorld((world) => world.host?.scenario);
-  if (run === undefined) return <LoadingPanel what="Reading the state of the lab" />;
+  if (run === undefined) return <LoadingPanel what="Connecting to the lab" />;
   if (run !== null) return <StepNotes run={run} />;
   return (
     <div className="m-auto flex max-w-[420px] flex-col items-center gap-4 p-8 text-center">

@@ -6,7 +6,7 @@ import { wallNow } from '../../ui/clock.ts';
 import { takeKept } from '../kept-settings.ts';
 import { NotesPage } from './notes-page.tsx';
 
-/** Follows one lab. This window reads the saved appearance, but saves nothing. */
+/** Opens the speaker's notes for one lab. The notes window reads the saved appearance settings, but saves nothing. */
 export function openNotes(links: HostLinks, cluster: string): ReactElement {
   const bridge = linkTo(links, cluster);
   const feed = feedWorld(bridge, wallNow);
@@ -15,7 +15,7 @@ export function openNotes(links: HostLinks, cluster: string): ReactElement {
   void links.request(windowLink, 'settings.read', null).then((answer) => {
     if (answer.ok) takeKept(answer.value, window.innerHeight);
   });
-  // The keys of a presentation remote work here too.
+  // The buttons on a presentation remote work here too.
   session.setState({ cluster, isPresenting: true });
   document.title = "Speaker's notes";
   return <NotesPage lab={{ bridge, feed }} />;

@@ -1,4 +1,4 @@
-/** The palette's entries, in the order of their groups. Each row shows the equivalent command line. */
+/** The palette's entries, ordered by group. Each row shows the equivalent command line. */
 import {
   Bell,
   Clapperboard,
@@ -91,7 +91,7 @@ export interface PaletteEntry {
   readonly title: string;
   readonly detail?: string;
   readonly isFault?: boolean;
-  /** The equivalent keyboard shortcut, written as in the table of shortcuts. */
+  /** The equivalent keyboard shortcut, in the same format as the shortcut table. */
   readonly keys?: string;
   /** The equivalent command line, if there is one. */
   readonly command?: string;
@@ -148,7 +148,7 @@ export function paletteEntries(sources: Sources): readonly PaletteEntry[] {
   ];
 }
 
-/** The entries offered while the window shows the past: only those that change nothing. */
+/** The entries offered in history view: only the read-only ones. */
 function pastEntries(sources: Sources): readonly PaletteEntry[] {
   const { replay } = sources;
   const back: PaletteEntry = {
@@ -318,7 +318,7 @@ function memberEntries({ host }: Sources): readonly PaletteEntry[] {
       id: `term.${member.name}`,
       group: 'Members',
       icon: SquareTerminal,
-      title: `Terminal of ${member.name}`,
+      title: `Terminal for ${member.name}`,
       ...numberKey(
         'Ctrl Alt',
         host.members.findIndex(({ name }) => name === member.name),
@@ -452,13 +452,13 @@ function screenEntries(isLab: boolean): readonly PaletteEntry[] {
       icon,
       title: name,
       detail: 'dock',
-      // The log tab may still be filtered to one member.
+      // Reset the log tab's filter, which may still be set to one member.
       run: () => (id === 'logs' ? openLog(null) : openDock(id)),
     })),
   ];
 }
 
-/** `Ctrl 1` for the first of a list, and so on. Only nine have a key. */
+/** `Ctrl 1` for the first item in a list, and so on. Only the first nine get a shortcut. */
 function numberKey(modifiers: string, index: number): { readonly keys?: string } {
   return index < 0 || index > 8 ? {} : { keys: `${modifiers} ${index + 1}` };
 }
@@ -508,7 +508,7 @@ function scenarioEntries({ host, actions }: Sources): readonly PaletteEntry[] {
   }));
 }
 
-/** The same actions as the player's buttons. Only one scenario can run. */
+/** The same actions as the player's buttons. Only one scenario can run at a time. */
 function playerEntries({ title, paused }: ScenarioRun, actions: Actions): readonly PaletteEntry[] {
   const entry = (id: string, name: string, run: () => void): PaletteEntry => ({
     id: `player.${id}`,
@@ -545,6 +545,6 @@ function tabEntries({ tabs }: Sources): readonly PaletteEntry[] {
     entry({ id: 'labs.all', title: 'All labs', run: () => session.setState({ isListShown: true }) }),
     ...(open.length < 2
       ? []
-      : [entry({ id: 'labs.close', title: `Close tab of ${cluster}`, run: () => tabs.close(cluster) })]),
+      : [entry({ id: 'labs.close', title: `Close tab for ${cluster}`, run: () => tabs.close(cluster) })]),
   ];
 }

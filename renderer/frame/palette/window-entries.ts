@@ -1,4 +1,4 @@
-/** The palette's entries that concern the window itself and change no cluster. */
+/** Palette entries that affect only the window, not a cluster. */
 import { Clock, Keyboard, Link2, PanelBottom, PanelRight, Presentation, Settings, SunMoon } from 'lucide-react';
 import { appLink } from '../../../electron/contract/app-link.ts';
 import { session, toggleDock, togglePresenter, type Session } from '../../shared/session.ts';

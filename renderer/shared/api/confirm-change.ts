@@ -1,6 +1,6 @@
 /**
- * Asks the user before a production cluster is changed. Changes that one action makes on several members are confirmed
- * together.
+ * Asks for confirmation before a production cluster is changed. If one action changes several members, the user
+ * confirms only once.
  */
 import { createStore } from 'zustand/vanilla';
 import type { HostState } from '../../../electron/contract/state.ts';

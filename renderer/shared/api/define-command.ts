@@ -2,7 +2,7 @@ import type { DefinitionName } from '../../../electron/contract/connections.ts';
 import type { LabMember } from '../../../electron/contract/state.ts';
 import { kapacitorCommand } from '../../state/commands.ts';
 
-/** The terminal command that gives a member this definition, or that deletes it there. */
+/** The terminal command that applies this definition to a member, or deletes it from the member. */
 export function defineCommand(
   member: LabMember | undefined,
   { kind, id, topic }: DefinitionName,

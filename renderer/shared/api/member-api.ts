@@ -1,5 +1,5 @@
 /**
- * The members' HTTP API, as screens use it. Screens poll it, so that changes made in a terminal appear by themselves.
+ * The members' HTTP API, as used by the screens. They poll it, so changes made in a terminal appear automatically.
  * Responses are validated, because a member may be running a different implementation.
  */
 import { useMemo } from 'react';
@@ -68,7 +68,7 @@ export function checkedAnswer<T>(answer: ApiAnswer, path: string, schema: z.ZodT
   return err({ code: 'unknown', message: `GET ${path} returned an unexpected answer`, details });
 }
 
-/** If the member refused the request, the error has the member's own text. */
+/** If the member rejected the request, the error contains the member's own message. */
 function jsonOf({ status, body }: ApiAnswer): Result<unknown, HostError> {
   const json = parsed(body);
   if (status >= 200 && status < 300) return ok(json);

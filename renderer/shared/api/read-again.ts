@@ -1,4 +1,4 @@
-/** After a change, everything that is read from the members is read again at once. */
+/** After a change, all data from the members is refetched immediately. */
 const readers = new Set<() => void>();
 
 /** Calls `read` after each change, until the returned function is called. */

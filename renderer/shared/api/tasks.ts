@@ -1,4 +1,4 @@
-/** Tasks and templates, as the members' API shows them. */
+/** Tasks and templates, as returned by the members' API. */
 import { z } from 'zod';
 
 const dbrp = z.object({ db: z.string(), rp: z.string() });
@@ -35,7 +35,7 @@ const nodeStats = z.record(z.string(), z.record(z.string(), z.number()));
 /** One task with the details that the list lacks: its template, its graph and the statistics of its nodes. */
 export const taskDetail = listedTask.extend({
   'template-id': z.string().default(''),
-  /** Graphviz text. Each edge says how many points have passed. */
+  /** Graphviz source. Each edge shows how many points have passed through it. */
   dot: z.string(),
   /** Empty while the task is not running. */
   stats: z
@@ -54,7 +54,8 @@ const listedTemplate = z.object({
   script: z.string(),
   error: z.string(),
   /**
-   * The variables that the template's tasks may set, with their defaults. Null means that the task must give a value.
+   * The variables that the template's tasks may set, with their defaults. Null means that the task must provide a
+   * value.
    */
   vars: scriptVars,
 });

@@ -20,7 +20,7 @@ const handlerList = z.object({
 });
 
 export interface TopicHandlers {
-  /** Sorted by ID. Each has its own queue, so none waits for another. Null before the first answer. */
+  /** Sorted by ID. Each handler has its own queue, so they don't block each other. Null until the first response. */
   readonly handlers: readonly HandlerSpec[] | null;
   readonly readAt: number | null;
   readonly error: string | null;
@@ -31,7 +31,7 @@ export function handlersPath(topic: string, handler?: string): string {
   return handler === undefined ? path : `${path}/${encodeURIComponent(handler)}`;
 }
 
-/** The handlers of each topic. They are the same on all members of a cluster, so only one member is asked. */
+/** Each topic's handlers. They are the same on all members of a cluster, so only one member is queried. */
 export function useHandlers(member: string | null, topics: readonly string[]): ReadonlyMap<string, TopicHandlers> {
   const lives = useLivePaths(
     member,

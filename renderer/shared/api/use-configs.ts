@@ -1,4 +1,4 @@
-/** The configuration of each member, read again every few seconds and after each change. */
+/** Each member's configuration, refetched every few seconds and after each change. */
 import { useEffect, useState } from 'react';
 import type { MemberConfigFile } from '../../../electron/contract/configuration.ts';
 import { wallNow } from '../../ui/clock.ts';
@@ -8,7 +8,7 @@ import type { Live } from './use-live.ts';
 
 export type Configs = ReadonlyMap<string, Live<MemberConfigFile>>;
 
-/** The name under which the window shows a member's file, and keeps its draft. */
+/** The display name of a member's file, also used as the key for its draft. */
 export const configFile = (member: string): string => `${member}/kapacitor.conf`;
 
 const everyMs = 3_000;
@@ -20,7 +20,7 @@ export function useConfigs(members: readonly string[]): Configs {
   const [configs, setConfigs] = useState<Configs>(new Map());
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined;
-    /** All responses are ignored, except those to the latest request. */
+    /** Only responses to the latest request are used. */
     let turn = 0;
     const read = async (): Promise<void> => {
       clearTimeout(timer);

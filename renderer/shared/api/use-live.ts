@@ -1,6 +1,6 @@
 /**
- * Keeps reading a path from the members' HTTP API while a component is shown. After a failure the last value stays,
- * with its age and the error.
+ * Polls a path on the members' HTTP API while a component is shown. After a failure, the last value is kept, along with
+ * its age and the error.
  */
 import { useEffect, useMemo, useState } from 'react';
 import type { z } from 'zod';
@@ -12,11 +12,11 @@ import { checkedAnswer } from './member-api.ts';
 import { onChange } from './read-again.ts';
 
 export interface Live<T> {
-  /** The newest value. Null before the first answer. While the answer stays the same, so does the object. */
+  /** The latest value. Null until the first response. The same object is reused until the response changes. */
   readonly value: T | null;
   /** When that value was read, in wall-clock milliseconds. */
   readonly readAt: number | null;
-  /** Why the last attempt failed. Null if it did not. */
+  /** Why the last attempt failed. Null if there was no error. */
   readonly error: HostError | null;
 }
 
@@ -108,7 +108,7 @@ interface Poll<T> {
   readonly show: (next: (before: Live<T>) => Live<T>) => void;
 }
 
-/** Waits for each answer before sending the next request. A hidden page sends none. */
+/** Waits for each response before sending the next request. Polling pauses while the page is hidden. */
 function poll<T>({ bridge, name, path, schema, everyMs, show }: Poll<T>): () => void {
   let isOver = false;
   let isReading = false;
@@ -127,7 +127,7 @@ function poll<T>({ bridge, name, path, schema, everyMs, show }: Poll<T>): () => 
   };
   const read = async (): Promise<void> => {
     clearTimeout(timer);
-    // The answer that is still on its way may be older than the change, so another request follows.
+    // The in-flight response may predate the change, so another request follows.
     if (isReading) return void (isStale = true);
     if (!document.hidden) {
       isReading = true;
@@ -148,7 +148,7 @@ function poll<T>({ bridge, name, path, schema, everyMs, show }: Poll<T>): () => 
   };
 }
 
-/** Names of the members that can answer, in the order of the map. */
+/** Names of the members that can respond, in map order. */
 export function useAnswering(): readonly string[] {
   const names = useHost((host) =>
     host.members

@@ -35,7 +35,7 @@ test('reads what a person sees from the request', () => {
     author: 'T',
     text: 'a b',
   });
-  // A body that the service would not expect, such as one that was cut off.
+  // A body that the service would not expect, such as a truncated one.
   expect(messageOf(of('slack', { body: '{"channel":' }))).toEqual({ kind: 'event' });
 });
 

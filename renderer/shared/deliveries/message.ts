@@ -1,8 +1,8 @@
-/** Extracts from a request what its recipient will see. */
+/** Extracts the message that a request's recipient will see. */
 import type { InboxDelivery } from '../../../electron/contract/inbox.ts';
 import { handlerKind } from '../../../member/handlers/registry.ts';
 
-/** `event` is for messages that are read by programs, or that have no preview. */
+/** The `event` kind covers messages that are meant for programs or have no preview. */
 export type Message =
   | { readonly kind: 'chat'; readonly place: string; readonly author: string; readonly text: string }
   | {
@@ -134,10 +134,10 @@ export function readerOf(delivery: InboxDelivery): string {
   }
 }
 
-/** Headers that curl adds by itself. */
+/** Headers that curl adds automatically. */
 const ownHeaders = new Set(['host', 'content-length', 'connection', 'user-agent']);
 
-/** Null for protocols other than HTTP. Secrets stay masked. */
+/** The equivalent curl command, with secrets still masked. Null for protocols other than HTTP. */
 export function curlOf({ url, line, headers, body }: InboxDelivery): string | null {
   if (url === null) return null;
   const quoted = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`;

@@ -12,7 +12,7 @@ test('a mail is shown in a frame that may neither run scripts nor reach the page
   render(
     <DeliveryPreview delivery={{ ...mail, body: '<script>parent.document.title = "taken"</script><p>Hot</p>' }} />,
   );
-  const frame = screen.getByTitle('Text of the mail');
+  const frame = screen.getByTitle('Email body');
   expect(frame.getAttribute('sandbox')).toBe('');
   expect(frame.getAttribute('srcdoc')).toContain('<p>Hot</p>');
   expect(document.querySelector('script')).toBeNull();

@@ -1,6 +1,6 @@
 /**
- * Shows a delivery the way its recipient sees it: a simplified picture of the app where it arrives, in the window's own
- * greys.
+ * Shows a delivery as its recipient sees it: a simplified mock-up of the receiving app, in the window's own grey
+ * palette.
  */
 import { Bell, Hash, Siren } from 'lucide-react';
 import { useMemo, type ReactElement, type ReactNode } from 'react';
@@ -19,7 +19,7 @@ export function DeliveryPreview({
   before,
 }: {
   readonly delivery: InboxDelivery;
-  /** The previous message about the same thing to the same recipients. */
+  /** The previous message on the same subject to the same recipients. */
   readonly before?: InboxDelivery | undefined;
 }): ReactElement {
   const message = messageOf(delivery);
@@ -111,12 +111,12 @@ function Mail({ mail, at }: { readonly mail: Extract<Message, { kind: 'mail' }>;
         </div>
       </div>
       {/* An empty `sandbox` allows neither scripts nor forms, and the page's own policy forbids the network. */}
-      <iframe title="Text of the mail" sandbox="" srcDoc={page} className="block h-40 w-full rounded-b-md" />
+      <iframe title="Email body" sandbox="" srcDoc={page} className="block h-40 w-full rounded-b-md" />
     </div>
   );
 }
 
-/** The frame does not inherit styles, so it gets the current colours and font. */
+/** The iframe does not inherit styles, so the current colours and font are set explicitly. */
 function mailPage(html: string): string {
   const style = getComputedStyle(document.documentElement);
   const [ink, paper] = ['--kl-ink-1', '--kl-raised'].map((name) => style.getPropertyValue(name));

@@ -8,9 +8,9 @@ const everyMs = 1_000;
 const kept = 1_000;
 
 interface InboxRead {
-  /** Newest first. Null before the first answer, and for a cluster that runs elsewhere, which has no inbox. */
+  /** Newest first. Null until the first response, and for a remote cluster, which has no inbox. */
   readonly deliveries: readonly InboxDelivery[] | null;
-  /** Why the last attempt failed. The inbox is read again every second. */
+  /** Why the last attempt failed. The inbox is polled every second. */
   readonly error: string | null;
 }
 
@@ -37,7 +37,7 @@ export function useInbox(): InboxRead {
       timer = setTimeout(() => void read(), everyMs);
     };
     const stop = onChange(() => {
-      // Deliveries that were hidden may be visible again, so read all of them.
+      // Hidden deliveries may have become visible again, so refetch everything.
       last = 0;
       void read();
     });
@@ -51,7 +51,7 @@ export function useInbox(): InboxRead {
   return { deliveries: known, error };
 }
 
-/** `known` is sorted newest first, a page oldest first. */
+/** The `known` list is sorted newest first, whereas an inbox page is sorted oldest first. */
 export function withPage(known: readonly InboxDelivery[], page: InboxPage): readonly InboxDelivery[] {
   const added = page.deliveries.toReversed();
   const oldest = added.at(-1)?.seq ?? Infinity;

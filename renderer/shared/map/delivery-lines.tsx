@@ -1,11 +1,11 @@
-/** Draws how alerts reach the inbox. The strongest line starts at the member that delivers. */
+/** Draws how alerts reach the inbox. The boldest line starts at the delivering member. */
 import type { ReactElement } from 'react';
 import type { DeliveryRoute } from '../../state/delivery-routes.ts';
 
 interface DeliveryLinesProps {
   readonly routes: readonly DeliveryRoute[];
   readonly patternId: string;
-  /** For an audience: thicker lines, no words. */
+  /** Uses thicker lines and no labels, for presenting to an audience. */
   readonly isLarge?: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** A link: two lanes, a sign or label in the middle, and the grip under the pointer. */
+/** Draws a link: two lanes, a fault icon or label in the middle, and a drag handle on hover. */
 import { Unlink } from 'lucide-react';
 import type { PointerEventHandler, ReactElement } from 'react';
 import { laneBetween, midpoint, type Point } from '../../state/map-geometry.ts';
@@ -18,9 +18,9 @@ interface LinkLanesProps extends RingHandlers {
   readonly isThick: boolean;
   readonly isSelected: boolean;
   readonly hasGrip: boolean;
-  /** One thin line instead of two lanes, without a label: a healthy link among many members. */
+  /** Draws one thin, unlabelled line instead of two lanes. Used for healthy links when there are many members. */
   readonly isThin: boolean;
-  /** Where its sign, label or grip is drawn: in the middle unless something is in the way. */
+  /** Where the link's fault icon, label or drag handle is drawn: at the midpoint, unless something is in the way. */
   readonly middle?: Point;
   readonly tabIndex: number;
   readonly onGripDown?: PointerEventHandler<SVGGElement>;
@@ -71,8 +71,8 @@ export function LinkLanes(props: LinkLanesProps): ReactElement {
 }
 
 /**
- * True if nothing is sent in this direction, and probes in the other direction get no answer. Only the other lane is
- * drawn then.
+ * True if nothing is sent in this direction and probes in the other direction get no reply. In that case only the other
+ * lane is drawn.
  */
 function isMute(lane: Lane, other: Lane): boolean {
   return lane.state === 'down' && other.state === 'unanswered';

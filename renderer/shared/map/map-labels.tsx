@@ -1,4 +1,4 @@
-/** Name and state beside a ring. Hidden from screen readers, because the ring's accessible name says both. */
+/** Name and state beside a ring. Hidden from screen readers, because the ring's accessible name includes both. */
 import { Check } from 'lucide-react';
 import type { ReactElement } from 'react';
 import type { Owner } from '../../state/deliveries.ts';
@@ -14,7 +14,7 @@ import { useNow } from '../../ui/use-now.ts';
 import { useHost } from '../lab-context.tsx';
 import { badgeIcons } from './member-ring.tsx';
 
-/** On the map, or in presenter mode on a large or a small screen. */
+/** The label size: for the regular map, or for presenter mode on a large or small screen. */
 export type LabelScale = 'map' | 'stage' | 'small-stage';
 
 interface ScaleLook {
@@ -47,17 +47,17 @@ const scales: Readonly<Record<LabelScale, ScaleLook>> = {
 
 interface MapLabelProps {
   readonly facts: MemberFacts;
-  /** Undefined until the map has a place for it. */
+  /** Undefined until the member has a position on the map. */
   readonly spot: Spot | undefined;
   readonly radius: number;
   readonly look: LabelLook;
   readonly owner?: Owner | undefined;
   readonly isLit?: boolean;
-  /** A second ring is drawn around this one, so the text needs more distance. */
+  /** True if the member has a second, outer ring, so the label needs more clearance. */
   readonly hasArc?: boolean;
-  /** The age of the member's own views. */
+  /** How old this member's views of the other members are. */
   readonly staleMs?: number | null;
-  /** The lab does not answer: this is the last known state. */
+  /** The lab is not responding, so this is the last known state. */
   readonly isPast?: boolean;
   readonly scale?: LabelScale;
   /** In a split: what the member believes about the other side. Replaces its status. */
@@ -65,8 +65,8 @@ interface MapLabelProps {
 }
 
 /**
- * Aligns text so that it extends away from the middle of the map. From an angle of about 40°, the text is entirely to
- * the side of the ring.
+ * Aligns text so that it extends away from the centre of the map. Beyond about 40°, the text is entirely to the side of
+ * the ring.
  */
 const grow = (part: number): number => Math.max(-1, Math.min(1, 1.6 * part));
 
@@ -110,7 +110,10 @@ function nameLook({ size, isStrong }: LabelLook, scale: LabelScale, isMarked: bo
   return `${size === 12 ? 'text-xs' : 'text-2xs leading-[14px]'} ${ink}`;
 }
 
-/** An owner that is handling an event shows this instead of its status. Both would not fit beside the ring. */
+/**
+ * An owner that is handling an event shows that activity instead of its status. There is no room for both beside the
+ * ring.
+ */
 function State(props: MapLabelProps): ReactElement | null {
   const { facts, owner, look, staleMs = null, isPast = false, scale = 'map' } = props;
   const type = scales[scale];

@@ -40,11 +40,11 @@ interface MemberRingProps extends RingHandlers {
   readonly isSelected?: boolean;
   readonly isStale?: boolean;
   readonly wait?: WaitArc | null;
-  /** The member has just taken over, or delivers for its side of a split. A second ring is drawn around its own. */
+  /** The member has just taken over, or delivers for its side of a split. It gets a second, outer ring. */
   readonly isSender?: boolean;
   readonly tabIndex?: number;
   readonly patternId: string;
-  /** The user is holding the member, so it follows the pointer at once instead of gliding. */
+  /** The user is dragging the member, so it follows the pointer immediately instead of gliding. */
   readonly isHeld?: boolean;
 }
 
@@ -122,8 +122,8 @@ interface Around {
 }
 
 /**
- * The size of the arc around a waiting owner and of the ring around one that has delivered. Rings above 50 px belong to
- * presenter mode.
+ * The size of the arc around a waiting owner and of the ring around one that has delivered. Rings larger than 50 px are
+ * for presenter mode.
  */
 function aroundRing(radius: number): Around {
   return radius > 50 ? { radius: radius + 11, strokeWidth: 4 } : { radius: radius + 8, strokeWidth: 3 };
@@ -153,7 +153,7 @@ function isQuiet({ status, badge }: MemberFacts): boolean {
 /** Number and rank inside the ring. Hidden from screen readers: the ring has an accessible name. */
 function Figures({ facts, radius, rank, isQuiet }: FiguresProps): ReactElement {
   const [, usual, small] = figureSizes.find(([least]) => radius >= least) ?? [0, 14, 11];
-  // A member elsewhere may have a name without a number. The whole name must then fit into the ring.
+  // A remote member's name may not contain a number. The whole name must then fit inside the ring.
   const size = Math.min(usual, (radius * 2.7) / facts.number.length);
   const hasRank = rank !== null && radius >= 32;
   const rankY = radius > 60 ? 36 : radius > 50 ? 29 : radius >= 40 ? 23 : 19;
@@ -177,7 +177,7 @@ function Figures({ facts, radius, rank, isQuiet }: FiguresProps): ReactElement {
   );
 }
 
-/** The ring as it was when the host last answered. */
+/** The ring as it was when the host last responded. */
 function OldRing({ radius }: { readonly radius: number }): ReactElement {
   return <circle r={radius} fill="var(--kl-canvas)" stroke="var(--kl-line-ctl)" strokeWidth={ringWidth(radius)} />;
 }

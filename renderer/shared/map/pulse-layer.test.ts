@@ -15,7 +15,7 @@ test('draws probes, their answers, probes through others, and rumours in the dir
     '1: kapacitor-3 to kapacitor-2',
   ]);
   expect(seen({ kind: 'suspected', member: 'b', from: 'c' })).toEqual(['0: kapacitor-3 to kapacitor-1, rumour']);
-  // The member found this out itself, so no other member told it.
+  // The member raised the suspicion itself rather than hearing it from another member.
   expect(seen({ kind: 'suspected', member: 'b', from: 'a' })).toEqual([]);
   expect(seen({ kind: 'data-received', points: 1 })).toEqual([]);
 });

@@ -1,7 +1,7 @@
 /**
- * Draws probes and acks as dots that move along their lanes, and rumours about a member as rings, on one canvas without
- * React. If there are more than twelve a second, or with reduced motion, the lane glows briefly instead. No frames are
- * drawn while nothing moves. Members report these events even if nobody watches, so drawing adds no load on them.
+ * Draws probes and acks as dots moving along their lanes, and rumours about a member as rings, on one canvas without
+ * React. Above twelve per second, or with reduced motion, the lane glows briefly instead. No frames are drawn while
+ * nothing is moving. Members report these events even if nobody is watching, so drawing puts no extra load on them.
  */
 import { useEffect, useRef, type ReactElement } from 'react';
 import type { ObservationNotice } from '../../../electron/contract/notices.ts';
@@ -25,7 +25,7 @@ export interface Flight {
   readonly from: string;
   readonly to: string;
   readonly isRumour: boolean;
-  /** How many other flights must end before this one starts. */
+  /** How many other pulse animations must finish before this one starts. */
   readonly after: number;
 }
 
@@ -38,7 +38,7 @@ interface PulseLayerProps {
   readonly radius: number;
   readonly width: number;
   readonly height: number;
-  /** The middles of links with text or a sign: pulses pass under them. */
+  /** The midpoints of links that have a label or fault icon. Pulses pass underneath these. */
   readonly holes?: readonly Point[];
 }
 
@@ -75,7 +75,7 @@ export function PulseLayer({ spots, radius, width, height, holes = noHoles }: Pu
   );
 }
 
-/** What flies when a member notices something: a probe, its answer, a probe through other members, or a rumour. */
+/** What to animate for an observation: a probe, its reply, a probe relayed by other members, or a rumour. */
 export function flightsOf({ member, observation }: ObservationNotice, name: (id: string) => string): readonly Flight[] {
   const about = name(readText(observation, 'member') ?? '');
   const flight = (from: string, to: string, after = 0): Flight => ({ from, to, isRumour: false, after });
@@ -102,7 +102,7 @@ export function flightsOf({ member, observation }: ObservationNotice, name: (id:
 class PulseDrawer {
   private readonly context: CanvasRenderingContext2D;
   private readonly props: PulseLayerProps;
-  /** Read again for each pulse, because the theme may have changed. */
+  /** The pulse colour. It is reread for each pulse, because the theme may have changed. */
   private ink = '';
   private pulses: Pulse[] = [];
   private recent: number[] = [];

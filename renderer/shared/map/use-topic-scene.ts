@@ -17,8 +17,8 @@ export function useTopicScene(): TopicScene {
     () => (host === null ? noScene : topicScene(host, shownTopic(host, wanted)?.topic ?? null, now)),
     [host, wanted, now],
   );
-  // The scene is computed again as time passes, but rarely changes. Until it does, the same object is returned, so that
-  // the map is not redrawn.
+  // The scene is recomputed as time passes, but rarely changes. Until it does, the same object is returned to avoid
+  // redrawing the map.
   const key = JSON.stringify(scene);
   return useMemo((): TopicScene => JSON.parse(key), [key]);
 }

@@ -3,10 +3,10 @@ import type { ReactElement } from 'react';
 import { Button } from '../../ui/button.tsx';
 import { session } from '../session.ts';
 
-/** The URL parameter that names the lab for the window with the speaker's notes. */
+/** The URL parameter that tells the speaker's notes window which lab to show. */
 export const notesKey = 'notes';
 
-/** Opens the speaker's notes in a window of their own, for the second screen. */
+/** Opens the speaker's notes in a separate window, for the second screen. */
 export function showNotes(): void {
   const address = `?${notesKey}=${encodeURIComponent(session.getState().cluster)}`;
   window.open(address, 'kapacitor-lab-notes', 'popup,width=900,height=700');

@@ -1,4 +1,7 @@
-/** The scenario card at the lower left of the map: the current step, what it waits for, and the trainer's keys. */
+/**
+ * The scenario card at the lower left of the map: the current step, what it is waiting for, and the trainer's
+ * shortcuts.
+ */
 import { Check, Pause, Play, Presentation, RotateCcw, StepForward, X } from 'lucide-react';
 import { useEffect, useState, type ReactElement } from 'react';
 import type { ScenarioRun } from '../../../electron/contract/state.ts';

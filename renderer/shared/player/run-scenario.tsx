@@ -6,7 +6,7 @@ import { useHost } from '../lab-context.tsx';
 import { goTo, session } from '../session.ts';
 import { useActions } from '../use-actions.tsx';
 
-/** Starts the only scenario at once. If there are several, the user chooses one. */
+/** If there is only one scenario, starts it immediately. Otherwise the user chooses one. */
 export function RunScenario({ isLarge = false }: { readonly isLarge?: boolean }): ReactElement | null {
   const scenarios = useHost((host) => host.scenarios);
   const running = useHost((host) => host.scenario !== null);

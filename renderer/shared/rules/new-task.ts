@@ -20,14 +20,14 @@ export interface NewTask {
   /** The existing task that is being changed. Null for a new one. */
   readonly changes: string | null;
   readonly rule: Rule;
-  /** The script as text. While it fits `rule`, it can be shown as a form. Null until the first change. */
+  /** The script as text. It can be shown as a form as long as it matches `rule`. Null until the first change. */
   readonly script: string | null;
   /** The user's own script, if a change in the form has replaced it. It can be restored. */
   readonly replaced: string | null;
-  /** The script of a task that began without a rule or template. */
+  /** The script for a task written from scratch, without a rule or template. */
   readonly own: string;
   readonly template: string;
-  /** What the user has typed for the template's variables. All others have their defaults. */
+  /** The values that the user has typed for the template's variables. The remaining variables use their defaults. */
   readonly values: Readonly<Record<string, string>>;
   /** The databases of an existing task that uses a template. Null for a new task. */
   readonly dbrps: ListedTask['dbrps'] | null;
@@ -55,7 +55,7 @@ export function useNewTask(): NewTask | null {
   return useStore(drafts, (all) => all[cluster] ?? null);
 }
 
-/** Opens the draft of this cluster, or begins one. */
+/** Opens this cluster's draft, or starts a new one. */
 export function openNewTask(part: Partial<NewTask> = {}): void {
   changeNewTask({ isShown: true, ...part });
   goTo('tasks', 'scripts');

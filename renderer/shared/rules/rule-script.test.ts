@@ -1,4 +1,7 @@
-/** Every rule can be read back from its own script, and the script fires in the real engine when the rule says so. */
+/**
+ * Every rule can be parsed back from its own script, and in the real engine the script fires when the rule says it
+ * should.
+ */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseScript } from '../../../member/tick/syntax/parser.ts';
@@ -81,7 +84,7 @@ stream
 });
 
 const text = fc.oneof(fc.constantFrom('cpu', "it's", 'a "b"', 'ü ☃', 'a.b/c'), fc.string({ minLength: 1 }));
-/** A reference can't end with a backslash, and triple quotes can't contain themselves. */
+/** A reference can't end with a backslash, and a triple-quoted string can't contain triple quotes. */
 const safe = text.filter((value) => !/\\$|\\["']|'''|'$|\n|\r/.test(value));
 const duration = fc
   .tuple(fc.integer({ min: 1, max: 999 }), fc.constantFrom('ms', 's', 'm', 'h'))
@@ -126,7 +129,7 @@ describe('any rule', () => {
         const script = scriptOf(rule);
         expect(parseScript(script)).toMatchObject({ ok: true });
         expect(ruleOf(script, rule)).toEqual(rule);
-        // Reading the script without knowing the rule, and writing it again, must give the same script.
+        // Parsing the script without knowing the rule and then regenerating it must produce the same script.
         const read = ruleOf(script, freshRule);
         expect(read === null ? null : scriptOf(read)).toBe(script);
       }),
@@ -146,7 +149,8 @@ function firedBy(
   const lines = Array.from({ length: seconds }, (_, second) => {
     const value = valueAt(second);
     const at = startNs + BigInt(second) * 1_000_000_000n;
-    // A second host keeps time moving. Its values never change, so it never triggers the rule.
+    // Points from a second host keep the task's clock advancing. That host's values never change, so it never triggers
+    // the rule.
     const others = `cpu,cpu=cpu-total,host=calm usage_idle=50 ${at}\ncpu,cpu=cpu0,host=web usage_idle=-5000 ${at}\n`;
     return others + (value === undefined ? '' : `cpu,cpu=cpu-total,host=web usage_idle=${value} ${at}\n`);
   });

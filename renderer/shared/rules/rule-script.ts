@@ -1,6 +1,6 @@
 /**
- * Writes a rule as a TICKscript, and reads it back. A script can be shown as a form only if writing the form again gives
- * the same script, so the form never loses anything.
+ * Generates a TICKscript from a rule, and parses it back. A script can be shown as a form only if it survives this
+ * round trip unchanged, so the form never loses anything.
  */
 import { formatFloatPlain } from '../../../member/base/plain-float.ts';
 import { parseScript } from '../../../member/tick/syntax/parser.ts';
@@ -16,7 +16,7 @@ export function scriptOf(rule: Rule): string {
 }
 
 /**
- * Null if the script does not have the shape of a rule. What the script doesn't say, such as `ago`, is taken from
+ * Null if the script is not structured like a rule. Anything the script doesn't specify, such as `ago`, is taken from
  * `base`.
  */
 export function ruleOf(script: string, base: Rule): Rule | null {
@@ -26,7 +26,10 @@ export function ruleOf(script: string, base: Rule): Rule | null {
   return canonical(scriptOf(rule)) === canonical(script) ? rule : null;
 }
 
-/** The same text for scripts that differ only in format, or in whether a threshold is written `20` or `20.0`. */
+/**
+ * Returns the same text for scripts that differ only in formatting, or in whether a threshold is written `20` or
+ * `20.0`.
+ */
 function canonical(script: string): string | null {
   const parsed = parseScript(script);
   return parsed.ok ? formatProgram(parsed.value).replaceAll(/^(var \w+ = -?\d+)$/gm, '$1.0') : null;
@@ -97,8 +100,8 @@ ${where}${groups}`;
 }
 
 /**
- * Windows that end at round times are the same on all members, whenever their tasks started. Chronograf writes them this
- * way too. Relative rules need it, because only values with the same time can be joined.
+ * Clock-aligned windows are the same on all members, regardless of when their tasks started. Chronograf aligns windows
+ * too. Relative rules need alignment, because only values with the same timestamp can be joined.
  */
 function calculated({ over, every, take, field }: Rule, isAligned: boolean): string {
   return `    |window()
@@ -127,7 +130,7 @@ function sending({ onlyChanges, topic }: Rule): string {
   return `${onlyChanges ? '        .stateChangesOnly()\n' : ''}${topic === '' ? '' : `        .topic(${quoted(topic)})\n`}`;
 }
 
-/** A backslash before a quote would escape it, except in triple quotes. */
+/** A backslash before a quote would escape the quote, except in a triple-quoted string. */
 function quoted(text: string): string {
   return text.includes('\\') ? `'''${text}'''` : `'${text.replaceAll("'", "\\'")}'`;
 }
@@ -222,7 +225,7 @@ function limitsOf(statements: readonly StatementNode[], calls: readonly CallNode
   return { warn: limit('warn'), crit: limit('crit') };
 }
 
-/** The expression has one of six forms. Parts of its text show which. */
+/** The expression has one of six forms, which are told apart by fragments of its text. */
 function changeOf(
   statements: readonly StatementNode[],
   args: readonly Node[] | undefined,

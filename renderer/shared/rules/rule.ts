@@ -1,6 +1,6 @@
 /**
- * An alert rule as a form shows it. `rule-script.ts` writes it as a TICKscript and reads it from one. Durations are
- * written as in scripts, such as `10s`.
+ * An alert rule as shown in the form. `rule-script.ts` converts it to and from TICKscript. Durations use script syntax,
+ * such as `10s`.
  */
 export type RuleKind = 'threshold' | 'relative' | 'deadman';
 
@@ -27,14 +27,14 @@ export interface Rule {
   readonly measurement: string;
   /** The rule applies only to points with this tag value. Null means all points. */
   readonly only: { readonly tag: string; readonly value: string } | null;
-  /** Tags. Each combination of their values has its own alert. */
+  /** The tags to group by. Each combination of tag values has its own alert. */
   readonly each: readonly string[];
   /** Not used by deadman rules. */
   readonly field: string;
   readonly take: Calculation;
   readonly over: string;
   readonly every: string;
-  /** Whether the windows of a threshold rule end at round times. Only scripts written by hand say otherwise. */
+  /** Whether a threshold rule's windows are aligned to the clock. False only for handwritten scripts. */
   readonly isAligned: boolean;
   /** Used by threshold rules. */
   readonly limits: Readonly<Record<RuleLevel, Limit>>;
@@ -47,13 +47,16 @@ export interface Rule {
   /** Used by deadman rules: how long data must be missing before the rule fires. */
   readonly silence: string;
   readonly onlyChanges: boolean;
-  /** What people read: a template, such as `{{ .ID }} is {{ .Level }}`. If it is empty, the members write their own. */
+  /**
+   * The human-readable message: a template such as `{{ .ID }} is {{ .Level }}`. If it is empty, the members generate
+   * their own.
+   */
   readonly message: string;
   /** Empty if the rule has no topic. */
   readonly topic: string;
 }
 
-/** The message of a new rule. */
+/** The default message for a new rule. */
 export const usualMessages: Readonly<Record<RuleKind, string>> = {
   threshold: '{{ .ID }} is {{ .Level }}',
   relative: '{{ .ID }} is {{ .Level }}',
@@ -84,7 +87,7 @@ export const freshRule: Rule = {
   topic: '',
 };
 
-/** The value that a level is compared with. Null if the rule does not have this level. */
+/** The threshold for the given level. Null if the rule does not have this level. */
 export function amountOf(rule: Rule, level: RuleLevel): number | null {
   return rule.kind === 'deadman' ? null : rule.kind === 'relative' ? rule.changes[level] : rule.limits[level].value;
 }
@@ -95,7 +98,7 @@ export function withAmount(rule: Rule, level: RuleLevel, value: number | null): 
     : { ...rule, limits: { ...rule.limits, [level]: { ...rule.limits[level], value } } };
 }
 
-/** Changes only the kind, and the message unless the user has written one. */
+/** Changes the kind and, unless the user has customised it, the message. Nothing else changes. */
 export function withKind(rule: Rule, kind: RuleKind): Rule {
   const isUsual = rule.message === usualMessages[rule.kind];
   return { ...rule, kind, message: isUsual ? usualMessages[kind] : rule.message };

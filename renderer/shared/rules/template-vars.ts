@@ -1,4 +1,4 @@
-/** Converts the values of a template's variables between the text in a field and the format of the members' API. */
+/** Converts template variable values between form field text and the members' API format. */
 import { formatFloatPlain } from '../../../member/base/plain-float.ts';
 import { z } from 'zod';
 import { err, ok, type Result } from '../../../member/base/result.ts';
@@ -12,21 +12,21 @@ export interface TemplateRow {
   readonly type: string;
   /** The comment above the variable. */
   readonly description: string;
-  /** The default as text. Null if the task must give a value. */
+  /** The default as text. Null if the task must provide a value. */
   readonly preset: string | null;
   /** What the field shows. */
   readonly text: string;
   readonly isChanged: boolean;
-  /** Why the text can't be used. Null for an empty field, even if it needs a value. */
+  /** Why the text is invalid. Null for an empty field, even a required one. */
   readonly error: string | null;
   readonly isMissing: boolean;
   /** The value to send to the API. Null if there is none, or if it equals the default. */
   readonly value: ScriptVar | null;
-  /** The line of the template that declares the variable, counted from 1. */
+  /** The 1-based line number of the variable's declaration in the template. */
   readonly line: number;
 }
 
-/** In the order of the script. */
+/** Rows are in script order. */
 export function templateRows(
   template: Pick<ListedTemplate, 'script' | 'vars'>,
   typed: Readonly<Record<string, string>>,
@@ -54,7 +54,7 @@ function rowOf(name: string, variable: ScriptVar, typed: string | undefined, lin
   const preset = variable.value === null && type !== 'star' ? null : textOf(variable);
   const text = typed ?? preset ?? '';
   const isChanged = typed !== undefined && typed !== preset;
-  // A string may be empty on purpose, but only if the user has typed it that way.
+  // An empty string can be intentional, but only if the user entered it explicitly.
   const isMissing = text === '' && (type !== 'string' || (preset === null && typed === undefined));
   const read = isMissing ? null : readText(type, text);
   return {
@@ -140,7 +140,7 @@ function readText(type: string, text: string): Result<unknown, string> {
   }
 }
 
-/** An example of a value, for an empty field. */
+/** An example value to show in an empty field. */
 export function exampleOf(type: string): string {
   const examples: Readonly<Record<string, string>> = {
     float: 'a number, such as 10.0',

@@ -14,7 +14,7 @@ import { presentHost, useLab, type LabHandle } from '../lab-context.tsx';
 
 export interface TaskContent {
   readonly id: string;
-  /** This is a template. Changing it also changes its tasks. Only its script is used. */
+  /** True for a template. Changing it also changes its tasks. Only its script is used. */
   readonly isTemplate?: boolean;
   /** Ignored for a task with a template. */
   readonly script: string;
@@ -25,12 +25,12 @@ export interface TaskContent {
   readonly vars: ListedTask['vars'];
 }
 
-/** What must be sent to create the same task again. */
+/** The content needed to recreate the task. */
 export function contentOf({ id, script, dbrps, vars, 'template-id': templateId }: TaskDetail): TaskContent {
   return { id, script, templateId, vars, dbrps: hasOwnDbrps(script) ? [] : dbrps };
 }
 
-/** Whether the script itself names its databases. If so, none may be sent with it. */
+/** Whether the script declares its own databases. If so, the request must not include any. */
 export function hasOwnDbrps(script: string): boolean {
   const program = parseScript(script);
   return program.ok && program.value.statements.some(({ kind }) => kind === 'dbrp');
@@ -40,8 +40,8 @@ type Status = ListedTask['status'];
 
 export interface TaskChanges {
   /**
-   * Creates or changes a task. A running task restarts with the new script. A new task gets `status`. Returns what was
-   * done, in words.
+   * Creates or updates a task. A running task restarts with the new script. The `status` argument applies to new tasks.
+   * Returns a description of what was done.
    */
   readonly define: (member: string, content: TaskContent, status: Status) => Promise<Result<string, HostError>>;
   readonly setStatus: (member: string, id: string, status: Status) => Promise<Result<unknown, HostError>>;
@@ -147,7 +147,7 @@ async function planTemplate(api: MemberApi, member: string, content: TaskContent
 
 const templateNames = z.object({ templates: z.array(z.object({ id: z.string() })) });
 
-/** Empty parts are left out, because the API then leaves them unchanged. */
+/** Empty fields are omitted, so that the API leaves them unchanged. */
 function requestOf({ script, templateId, dbrps, vars }: TaskContent): Readonly<Record<string, unknown>> {
   return {
     ...(templateId === '' ? { script } : { 'template-id': templateId }),

@@ -1,6 +1,6 @@
 /**
- * Defines a task on several members at once. If all accept it, a note says so. Otherwise a dialog shows each member's
- * answer and repeats only what failed. The same dialog lets the user choose the members first.
+ * Defines a task on several members at once. If all accept it, a toast confirms success. Otherwise a dialog shows each
+ * member's response and retries only the failures. The same dialog lets the user choose the members first.
  */
 import { Check, CircleX, Play, RotateCw } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
@@ -25,7 +25,7 @@ interface Order {
   readonly content: TaskContent;
   /** The status of a new task. An existing task keeps its own. */
   readonly status: ListedTask['status'];
-  /** Called after each round with the members that accepted the task. */
+  /** Called after each attempt with the members that accepted the task. */
   readonly onDefined?: (members: readonly string[]) => void;
 }
 
@@ -44,11 +44,11 @@ interface Shown {
 }
 
 export interface Define {
-  /** Defines the task at once. The dialog opens only if a member refuses. */
+  /** Defines the task immediately. The dialog opens only if a member rejects it. */
   readonly run: (order: Order, members: readonly string[]) => Promise<void>;
   /** Opens the dialog, with these members ticked. */
   readonly choose: (order: Order, members: readonly string[]) => void;
-  /** Must be shown by the caller. */
+  /** The caller must render this dialog. */
   readonly dialog: ReactElement | null;
 }
 
@@ -130,7 +130,7 @@ function DefineDialog({ shown, onChoose, onRun, onClose }: DefineDialogProps): R
             <Button
               look="primary"
               icon={outcomes.size === 0 ? undefined : RotateCw}
-              // A member that is still starting would refuse again.
+              // A member that is still starting would reject the task again.
               isOff={first === undefined || targets.some(({ process }) => process === 'starting')}
               onClick={() => onRun(targets.map(({ name }) => name))}
             >

@@ -1,4 +1,4 @@
-/** The names that a script can use: what the lab's latest data contains. */
+/** The names that a script can use, taken from the lab's latest data. */
 import { useEffect, useState } from 'react';
 import type { RecentWrite } from '../../../electron/contract/requests.ts';
 import { scanLine, type ScannedLine } from '../../../member/influx/line-protocol/scan-line.ts';
@@ -18,7 +18,7 @@ export interface MeasurementNames {
 
 export interface TagNames {
   readonly name: string;
-  /** The first values seen. */
+  /** The first values seen for this tag. */
   readonly values: readonly string[];
 }
 
@@ -27,7 +27,10 @@ export const noNames: DataNames = { databases: [], retentionPolicies: [], measur
 const secondsBack = 60;
 const maxValues = 50;
 
-/** What was written in the last minute. It is read once, because names rarely change while a script is edited. */
+/**
+ * Names from the last minute of writes. They are fetched only once, because they rarely change while a script is being
+ * edited.
+ */
 export function useDataNames(): DataNames {
   const { bridge } = useLab();
   const [names, setNames] = useState(noNames);
@@ -35,7 +38,7 @@ export function useDataNames(): DataNames {
     let isOver = false;
     const read = async (): Promise<void> => {
       const answer = await bridge.request('data.recent', { seconds: secondsBack });
-      // Without data, the editor only completes the words of the language.
+      // Without data, the editor only completes the language's built-in names.
       if (answer.ok && !isOver) setNames(namesIn(answer.value.writes));
     };
     void read();

@@ -10,7 +10,7 @@ export interface ScriptNode {
 }
 
 export class ScriptNodes {
-  /** In the order of the pipeline. Empty for a script with an error. */
+  /** In pipeline order. Empty if the script has an error. */
   readonly names: readonly string[];
   private readonly nodes = new Map<string, ScriptNode>();
   private readonly lines: ReadonlyMap<string, readonly number[]>;
@@ -38,7 +38,7 @@ export class ScriptNodes {
     return this.nodes.get(node);
   }
 
-  /** The lines of a node, starting with the one that creates it. Nodes that are not written in the script have none. */
+  /** A node's lines, starting with the one that creates it. Nodes that don't appear in the script have none. */
   linesOf(node: string): readonly number[] {
     return this.lines.get(node) ?? [];
   }

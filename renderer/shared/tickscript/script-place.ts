@@ -1,6 +1,8 @@
-/** Where the cursor is in an unfinished script: in a comment, a string or a lambda, or after a sign such as `|`. */
+/**
+ * Where the cursor is in an unfinished script: in a comment, a string or a lambda, or after an operator such as `|`.
+ */
 export interface OpenCall {
-  /** `|`, `.`, `@`, or empty for a function. */
+  /** The operator before the call: `|`, `.` or `@`. Empty for a plain function call. */
   readonly sign: string;
   readonly name: string;
 }
@@ -48,7 +50,7 @@ export function placeAtEnd(text: string): ScriptPlace {
     else if (found.endsWith('(') && (found === '(' || name !== ''))
       calls.push({ sign, name, isLambda: call?.isLambda ?? lambdaAt !== -1 });
   }
-  // Outside a call, a lambda ends with its line.
+  // Outside a call, a lambda ends at the end of the line.
   const isInLambda = calls.at(-1)?.isLambda ?? (lambdaAt !== -1 && !text.slice(lambdaAt).includes('\n'));
   return { kind, start, calls: calls.map(({ sign, name }) => ({ sign, name })), isInLambda };
 }

@@ -4,7 +4,7 @@ import type { ScriptValue } from '../../../member/tick/evaluate/value.ts';
 import { varTypes, type Var } from '../../../member/tick/evaluate/vars.ts';
 import type { ListedTask, ScriptVar } from '../api/tasks.ts';
 
-/** Variables with a value that does not fit their type are left out, so the script reports them as missing. */
+/** Variables whose value does not match their type are omitted, so the script reports them as missing. */
 export function varsOf(vars: ListedTask['vars']): ReadonlyMap<string, Var> {
   return new Map(
     Object.entries(vars ?? {}).flatMap(([name, given]) => {

@@ -13,7 +13,7 @@ interface TickEditorProps extends Omit<ComponentProps<typeof CodeEditor>, 'exten
   readonly isTemplate?: boolean;
 }
 
-/** An editor for a TICKscript. It knows the language and the names in the lab's latest data. */
+/** A TICKscript editor with language support, including names from the lab's latest data. */
 export function TickEditor({ vars, isTemplate = false, ...props }: TickEditorProps): ReactElement {
   const names = useDataNames();
   const onCursor = useCursorWords('TICKscript');

@@ -1,15 +1,15 @@
 /**
- * Syntax colours for TICKscript. They follow the lexer (`member/tick/syntax/lexer.ts`), but also work on unfinished
- * scripts.
+ * Syntax highlighting for TICKscript. It follows the lexer (`member/tick/syntax/lexer.ts`), but also works on
+ * unfinished scripts.
  */
 import { StreamLanguage, type StreamParser, type StringStream } from '@codemirror/language';
 
 interface State {
-  /** The quotes of a string that continues on this line. */
+  /** The delimiter of a string that continues onto this line. */
   openString: "'" | "'''" | null;
-  /** The sign before a name: `|` for nodes, `.` for properties. */
+  /** The operator before a name: `|` for nodes, `.` for properties. */
   sign: string;
-  /** After a value, a slash divides. Otherwise it begins a regular expression. */
+  /** After a value, a slash means division. Otherwise it starts a regular expression. */
   isAfterValue: boolean;
 }
 

@@ -16,7 +16,7 @@ export function scriptProblems(script: string, { vars, isTemplate = false }: Scr
   if (defined.ok) return [];
   const { kind, message, line, char } = defined.error;
   const from = line === 0 ? firstWord(script) : offsetOf(script, line, char);
-  // Only the member knows its user-defined functions.
+  // Ignore errors at UDF calls, because only the member knows which UDFs exist.
   if (script.charAt(from - 1) === '@') return [];
   const [word = ''] = /^[\p{L}\p{N}_]+/u.exec(script.slice(from)) ?? [];
   const text = kind === 'script' ? `invalid TICKscript: ${message}` : message;
@@ -28,7 +28,7 @@ function firstWord(script: string): number {
   return /^(\s|\/\/.*\n)*/.exec(script)?.[0].length ?? 0;
 }
 
-/** TICKscript errors count characters in UTF-8 bytes, the page in UTF-16 units. */
+/** TICKscript errors give positions in UTF-8 bytes, but the page uses UTF-16 code units. */
 function offsetOf(script: string, line: number, char: number): number {
   let start = 0;
   for (let i = 1; i < line; i++) start = script.indexOf('\n', start) + 1;

@@ -1,4 +1,7 @@
-/** Which words are possible at a place in a script, and what they mean. Works without an editor, for tests. */
+/**
+ * The completions available at a position in a script, and what they mean. Works without an editor, so it can be
+ * tested.
+ */
 import { objectAtEnd } from '../../../member/pipeline/define.ts';
 import type { Help } from '../../../member/base/help.ts';
 import { offersOf, type Offer } from '../../../member/tick/evaluate/offers.ts';
@@ -10,18 +13,18 @@ import { placeAtEnd, type OpenCall, type ScriptPlace } from './script-place.ts';
 export interface Word {
   /** The name as it is written in a script. */
   readonly name: string;
-  /** Types of arguments, or where a name comes from. */
+  /** The argument types, or where the name comes from. */
   readonly detail: string;
   readonly help: Help | undefined;
-  /** The word is called, so brackets follow it. */
+  /** True for a call, which is followed by brackets. */
   readonly isCall: boolean;
 }
 
 export interface Words {
-  /** Where the word that is being typed begins. */
+  /** The start of the word being typed. */
   readonly from: number;
   readonly words: readonly Word[];
-  /** Nothing before the cursor asks for a word. The list then opens only on request. */
+  /** True if nothing before the cursor triggers completion. The list then opens only on request. */
   readonly isUnasked?: boolean;
 }
 
@@ -50,7 +53,7 @@ export function wordsAtEnd(text: string, names: DataNames): Words | null {
   return { from, words, isUnasked: word === '' };
 }
 
-/** What the word between these offsets does. Null if it is not a word in the language. */
+/** Describes the word between these offsets. Null if it is not part of the language. */
 export function wordAt(script: string, from: number, to: number): Word | null {
   const before = script.slice(0, from);
   const name = script.slice(from, to);
@@ -63,7 +66,7 @@ export function wordAt(script: string, from: number, to: number): Word | null {
   return found === undefined ? null : wordOf(found);
 }
 
-/** Scripts may write the first letter as a capital. */
+/** Scripts may capitalise a name's first letter. */
 function isSameName(known: string, written: string): boolean {
   return known.slice(1) === written.slice(1) && known.charAt(0) === written.charAt(0).toLowerCase();
 }
@@ -92,7 +95,7 @@ function plain(name: string, detail = ''): Word {
 const lambdaWords = [...functions, ...['AND', 'OR', 'TRUE', 'FALSE'].map((name) => plain(name))];
 const statementWords = ['var', 'stream', 'batch', 'dbrp', 'lambda', 'TRUE', 'FALSE'].map((name) => plain(name));
 
-/** Fields and tags, and the names that the script itself gives with `.as()`. */
+/** Fields, tags, and the names that the script defines with `.as()`. */
 function columnWords(text: string, names: DataNames): readonly Word[] {
   const own = [...text.matchAll(/\.as\(([^)]*)\)/g)].flatMap(([, list = '']) =>
     [...list.matchAll(/'([^']+)'/g)].map(([, name = '']) => plain(name, 'from .as()')),
@@ -144,7 +147,7 @@ function objectKind(node: string): 'field' | null {
   return offer?.args.includes('string') === true || offer?.name === 'changeDetect' ? 'field' : null;
 }
 
-/** After `"host" ==`, the values of that tag. */
+/** Suggests a tag's values after a comparison such as `"host" ==`. */
 function tagValues(before: string, names: DataNames): readonly Word[] {
   const [, tag] = /"([^"]+)"\s*[=!]=\s*$/.exec(before) ?? [];
   return measurementsOf(before, names).flatMap(({ tags }) =>

@@ -1,4 +1,4 @@
-/** Everything that makes an editor understand TICKscript: colours, completion, help and errors. */
+/** TICKscript support for the editor: highlighting, completion, help and errors. */
 import type { Completion, CompletionContext, CompletionResult } from '@codemirror/autocomplete';
 import type { Extension } from '@codemirror/state';
 import { type EditorView, hoverTooltip } from '@codemirror/view';
@@ -35,7 +35,7 @@ export function tickscript({ names, onProblems, ...kind }: TickscriptOptions): E
   ];
 }
 
-/** Formats a script as the original does. A script with an error is returned unchanged. */
+/** Formats a script as the original Kapacitor does. A script with an error is returned unchanged. */
 export function formatScript(script: string): string {
   const program = parseScript(script);
   return program.ok ? formatProgram(program.value) : script;

@@ -1,4 +1,4 @@
-/** Prepared cases for feature D9: each task produces nothing, and the sentence must name the right node and reason. */
+/** Test cases for feature D9: each task produces no output, and the explanation must name the right node and reason. */
 import { expect, test } from 'vitest';
 import type { Dbrp } from '../api/tasks.ts';
 import { runTry } from '../try/run-try.ts';

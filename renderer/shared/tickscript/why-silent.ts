@@ -1,6 +1,6 @@
 /**
- * Says why a task produces nothing (feature D9). A run on recent data finds the first node that lets nothing through.
- * The likely reason follows from the points that reach this node, from its error and from its place in the script.
+ * Explains why a task produces no output (feature D9). A run on recent data finds the first node that lets nothing
+ * through. The likely cause is inferred from that node's input, its error and its position in the script.
  */
 import type { RecentWrite } from '../../../electron/contract/requests.ts';
 import type { PreviewNode, PreviewPoint, PreviewShown } from '../../../member/pipeline/preview/outcome.ts';
@@ -15,7 +15,7 @@ export interface SilentTask {
   readonly script: string;
   readonly vars: ReadonlyMap<string, Var>;
   readonly dbrps: readonly Dbrp[];
-  /** What the script did with `writes`. */
+  /** The result of running the script on `writes`. */
   readonly outcome: PreviewShown;
   readonly writes: readonly RecentWrite[];
 }
@@ -23,7 +23,9 @@ export interface SilentTask {
 export interface Silence {
   /** For example `from1`. */
   readonly node: string;
-  /** The node's name in the script. `text` continues the sentence with what the node does. */
+  /**
+   * The node's name in the script. It starts a sentence, which the `text` field completes by saying what the node does.
+   */
   readonly title: string;
   readonly text: string;
   /** Nothing is wrong: there was just no reason for an alert. */
@@ -32,7 +34,7 @@ export interface Silence {
 
 const quiet = 'has not fired';
 
-/** Null if the task produces something, or if it reads from InfluxDB. */
+/** Null if the task produces output, or if it reads from InfluxDB. */
 export function whySilent(task: SilentTask): Silence | null {
   const { outcome } = task;
   if (outcome.type === 'batch' || isProductive(outcome)) return null;
@@ -93,7 +95,10 @@ class Reasons {
     return this.measurement() ?? 'gets no data that the task reads.';
   }
 
-  /** The source only passes on measurements that a `from` node selects. */
+  /**
+   * Reports a measurement that is missing from the data. The source only forwards measurements that a `from` node
+   * selects.
+   */
   private measurement(): string | null {
     const known = this.names.measurements.map(({ name }) => name);
     const wanted = this.task.outcome.nodes.flatMap(({ name }) => this.script.texts(name, 'measurement'));
@@ -170,7 +175,7 @@ class Reasons {
     const [text] = quoted;
     const remedy = `For the field or tag, write "${text ?? ''}".`;
     if (text !== undefined && names.length === 0)
-      return `${this.node.kind === 'alert' ? 'never fires' : 'lets nothing pass'}: '${text}' in single quotes is a text. ${remedy}`;
+      return `${this.node.kind === 'alert' ? 'never fires' : 'lets nothing pass'}: '${text}' in single quotes is a string. ${remedy}`;
     const seen = [...new Set(names)].flatMap((name) => this.seen(name) ?? []);
     const verb = this.node.kind === 'alert' ? quiet : 'lets nothing pass';
     return `${verb}: ${formatExpression(lambda)} was never true. ${seen.join(' ')}`.trim();
@@ -180,7 +185,7 @@ class Reasons {
     return [...new Set(this.points.flatMap(({ tags, fields }) => [...Object.keys(fields), ...Object.keys(tags)]))];
   }
 
-  /** The values of a field or tag, in a sentence. */
+  /** Describes the values of a field or tag in one sentence. */
   private seen(name: string): string | null {
     const values = this.points.flatMap(({ tags, fields }) => fields[name] ?? tags[name] ?? []);
     const numbers = values.flatMap((value) =>
@@ -207,12 +212,12 @@ function partsOf(node: Node): readonly Node[] {
   return node.kind === 'call' ? node.args.flatMap(partsOf) : [node];
 }
 
-/** Names the most similar word, or all of them if none is similar. */
+/** Suggests the closest match, or lists all known words if none is close. */
 function hint(wrong: string, known: readonly string[]): string {
   const [best] = known.map((word) => ({ word, far: distance(wrong, word) })).toSorted((a, b) => a.far - b.far);
   if (best === undefined) return '';
   if (best.far <= 2 || best.word.includes(wrong) || wrong.includes(best.word)) return `Did you mean ${best.word}?`;
-  return `There is ${known.slice(0, 5).join(', ')}.`;
+  return `Available: ${known.slice(0, 5).join(', ')}.`;
 }
 
 /** The edit distance: how many letters must be changed, added or removed. */

@@ -9,7 +9,7 @@ const tones = {
   error: [CircleX, 'text-dead'],
 } as const;
 
-/** What a run has shown, in one sentence of at most two lines. */
+/** The outcome of a run, in one sentence of at most two lines. */
 export function OutcomeLine({ label, of }: { readonly label: string; readonly of: TrySentence }): ReactElement {
   const { tone, strong, rest } = of;
   const [icon, ink] = tones[tone];

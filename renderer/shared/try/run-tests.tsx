@@ -1,4 +1,4 @@
-/** Runs the saved tests of the lab's scripts, and shows which alerts differ (script-tests.md). */
+/** Runs the saved tests for the lab's scripts, and shows which alerts differ (script-tests.md). */
 import { Check, CircleX, ListChecks } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import type { Answer } from '../../../electron/contract/bridge.ts';
@@ -13,7 +13,7 @@ import { ErrorPanel } from '../../ui/panels.tsx';
 import { useFrame } from '../frame-context.tsx';
 import { useHost, useLab } from '../lab-context.tsx';
 
-/** A button that runs all tests, with its dialog. A connection has no folder for tests. */
+/** A button that runs all tests, with its dialog. Remote clusters have no test folder. */
 export function RunTests(): ReactElement | null {
   const { bridge } = useLab();
   const folder = useHost(({ lab, connection }) => (connection === null ? lab.plan.dir : null));

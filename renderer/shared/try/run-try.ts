@@ -7,7 +7,7 @@ import { jsonVars } from '../../../member/tasks/json-vars.ts';
 
 /** Plain data, so that it can be sent to a worker. */
 export interface TryInput extends Omit<PreviewInput, 'wallNs' | 'vars'> {
-  /** The wall clock in milliseconds, for points without a time and for `now()`. */
+  /** The wall-clock time in milliseconds, for points without a timestamp and for `now()`. */
   readonly nowMs: number;
   /** Variables as JSON, in the format of the members' API: `{"warn": {"type": "float", "value": 20}}`. */
   readonly vars?: Readonly<Record<string, unknown>> | undefined;

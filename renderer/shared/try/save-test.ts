@@ -5,11 +5,11 @@ import { newTestFiles, type NewTest } from '../../../member/tasks/script-tests/n
 import { alertsIn, testLimits } from '../../../member/tasks/script-tests/run-test.ts';
 import { tryScript } from './try-script.ts';
 
-/** A longer message would end the connection to the host. */
+/** The maximum size of a test. Sending a larger message would close the connection to the host. */
 const longestTest = 3_500_000;
 
 export interface SavedTest {
-  /** `kapacitor-lab test` with this folder runs it. */
+  /** Pass this folder to `kapacitor-lab test` to run the test. */
   readonly folder: string;
   readonly alerts: number;
 }
@@ -29,7 +29,7 @@ export async function saveTest(
     writes: data.writes.map(({ db, rp, lines }) => ({ place: { db, rp }, points: lines })),
     ...(data.queries.length === 0 ? {} : { recorded: data.queries }),
     nowMs: 0,
-    // The page ends a worker after five seconds, so the run must stop earlier.
+    // The page terminates the worker after five seconds, so the run must stop before then.
     limits: { ...testLimits, timeMs: 4_000 },
   });
   const alerts = alertsIn(outcome);

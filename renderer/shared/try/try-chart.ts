@@ -1,4 +1,4 @@
-/** The chart of a trial run: the field that the alert checks, its limits, and the events that would fire. */
+/** The chart for a trial run: the field that the alert checks, its thresholds, and the events that would fire. */
 import type { PreviewAlert, PreviewCurve, PreviewShown } from '../../../member/pipeline/preview/outcome.ts';
 import { firedEvents } from '../../../member/pipeline/preview/fired-events.ts';
 import { clock } from '../../state/words.ts';
@@ -17,7 +17,7 @@ export interface TryChart {
 /** More series would be hard to read and slow to draw. Series with events come first. */
 const shownSeries = 40;
 
-/** Null if no alert checks a number. */
+/** Null if no alert checks a numeric value. */
 export function tryChart(shown: PreviewShown): TryChart | null {
   const events = firedEvents(shown);
   const drawn = shown.curves.filter(({ lines }) => lines.length > 0);
@@ -61,7 +61,7 @@ function seriesOf(
     }));
 }
 
-/** Names series by the tags in which they differ. */
+/** Names each series after the tags that distinguish it. */
 export function seriesNames(tags: readonly Readonly<Record<string, string>>[], field: string): readonly string[] {
   const keys = [...new Set(tags.flatMap((each) => Object.keys(each)))];
   const telling = keys.filter((key) => new Set(tags.map((each) => each[key])).size > 1);

@@ -18,7 +18,7 @@ export type TrySource =
 
 export interface TryData {
   readonly writes: readonly PreviewWrite[];
-  /** For a batch script: what its queries found, one text for each query. */
+  /** For a batch script: the query results, one string per query. */
   readonly recorded?: readonly string[];
   /** True if this is only the beginning of a longer recording. */
   readonly isCut?: boolean;
@@ -28,7 +28,7 @@ export interface TryData {
 export const mostPoints = 100_000;
 export const cutNotice = `Only the first ${figure(mostPoints)} points of this recording are used.`;
 
-/** How often the data from the last few minutes is read again. */
+/** How often the last few minutes of data are refetched. */
 const refreshMs = 10_000;
 
 const placedWrites = z.array(z.object({ db: z.string(), rp: z.string(), lines: z.string() }));
@@ -54,7 +54,7 @@ export async function readTryData(
   });
 }
 
-/** Joins writes to the same database and retention policy. A few long texts are read faster than many short ones. */
+/** Merges writes to the same database and retention policy. A few long strings parse faster than many short ones. */
 function placed(writes: z.infer<typeof placedWrites>): readonly PreviewWrite[] {
   const joined: { readonly place: Dbrp; readonly lines: string[] }[] = [];
   for (const { db, rp, lines } of writes) {
@@ -67,7 +67,7 @@ function placed(writes: z.infer<typeof placedWrites>): readonly PreviewWrite[] {
 }
 
 export interface TryDataState {
-  /** Null until it has been read. */
+  /** Null until the data has loaded. */
   readonly data: TryData | null;
   readonly error: HostError | null;
 }

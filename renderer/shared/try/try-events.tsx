@@ -19,7 +19,7 @@ export function TryEvents({ of: shown }: { readonly of: PreviewShown }): ReactEl
   if (events.length + sending.length === 0)
     return <p className="m-auto px-5 text-xs text-ink-2">Nobody would be notified, and nothing would be written.</p>;
   return (
-    // A scrolling area must be focusable, so that keys can scroll it.
+    // A scrollable area must be focusable, so that it can be scrolled with the keyboard.
     <div
       tabIndex={0}
       role="region"

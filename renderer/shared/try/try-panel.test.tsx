@@ -27,12 +27,12 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-/** Lets time pass in short steps, because React draws only after each step. */
+/** Advances time in short steps, because React renders only after each step. */
 async function pass(ms: number): Promise<void> {
   for (let left = ms; left > 0; left -= 50) await act(() => vi.advanceTimersByTimeAsync(50));
 }
 
-const outcome = () => screen.getByRole('status', { name: 'Outcome of the trial run' }).textContent;
+const outcome = () => screen.getByRole('status', { name: 'Trial run result' }).textContent;
 
 async function show(props: Partial<Parameters<typeof TryPanel>[0]> = {}, options: FakeHostOptions = {}): Promise<void> {
   const host = new FakeHost({ state: aHost(), now: wallNow(), ...options });
@@ -106,7 +106,7 @@ test("tries a member's recording", async () => {
   );
   fireEvent.click(screen.getByRole('radio', { name: 'Recording' }));
   await pass(100);
-  fireEvent.change(screen.getByRole('combobox', { name: 'Recording to try on' }), {
+  fireEvent.change(screen.getByRole('combobox', { name: 'Recording to use' }), {
     target: { value: 'kapacitor-2/hot' },
   });
   await pass(400);
@@ -115,5 +115,5 @@ test("tries a member's recording", async () => {
 
 test('a batch script needs a recording of its queries', async () => {
   await show({ script: `batch|query('SELECT mean(v) FROM "a"."b"."m"').period(1m).every(1m)|log()`, type: 'batch' });
-  expect(screen.getByText(/^This script asks an InfluxDB for its data\./)).toBeTruthy();
+  expect(screen.getByText(/^This script queries InfluxDB\./)).toBeTruthy();
 });

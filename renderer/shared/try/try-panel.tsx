@@ -1,6 +1,6 @@
 /**
- * *Try*: runs the script while the user is typing. The data comes from the lab's last few minutes, pasted lines or a
- * recording. Nothing is sent, and no member notices.
+ * *Try*: runs the script as the user types. The data comes from the lab's last few minutes, pasted lines or a
+ * recording. Nothing is sent, and no member is affected.
  */
 import { useMemo, type ReactElement } from 'react';
 import { create } from 'zustand';
@@ -31,9 +31,9 @@ export interface TryPanelProps {
   readonly type: TaskType | null;
   /** The task's ID, for templates such as `{{ .TaskName }}`. */
   readonly task: string;
-  /** Empty if the script names them itself. */
+  /** Empty if the script declares its own databases. */
   readonly dbrps: readonly Dbrp[];
-  /** In the format of the members' API. */
+  /** The script's variables, in the format used by the members' API. */
   readonly vars?: ListedTask['vars'];
   /** A node that is selected elsewhere, such as `mean4`. Its points are shown first. */
   readonly node?: string | null;
@@ -88,7 +88,7 @@ export function TryPanel(props: TryPanelProps): ReactElement {
       <div className="flex min-h-[38px] shrink-0 items-center gap-2.5 pr-3.5 pl-5">
         <span className="font-semibold">Try</span>
         <Segmented
-          label="Data to try on"
+          label="Test data"
           value={choice.kind}
           segments={[
             ...(isLab ? [{ value: 'recent', label: 'Last 5 min' } as const] : []),
@@ -105,7 +105,7 @@ export function TryPanel(props: TryPanelProps): ReactElement {
         )}
         <div className="flex min-w-0 flex-1 flex-col">
           {isBlank ? (
-            <Note>Write a script above, and see here what it does with this data.</Note>
+            <Note>Write a script above to see what it does with this data.</Note>
           ) : shown?.outcome.kind === 'shown' ? (
             <Result of={shown.outcome} view={choice.view} node={node} isOld={isRunning} />
           ) : (
@@ -138,7 +138,7 @@ function Outcome({ tried, isOld }: { readonly tried: Tried; readonly isOld: bool
   const sentence = useMemo(() => trySentence(tried.outcome), [tried]);
   return (
     <span className={classes('ml-auto flex min-w-0 items-center gap-1.5 text-xs text-ink-2', isOld && 'opacity-60')}>
-      <OutcomeLine label="Outcome of the trial run" of={sentence} />
+      <OutcomeLine label="Trial run result" of={sentence} />
       <span title="How long the run took" className="num shrink-0 @max-[560px]:hidden">
         {duration(Math.max(1, Math.round(tried.tookMs)))}
       </span>
@@ -173,7 +173,7 @@ function Result({
   );
 }
 
-/** Says why nothing would fire, if that can be found out. */
+/** Explains why nothing would fire, if the cause can be determined. */
 function Remark({
   of: { script, vars, dbrps },
   outcome,
@@ -220,11 +220,10 @@ function Missing({
 }): ReactElement {
   if (read.error !== null) return <Note>{`The data could not be read: ${read.error.message}`}</Note>;
   if (choice.kind === 'lines' && choice.text.trim() === '')
-    return <Note>Paste line protocol, and see at once what this script does with it.</Note>;
+    return <Note>Paste line protocol to see what this script does with it.</Note>;
   if (choice.kind === 'recording' && choice.recording === null)
-    return <Note>Choose a recording. New ones are made under Recordings.</Note>;
-  if (isUnfit)
-    return <Note>This script asks an InfluxDB for its data. Record its queries, then try it on the recording.</Note>;
+    return <Note>Choose a recording. You can create one under Recordings.</Note>;
+  if (isUnfit) return <Note>This script queries InfluxDB. Record its queries, then try it on the recording.</Note>;
   if (isEmpty) return <Note>No data has arrived in the last 5 minutes. Paste lines, or use a recording.</Note>;
   if (isRefused) return <Note>The script can't run yet.</Note>;
   return <Note>{read.data === null ? 'Reading the data' : 'Running the script'}</Note>;

@@ -50,7 +50,7 @@ export function TryPoints({
 
 interface Row {
   readonly point: PreviewPoint;
-  /** The batch's time. Null in a stream. */
+  /** The batch's timestamp. Null in a stream. */
   readonly batchAt: number | null;
 }
 
@@ -68,7 +68,7 @@ function NodePoints({ of: node }: { readonly of: PreviewNode }): ReactElement {
       <p className="m-auto px-5 text-ink-2">{`${node.name} has passed on nothing${node.lastError === null ? '.' : `: ${node.lastError}`}`}</p>
     );
   return (
-    // A scrolling area must be focusable, so that keys can scroll it.
+    // A scrollable area must be focusable, so that it can be scrolled with the keyboard.
     <div tabIndex={0} role="region" aria-label={`Points of ${node.name}`} className="min-w-0 flex-1 overflow-auto">
       <table className="num">
         <thead>
@@ -83,7 +83,7 @@ function NodePoints({ of: node }: { readonly of: PreviewNode }): ReactElement {
         </thead>
         <tbody>
           {rows.map(({ point, batchAt }, index) => (
-            // Two points may have the same time and group, so the key also needs the index.
+            // Two points may have the same timestamp and group, so the key also needs the index.
             <tr key={`${point.timeNs} ${point.group} ${index}`} className="border-t border-line-1">
               {batchAt !== null && <td className="px-2.5 py-1 text-ink-3">{clock(batchAt)}</td>}
               <td className="px-2.5 py-1 whitespace-nowrap">

@@ -8,7 +8,7 @@ const counting = `stream|from()|alert().crit(lambda: "v" > 1.0).topic('t')`;
 
 let workers: { readonly asked: readonly string[]; isEnded: boolean }[] = [];
 
-/** Never answers a script that contains `endless`. */
+/** Never responds if the script contains `endless`. */
 class WatchedWorker extends WorkerStandIn {
   readonly asked: string[] = [];
   isEnded = false;
@@ -35,7 +35,7 @@ beforeEach(() => {
   vi.useFakeTimers();
 });
 afterEach(async () => {
-  // The client keeps its worker. This test's worker must not answer the next test.
+  // The client reuses its worker, but this test's worker must not leak into the next test.
   const last = tryScript(input('endless'));
   await vi.advanceTimersByTimeAsync(5_000);
   await last;

@@ -1,10 +1,10 @@
 /**
- * Runs scripts in a worker, one after another. Nothing is sent, and no task is created. A worker that does not answer
- * is ended, and the next script gets a new one.
+ * Runs scripts in a worker, one at a time. Nothing is sent, and no task is created. An unresponsive worker is
+ * terminated, and the next script gets a new one.
  */
 import type { Tried, TryInput } from './run-try.ts';
 
-/** Runs have a shorter time limit of their own. They exceed this one only if a node never returns. */
+/** Runs have their own, shorter time limit. They hit this timeout only if a node never returns. */
 const longestMs = 5_000;
 
 interface Asked {
@@ -33,10 +33,7 @@ export function tryScript(input: TryInput): Promise<Tried> {
   return new Promise((done) => startTry(input, done));
 }
 
-/**
- * Returns a function that cancels the run. After that, `done` is never called, and a run that is still waiting never
- * starts.
- */
+/** Returns a function that cancels the run. Once cancelled, a queued run never starts and `done` is never called. */
 export function startTry(input: TryInput, done: (tried: Tried) => void): () => void {
   let isWanted = true;
   const asked: Asked = { input, done: (tried) => isWanted && done(tried) };
@@ -66,7 +63,7 @@ function runNext(): void {
     end({ outcome: { kind: 'refused', of: 'script', message, line: 0, char: 0 }, tookMs });
   };
   const timer = setTimeout(
-    () => giveUp(`stopped: the script did not end within ${longestMs / 1_000} s`, longestMs),
+    () => giveUp(`stopped: the script did not finish within ${longestMs / 1_000} s`, longestMs),
     longestMs,
   );
   used.onmessage = ({ data }: MessageEvent<Tried>) => end(data);

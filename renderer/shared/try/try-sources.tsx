@@ -1,4 +1,4 @@
-/** The fields for a trial run's data, if it is not from the lab's last few minutes. */
+/** Input fields for running a trial on something other than the lab's recent data. */
 import { useMemo, type ReactElement } from 'react';
 import { z } from 'zod';
 import { classes } from '../../ui/class-names.ts';
@@ -52,7 +52,7 @@ export function RecordingChoice({
   const keyOf = ({ member, id }: Recording): string => `${member}/${id}`;
   return (
     <select
-      aria-label="Recording to try on"
+      aria-label="Recording to use"
       value={chosen === null ? '' : keyOf(chosen)}
       onChange={(event) => onChoose(recordings.find((each) => keyOf(each) === event.target.value) ?? null)}
       className="h-6 max-w-[200px] rounded-sm bg-sunken px-1 text-ink-1 shadow-line-ctl outline-none [&>option]:bg-overlay"

@@ -1,11 +1,11 @@
-/** Says in one sentence what a trial run has shown. */
+/** Summarises a trial run's outcome in one sentence. */
 import { firedEvents } from '../../../member/pipeline/preview/fired-events.ts';
 import type { PreviewNode, PreviewOutcome, PreviewShown } from '../../../member/pipeline/preview/outcome.ts';
 import { figure } from '../../state/words.ts';
 
 export interface TrySentence {
   readonly tone: 'fine' | 'warning' | 'error';
-  /** The beginning, which is emphasised. May be empty. */
+  /** The emphasised start of the sentence. May be empty. */
   readonly strong: string;
   readonly rest: string;
 }
@@ -65,7 +65,7 @@ function upperFirst(text: string): string {
   return text.slice(0, 1).toUpperCase() + text.slice(1);
 }
 
-/** Empty if there is none. */
+/** Returns an empty string if there is no value. */
 export function valueText(value: unknown): string {
   if (value === undefined || value === null) return '';
   if (typeof value === 'string') return value;

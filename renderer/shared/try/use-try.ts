@@ -11,12 +11,12 @@ export type TryRequest = Omit<TryInput, 'nowMs'>;
 export interface TryState {
   /** The newest result. It is kept until the next one arrives. */
   readonly tried: Tried | null;
-  /** The result does not belong to the newest request yet. */
+  /** True until the result for the latest request arrives. */
   readonly isRunning: boolean;
 }
 
 /**
- * If `request` is null, nothing runs and the last result is kept. The script is tried again when a part of the request
+ * If `request` is null, nothing runs and the last result is kept. The script is rerun whenever part of the request
  * changes.
  */
 export function useTry(request: TryRequest | null): TryState {
@@ -38,8 +38,8 @@ export function useTry(request: TryRequest | null): TryState {
 }
 
 /**
- * Returns the same object while the request stays the same. Sample data is long, so it is compared by identity and all
- * else by content.
+ * Returns the same object until the request changes. Sample data is large, so it is compared by identity. Everything
+ * else is compared by value.
  */
 function useSame(request: TryRequest | null): TryRequest | null {
   const [kept, setKept] = useState(request);

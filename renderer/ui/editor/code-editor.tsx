@@ -1,6 +1,6 @@
 /**
- * An editor for code: scripts, configuration, YAML, line protocol. Load it with the screen that needs it, because
- * CodeMirror is large. Languages and helpers come as extensions.
+ * A code editor for scripts, configuration, YAML and line protocol. Load it with the screen that needs it, because
+ * CodeMirror is large. Languages and helpers are passed in as extensions.
  */
 import { autocompletion, closeBrackets, closeBracketsKeymap, completionKeymap } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
@@ -126,7 +126,8 @@ const baseExtensions: Extension = [
 function accessOf({ label, isReadOnly = false }: Pick<CodeEditorProps, 'label' | 'isReadOnly'>): Extension {
   return [
     EditorState.readOnly.of(isReadOnly),
-    // Without a tab index, axe does not see that keys can scroll the text.
+    // Without a tab index, the axe accessibility checker does not detect that the text can be scrolled with the
+    // keyboard.
     EditorView.contentAttributes.of({ 'aria-label': label, 'aria-readonly': String(isReadOnly), tabindex: '0' }),
   ];
 }

@@ -1,4 +1,4 @@
-/** The look of the editor. Its colours come from tokens.css, so that it follows the theme. */
+/** The editor's styling. Its colours come from tokens.css, so that it follows the theme. */
 import { HighlightStyle, syntaxHighlighting } from '@codemirror/language';
 import type { Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';

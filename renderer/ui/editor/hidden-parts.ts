@@ -1,6 +1,6 @@
 /**
- * Shows secrets in an editor as dots. The editor's text stays complete, so what is saved or copied has the real values.
- * A click on the dots shows a secret until the cursor leaves its line.
+ * Masks secrets in an editor with dots. The underlying text is unchanged, so saving or copying uses the real values.
+ * Clicking the dots reveals a secret until the cursor leaves its line.
  */
 import { Facet, StateEffect, StateField, type EditorState, type Extension, type Text } from '@codemirror/state';
 import { Decoration, type DecorationSet, EditorView, WidgetType } from '@codemirror/view';
@@ -8,7 +8,7 @@ import { dots, type FindSecrets, type Span } from '../hidden-text.tsx';
 
 interface Hidden {
   readonly secrets: readonly Span[];
-  /** A position in the secret that is shown, or null. */
+  /** A position inside the currently revealed secret, or null. */
   readonly shown: number | null;
   readonly marks: DecorationSet;
 }
@@ -20,7 +20,7 @@ export function hideSecrets(find: FindSecrets): Extension {
   return [finder.of(find), hidden];
 }
 
-/** Shows or hides the secret on the line where the cursor is. */
+/** Shows or hides the secret on the current line. */
 export function toggleSecret(view: EditorView): void {
   const { state } = view;
   const line = state.doc.lineAt(state.selection.main.head);
@@ -76,7 +76,7 @@ const hidden = StateField.define<Hidden>({
   },
   provide: (field) => [
     EditorView.decorations.from(field, ({ marks }) => marks),
-    // The cursor can't be placed inside the dots, so no key can delete part of a hidden secret.
+    // The cursor can't be placed inside the dots, so no keystroke can delete part of a hidden secret.
     EditorView.atomicRanges.of((view) => view.state.field(field).marks),
     EditorView.baseTheme({
       '.cm-hidden': {

@@ -1,4 +1,4 @@
-/** Lines that stand out because something else on the screen refers to them. */
+/** Lines that are highlighted because something else on the screen refers to them. */
 import { StateEffect, StateField, type Text } from '@codemirror/state';
 import { Decoration, type DecorationSet, EditorView } from '@codemirror/view';
 

@@ -1,4 +1,4 @@
-/** Underlines what is wrong in a text, and shows the message under its line. */
+/** Underlines errors in the text, and shows each message below its line. */
 import { linter, setDiagnosticsEffect, type Diagnostic } from '@codemirror/lint';
 import { StateField, type EditorState, type Extension } from '@codemirror/state';
 import { Decoration, type DecorationSet, EditorView, WidgetType } from '@codemirror/view';
@@ -21,7 +21,7 @@ export function problems(find: (text: string) => readonly Problem[]): Extension 
           const start = Math.min(from, doc.length);
           return { from: start, to: Math.min(Math.max(to, start), doc.length), severity: 'error', message };
         }),
-      // The message is already visible, so no tooltip repeats it.
+      // The message is already visible, so a tooltip would be redundant.
       { delay: delayMs, tooltipFilter: () => [] },
     ),
     messages,

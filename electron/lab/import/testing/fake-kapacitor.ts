@@ -9,16 +9,16 @@ type Json = Readonly<Record<string, unknown>>;
 
 export interface FakeKapacitor {
   readonly url: string;
-  /** Maps each definition's path below `/kapacitor/v1` to the definition. */
+  /** The definitions, keyed by path relative to `/kapacitor/v1`. */
   readonly definitions: Map<string, Json>;
   readonly asked: {
     readonly method: string;
     readonly path: string;
     readonly body: Json;
-    /** `u:p` from the parameters `u` and `p`. Without them, the `Authorization` header. */
+    /** `u:p` from the parameters `u` and `p`, falling back to the `Authorization` header. */
     readonly credentials: string;
   }[];
-  /** Called before each answer. If it returns a string, the request is refused with status 500. */
+  /** Called before each response. If it returns a string, the request is rejected with status 500. */
   onRequest: (method: string, path: string, body: Json) => string | null;
   close(): Promise<void>;
 }
@@ -98,7 +98,7 @@ function list({ definitions }: FakeKapacitor, path: string, url: URL): Json | nu
   return { [path.slice(1)]: page.map(({ id, error }) => ({ id, error })) };
 }
 
-/** Adds what the task takes from its template or its script. */
+/** Fills in the fields that the task derives from its template or script. */
 function wholeTask({ definitions }: FakeKapacitor, task: Json): Json {
   const { type, script } = definitions.get(`/templates/${String(task['template-id'])}`) ?? {};
   return { type, script, dbrps: [{ db: 'telegraf', rp: 'autogen' }], ...task };

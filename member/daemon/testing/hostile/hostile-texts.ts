@@ -68,7 +68,7 @@ const patterns = [
   '/[^\\x00-\\x{10FFFF}]|\\p{L}{900}/',
 ];
 
-/** A string that grows with every level. */
+/** A string that grows with each level of nesting. */
 export function growingText(draw: Draw): string {
   const levels = draw.pick([2, 8, 25]);
   const grow = draw.pick<(inner: string) => string>([

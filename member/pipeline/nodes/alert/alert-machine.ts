@@ -36,7 +36,7 @@ interface Occasion {
   readonly level: LevelRank;
   readonly timeNs: bigint;
   readonly fields: Readonly<Record<string, DataValue>>;
-  /** The same fields, in the form that templates see. */
+  /** The same values as `fields`, converted for use in templates. */
   readonly shown: Readonly<Record<string, TemplateValue>>;
   readonly series: () => DataSeries;
 }
@@ -260,8 +260,8 @@ export class AlertMachine extends Machine {
   }
 
   /**
-   * Prefers the inline topic's state to the named topic's. If their levels differ, the other topic gets the chosen
-   * state.
+   * Prefers the inline topic's event state to the named topic's. If the two levels differ, the chosen state is copied
+   * to the other topic.
    */
   private restoredEvent(id: string): EventState | undefined {
     const { alerts } = this.context.environment;

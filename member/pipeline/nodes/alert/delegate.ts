@@ -8,8 +8,8 @@ import type {
 
 /**
  * A definition whose properties and methods act on another object. In 1.5.4, an alert node's handlers embed the node.
- * So after a handler, a script can continue with the node's properties or add the next node. `after` is the object on
- * which the chain continues after a method that returns nothing.
+ * So after a handler, a script can continue with the node's properties or add the next node. The `after` argument gives
+ * the object that the chain continues on when a method returns nothing.
  */
 export function delegated<Self extends ScriptObject>(
   definition: ObjectDefinition,
@@ -27,7 +27,7 @@ export function delegated<Self extends ScriptObject>(
   });
   const property = (inner: PropertyDefinition): PropertyDefinition =>
     inner.kind === 'method' ? method(inner) : field(inner);
-  // The evaluator passes only objects whose definition embeds this one.
+  // The cast is safe because the evaluator passes only objects whose definition embeds this definition.
   const narrow = (self: ScriptObject): Self => self as Self;
   return {
     goType: definition.goType,

@@ -41,7 +41,7 @@ export class InlineHandler implements ScriptObject {
     }
   }
 
-  /** If the options are invalid, returns an error worded as in the original. */
+  /** Returns the original's error message if the options are invalid. */
   validate(): string | undefined {
     return this.#script.problem?.(this.options);
   }

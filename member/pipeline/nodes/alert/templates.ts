@@ -12,7 +12,7 @@ import type { AlertNode } from './alert.ts';
 /** What identifies an event: the data for the ID template. */
 export interface EventSubject {
   readonly name: string;
-  /** The group's text, as in `Group.id`. Empty without grouping, which templates show as `nil`. */
+  /** The group as a string, as in `Group.id`. Empty for ungrouped points, in which case templates show `nil`. */
   readonly group: string;
   readonly tags: Readonly<Record<string, string>>;
 }

@@ -33,9 +33,9 @@ export abstract class AutoscaleNode extends PipelineNode {
   }
 
   abstract readonly system: ScalingSystem;
-  /** Used in the error for a task that can't start. */
+  /** Describes the node's purpose in the error message when the task can't start. */
   protected abstract readonly purpose: string;
-  /** The script's name for `resourceName`, as it appears in the original's errors. */
+  /** The TICKscript property name for `resourceName`, as it appears in the original's error messages. */
   protected abstract readonly nameProperty: string;
 
   resource(name: string): ScaledResource {

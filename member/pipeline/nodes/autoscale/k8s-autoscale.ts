@@ -28,7 +28,7 @@ const k8sAutoscaleDefinition: ObjectDefinition<K8sAutoscaleNode> = nodeDefinitio
   },
 });
 
-/** The last kind is singular, although the error message lists it in the plural, as in 1.5.4. */
+/** `replicationcontroller` is singular here, although the error message lists it in the plural, as in 1.5.4. */
 const kinds: ReadonlySet<string> = new Set(['deployments', 'replicasets', 'replicationcontroller']);
 
 /** `k8sAutoscale`: sets the number of replicas of a Kubernetes resource. */

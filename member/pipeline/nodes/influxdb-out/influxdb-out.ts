@@ -117,7 +117,7 @@ class InfluxdbOutMachine extends Machine {
     const { creates, database, retentionPolicy } = this.node;
     if (!creates) return ok(undefined);
     const policy = retentionPolicy === '' ? '' : ` WITH NAME ${quotedName(retentionPolicy)}`;
-    // Must be sent before any points, which would otherwise be rejected.
+    // The database must be created before any points are sent, or InfluxDB would reject them.
     const statement = `CREATE DATABASE ${quotedName(database)}${policy}`;
     this.outbox.add({ kind: 'statement', statement, points: 0 });
     return ok(undefined);
@@ -237,8 +237,8 @@ class InfluxdbOutMachine extends Machine {
   }
 
   /**
-   * A request's first failure counts as an error. In 1.5.4 every failure does. Here, further failures count only when
-   * points are lost.
+   * A request's first failure counts as an error. Later failures count only when points are lost, whereas 1.5.4 counts
+   * every failure.
    */
   private failed({ kind, points }: Parcel, message: string, isLost: boolean): void {
     const { cluster, database } = this.node;

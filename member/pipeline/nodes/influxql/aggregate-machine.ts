@@ -18,7 +18,10 @@ import type { InfluxqlNode } from './influxql.ts';
 import { epochPoint, noPoint, ownTime, Reduced } from './reduced.ts';
 import { reportLeftOut } from './value-errors.ts';
 
-/** The points in a stream's group that share a timestamp. Complete when a point with a different timestamp arrives. */
+/**
+ * The stream points in one group that share a timestamp. The set is complete once a point with a different timestamp
+ * arrives.
+ */
 interface Collecting {
   seconds: number;
   nanos: number;
@@ -207,7 +210,8 @@ export class AggregateMachine extends GroupMachine {
   }
 
   /**
-   * The group determined by a point's own tags, as in 1.5.4. An earlier node may have changed them within the batch.
+   * Determines the group from the point's own tags, as in 1.5.4. An upstream node may have changed those tags within
+   * the batch.
    */
   private groupOf(tags: TagSet, { name, group }: BatchHeader): Group {
     const { dimensions } = group;
@@ -215,7 +219,10 @@ export class AggregateMachine extends GroupMachine {
     return isOwn ? group : this.context.groups.of(name, tags, dimensions);
   }
 
-  /** Undefined if the new row does not fit into the current block. That block must then be passed on first. */
+  /**
+   * Returns the builder for the current block, or undefined if the new row does not fit. In that case the block must be
+   * emitted first.
+   */
   private builderFor(name: string, tagTable: Rows['tagTable']): RowsBuilder | undefined {
     const { builder } = this;
     if (builder !== undefined) return builder.name === name && builder.tagTable === tagTable ? builder : undefined;

@@ -1,6 +1,6 @@
 /**
- * Tests the functions with integers that a float can't represent exactly. The results must be exact and wrap around at
- * 64 bits.
+ * Tests the aggregate functions with integers that a float can't represent exactly. The results must be exact and wrap
+ * around at 64 bits.
  */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -68,7 +68,7 @@ function median(all: readonly bigint[]): number {
   const high = order[order.length >> 1] ?? 0n;
   if (order.length % 2 === 1) return Number(high);
   const low = order[(order.length >> 1) - 1] ?? 0n;
-  // The difference is an integer too, and may also wrap around.
+  // The difference `high - low` is also an integer, so it can wrap around too.
   return Number(low) + Number(wrapped(high - low)) / 2;
 }
 

@@ -10,9 +10,9 @@ import { epochPoint, noPoint } from './reduced.ts';
 import type { Reduced } from './reduced.ts';
 
 export interface Aggregate {
-  /** The result type for values of this type. Undefined if the function does not accept them. */
+  /** The result type for values of this type. Undefined if the function does not accept the type. */
   resultType(type: ValueType): ValueType | undefined;
-  /** The result is one of the batch's points, including all its fields and tags. */
+  /** Whether the result is one of the batch's points, including all its fields and tags. */
   readonly isSelector: boolean;
   /** Whether the function has a result for an empty batch. */
   readonly isEmptyOk: boolean;
@@ -183,8 +183,8 @@ export function percentile(percent: number): Aggregate {
 }
 
 /**
- * The first or last `limit` points by value, at most one for each combination of the given fields or tags. Sorted by
- * time.
+ * Selects the points with the highest or lowest values: up to `limit` in total, and at most one for each combination of
+ * the given fields or tags. The result is sorted by time.
  */
 export function extremes(limit: number, fieldsAndTags: readonly string[], direction: 'top' | 'bottom'): Aggregate {
   const sign = direction === 'top' ? -1 : 1;
@@ -217,7 +217,7 @@ function fieldOrTag(values: FieldValues, point: number, name: string): string {
   return rows?.tagTable.at(rows.tagIds[row] ?? 0).get(name) ?? '';
 }
 
-/** Wraps around at 64 bits. */
+/** Sums the values. Integer sums wrap around at 64 bits. */
 function total(values: FieldValues): Cell {
   if (values.cells === undefined) {
     let sum = 0;

@@ -8,7 +8,7 @@ import type { Reduced } from './reduced.ts';
 export interface HoltWintersOptions {
   /** Number of values to forecast. */
   readonly forecasts: number;
-  /** Points per season. Values below 2 mean no seasons. */
+  /** Points per season. Values below 2 mean no seasonality. */
   readonly season: number;
   readonly intervalNs: bigint;
   /** Whether the result includes the fitted values for the historical data. */
@@ -90,7 +90,7 @@ class Model {
   private readonly powers: Powers;
   private readonly forecasted: Float64Array;
 
-  /** Reserves space for the series and this many forecasts. */
+  /** Reserves space for the series plus the given number of forecasts. */
   constructor(series: readonly number[], season: number, forecasts: number) {
     this.series = series;
     this.season = season;
@@ -193,7 +193,7 @@ class Powers {
   private base = 0;
   private readonly fractions: Float64Array;
   private readonly shifts: Float64Array;
-  /** The square for the highest bit of the last requested exponent. */
+  /** The repeated square of the base that corresponds to the highest bit of the last requested exponent. */
   private factor = 0;
   private shift = 0;
   private bit = 1;

@@ -10,7 +10,7 @@ interface Row {
   readonly value: number;
 }
 
-/** The points of a batch. `v` is always a multiple of a quarter, or an integer. */
+/** The points of a batch. `v` is always a multiple of 0.25, or an integer. */
 type Batch = readonly SeriesPoint[];
 /** The expected result for a batch. If `time` is undefined, the batch's timestamp applies. */
 type Way = (batch: Batch) => readonly { readonly time?: number; readonly value: number }[];
@@ -81,7 +81,7 @@ const aggregates: Readonly<Record<string, Way>> = {
 /** If several points have the same value, any of them may be selected. */
 const percents = [0, 1, 10, 25, 50, 75.5, 90, 99, 100];
 
-/** Nodes that create rows from the previous points in a batch or in a stream's group. */
+/** Nodes that compute each row from the preceding points in the same batch or stream group. */
 const transformations: Readonly<Record<string, (points: Batch) => readonly Row[]>> = {
   "elapsed('v', 1s)": (points) =>
     points.slice(1).map(({ time }, index) => ({ time, value: Math.trunc((time - (points[index]?.time ?? 0)) / 1000) })),

@@ -68,7 +68,7 @@ export class InfluxqlNode extends PipelineNode {
   }
 }
 
-/** A function that takes one field and returns a point. */
+/** Defines the method for an InfluxQL function that takes one field and returns a point. */
 function simple(name: string, aggregate: Aggregate): MethodDefinition<PipelineNode> {
   return method(['string'], (parent: PipelineNode, [fieldName]) => link(parent, name, fieldName, 'stream', aggregate));
 }

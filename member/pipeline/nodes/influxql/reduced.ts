@@ -1,10 +1,12 @@
 import type { Cell } from '../../../tick/lambda/column.ts';
 
-/** For results that aren't tied to a point. They get the batch's timestamp. */
+/** Marks results that aren't tied to a point. They get the batch's timestamp. */
 export const noPoint = -1;
-/** For results such as `sum` that get the 1970 epoch as their timestamp with `usePointTimes`, as in 1.5.4. */
+/**
+ * Marks results, such as those of `sum`, whose timestamp is the 1970 epoch when `usePointTimes` is set, as in 1.5.4.
+ */
 export const epochPoint = -2;
-/** For results that have their own timestamp, in `timesNs`. */
+/** Marks results that have their own timestamp, stored in `timesNs`. */
 export const ownTime = -3;
 
 /** The results of an aggregate function for a batch. Each has a value and an associated point. */
@@ -13,7 +15,7 @@ export class Reduced {
   readonly values: Cell[] = [];
   /** The point's index in the `FieldValues`, or one of the constants above. */
   readonly points: number[] = [];
-  /** Nanoseconds since 1970, for `ownTime`. */
+  /** Timestamps for results marked `ownTime`, in nanoseconds since 1970. */
   readonly timesNs: bigint[] = [];
 
   /** Why no result could be calculated. Undefined on success. */

@@ -19,10 +19,10 @@ export interface JoinSet {
   size: number;
 }
 
-/** One group's sets, sorted by timestamp. Sets with equal timestamps stay in creation order. */
+/** One group's join sets, sorted by timestamp. Sets with equal timestamps stay in creation order. */
 export class JoinGroup {
   private readonly parents: number;
-  /** The initial content of a set. */
+  /** The initial values for a new join set: undefined for every parent. */
   private readonly noValues: readonly undefined[];
   private readonly sets: JoinSet[] = [];
   /** The timestamp of each parent's latest value. */

@@ -22,7 +22,7 @@ export class JoinMachine extends Machine {
   private readonly on: JoinOn | undefined;
   /** The dimensions in `on()`, in two variants: one for parents grouped by measurement and one for the rest. */
   private readonly common: Readonly<Record<'plain' | 'byName', Dimensions>>;
-  /** For each group not grouped by measurement: the group that uses only the common dimensions. */
+  /** Maps each group that is not grouped by measurement to the corresponding group with only the common dimensions. */
   private readonly commonGroups = new GroupStates<Group>();
   private readonly output: RowOutput;
   private readonly turn = new RehousingTurn();
@@ -31,7 +31,7 @@ export class JoinMachine extends Machine {
   private readonly grid: TimeGrid;
   /** The last rounded timestamp. It is reused, because consecutive points usually have the same timestamp. */
   private lastTime: Time = { seconds: 0, nanos: 0 };
-  /** The group whose sets are being passed on. */
+  /** The group whose join sets are being emitted. */
   private emitting: Group;
   private readonly emit = (set: JoinSet): void => this.emitJoined(set);
 
@@ -80,7 +80,7 @@ export class JoinMachine extends Machine {
     this.emitBarrier(barrier);
   }
 
-  /** 1.5.4 does not forward group deletions here either. */
+  /** Group deletions are not forwarded, as in 1.5.4. */
   override onDeleteGroup(): void {}
 
   override flush(): void {
@@ -202,7 +202,7 @@ export class JoinMachine extends Machine {
       fields.points[source] = point;
       if (point === undefined) continue;
       taken++;
-      // As in 1.5.4, all missing points in the batch get the fields of the first point found.
+      // As in 1.5.4, the first point found determines which fields are filled in for all missing points in the batch.
       fields.like ??= point;
     }
     return taken;

@@ -10,7 +10,7 @@ export interface Arrival {
   readonly group: number;
 }
 
-/** Adds a value to a group's sets. */
+/** Adds a value to a group's join sets. */
 export type Deliver = (group: number, source: number, value: Joinable) => void;
 
 interface Waiting {
@@ -24,7 +24,7 @@ interface Waiting {
   readonly marks: Map<number, Time>;
 }
 
-/** `on()`: joins parents by their common tags, if some are grouped by more tags than others. */
+/** `on()`: joins parents by their common tags when some are grouped by more tags than others. */
 export class JoinOn {
   private readonly parents: number;
   private readonly deliver: Deliver;
@@ -71,7 +71,10 @@ export class JoinOn {
     return low;
   }
 
-  /** Passes on the specific values that are earlier than `low`. No general value can match them any more. */
+  /**
+   * Emits the values in the `specific` list that are earlier than `low`. No value in the `general` list can match them
+   * any more.
+   */
   private releaseBefore(waiting: Waiting, low: Time | undefined): void {
     let count = 0;
     for (const arrival of waiting.specific) {
@@ -112,7 +115,7 @@ export class JoinOn {
     if (count > 0) waiting.specific.splice(0, count);
   }
 
-  /** Adds both values to the specific value's group. */
+  /** Adds both values to the group of the one that has more dimensions. */
   private deliverPair(specific: Arrival, general: Arrival): void {
     this.deliver(specific.group, specific.source, specific.value);
     this.deliver(specific.group, general.source, general.value);

@@ -77,7 +77,7 @@ const series = randomSeries(25, gap);
 const tolerance = fc.constantFrom(0, 0, 1000, 2000, 3000, 60_000);
 const fill = fc.constantFrom<Fill>('none', 'null', 0, 7);
 
-/** Points for several sides. Each side is sorted by time, but the sides are interleaved at random. */
+/** Points for several sides of a join. Each side is sorted by time, but the sides are interleaved at random. */
 function sentTo(sides: number): fc.Arbitrary<readonly Sent[]> {
   const turns = fc.array(fc.nat(sides - 1), { minLength: 75, maxLength: 75 });
   return fc.tuple(fc.array(series, { minLength: sides, maxLength: sides }), turns).map(([lists, order]) => {

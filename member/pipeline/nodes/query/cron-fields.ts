@@ -16,7 +16,7 @@ export interface FieldKind {
   readonly max: number;
   /** The accepted strings for values, in lower case. None has leading zeros. */
   readonly words: ReadonlyMap<string, number>;
-  /** The pattern for special entries. Its capture group must match one of `words`. */
+  /** The pattern for special entries. Its capture group must match an entry in the `words` map. */
   readonly special: RegExp | undefined;
 }
 
@@ -77,7 +77,7 @@ function addSpan(values: Set<number>, { first, last, step }: Span, of: FieldKind
   for (let value = first; value <= last; value += step) values.add(value > of.max ? of.min : value);
 }
 
-/** `*`, `5` or `5-20`, each with an optional `/2`. */
+/** Parses `*`, `5` or `5-20`, each with an optional step such as `/2`. */
 function spanOf(word: string, of: FieldKind): Span | undefined {
   const [range = '', stepText, ...rest] = word.split('/');
   const step = stepText === undefined ? 1 : stepOf(stepText);
@@ -93,15 +93,15 @@ function spanOf(word: string, of: FieldKind): Span | undefined {
 }
 
 /**
- * At least 1. The original looks the step up in a list of numbers. It hangs if the step is 0 or missing from the list
- * (`60`, `05`).
+ * Parses the step, which must be at least 1. The original looks the step up in a list of numbers. It hangs if the step
+ * is 0 or missing from the list (`60`, `05`).
  */
 function stepOf(text: string): number | undefined {
   const step = /^\d{1,9}$/.test(text) ? Number(text) : 0;
   return step > 0 ? step : undefined;
 }
 
-/** As in the original, `1-7` and `fri-sun` match no day, and `0-7` matches only the first one. */
+/** As in the original, `1-7` and `fri-sun` match no day, and `0-7` matches only the first day. */
 function endsWithSunday(of: FieldKind, from: string, to: string): boolean {
   if (of !== fieldKinds.dayOfWeek || of.words.get(to) !== 0) return false;
   return to === '7' ? from !== '7' : of.words.get(from) !== 0;

@@ -19,7 +19,9 @@ import { refusedSource } from './planned-queries.ts';
 import type { QuerySettings } from './query-settings.ts';
 import type { QueryNode } from './query.ts';
 
-/** The system clock may be changed while the node waits for the next run, so it is checked at least this often. */
+/**
+ * The system clock may be changed while the node waits for the next run, so the clock is checked at least this often.
+ */
 const longestWaitMs = 60_000;
 
 interface OpenQuery {

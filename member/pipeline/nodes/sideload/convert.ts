@@ -12,8 +12,8 @@ const trueWords: ReadonlySet<string> = new Set(['1', 't', 'T', 'TRUE', 'true', '
 const falseWords: ReadonlySet<string> = new Set(['0', 'f', 'F', 'FALSE', 'false', 'False']);
 
 /**
- * Converts a loaded value to the type of its default. Errors are worded as in the original. An integer read from text
- * becomes a normal integer. In 1.5.4 it had a type that no lambda could read.
+ * Converts a loaded value to the type of its default. Error messages match those in the original. An integer read from
+ * text becomes a normal integer. In 1.5.4 such an integer had a type that no lambda could read.
  */
 export function converted(value: Exclude<SideloadValue, null>, type: ValueType): Result<Cell, string> {
   if (typeof value === 'string') return fromText(value, type);

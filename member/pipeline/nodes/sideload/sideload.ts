@@ -100,10 +100,13 @@ type Problem = readonly [message: string, error: string, ...fields: readonly (re
 
 /** The values for all points with the same tags. */
 interface Loaded {
-  /** In the order of the node's fields. Undefined if the order of files could not be determined. */
+  /**
+   * The loaded values, in the same order as the node's fields. Undefined if the file search order could not be
+   * determined.
+   */
   readonly values: readonly Cell[] | undefined;
   readonly tags: TagSet;
-  /** Reported for each point, not only for the first. */
+  /** These problems are reported for every point, not just the first. */
   readonly problems: readonly Problem[];
 }
 

@@ -12,7 +12,7 @@ import {
 import { FrameReader } from './frame-reader.ts';
 import { UdfConversation } from './conversation.ts';
 
-/** A conversation with a function. The test plays the function's part and controls the clock. */
+/** A conversation with a UDF. The test acts as the UDF and controls the clock. */
 class Talk {
   nowMs = 0;
   readonly said: AgentRequest[] = [];

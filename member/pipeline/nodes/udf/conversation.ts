@@ -1,9 +1,8 @@
 /**
- * The protocol between a member and one user-defined function: what is requested, which responses are allowed, and how
- * long the function may stay silent. This state machine takes received bytes and the current time, and outputs the
- * bytes to write and the received data. It sends a keepalive request twice per timeout period. If no message of any
- * kind arrives for a full period, the function is considered dead. After the first failure, nothing more is written or
- * processed.
+ * The protocol between a member and one UDF: what is requested, which responses are allowed, and how long the UDF may
+ * stay silent. This state machine takes received bytes and the current time, and outputs the bytes to write and the
+ * received data. It sends a keepalive request twice per timeout period. If no message of any kind arrives for a full
+ * period, the UDF is considered dead. After the first failure, nothing more is written or processed.
  */
 import { BinaryWriter } from '@bufbuild/protobuf/wire';
 import { earliest, never } from '../../../base/deadline.ts';
@@ -25,14 +24,14 @@ export interface UdfInstant {
 /** Where the conversation sends its results. */
 export interface UdfConversationOutput {
   write(bytes: Uint8Array): void;
-  /** The function is initialized, and restored if there was a snapshot. Points may now be sent. */
+  /** The UDF is initialized, and restored if there was a snapshot. Points may now be sent. */
   ready(): void;
   info(info: UdfInfo): void;
-  /** The function's state, in response to `askSnapshot`. */
+  /** The UDF's state, in response to `askSnapshot`. */
   snapshot(bytes: Uint8Array): void;
   /** If the data is invalid, returns the reason. The conversation then ends. */
   data(data: UdfData): string | undefined;
-  /** Something unexpected has happened, but the conversation continues. */
+  /** Reports an unexpected condition that does not end the conversation. */
   odd(message: string, error: string): void;
   failed(reason: string): void;
 }
@@ -48,8 +47,8 @@ const goTypes: Readonly<Record<Expected, string>> = {
 };
 
 /**
- * After its input has ended, the function may stay silent for this many timeout periods, because it may still have a
- * lot of work to do.
+ * After its input has ended, the UDF may stay silent for this many timeout periods, because it may still have a lot of
+ * work to do.
  */
 const endingFactor = 10;
 const shortestEndingMs: Millis = 60_000;
@@ -81,7 +80,7 @@ export class UdfConversation {
 
   // ---- messages to the function ----
 
-  /** Only asks the function to describe itself. */
+  /** Requests only the UDF's description. */
   askInfo(at: UdfInstant): void {
     this.begin(at);
     this.phase = 'asked';
@@ -100,8 +99,7 @@ export class UdfConversation {
   }
 
   /**
-   * Returns false if the request can't be sent because the function is not ready or has not responded to the previous
-   * one.
+   * Returns false if the request can't be sent because the UDF is not ready or has not responded to the previous one.
    */
   askSnapshot(): boolean {
     if (this.phase !== 'ready' || this.expected.has('snapshot')) return false;
@@ -110,7 +108,7 @@ export class UdfConversation {
     return true;
   }
 
-  /** Stops sending, but still processes the function's messages. */
+  /** Stops sending, but still processes the UDF's messages. */
   end({ nowMs }: UdfInstant): void {
     if (this.phase === 'over') return;
     this.phase = 'ending';
@@ -138,7 +136,7 @@ export class UdfConversation {
     if (!read.ok) this.fail(`read error: ${read.error}`);
   }
 
-  /** The function has closed its side of the connection. */
+  /** The UDF has closed its side of the connection. */
   ended(error: string | null): void {
     if (this.phase === 'over') return;
     const whole = this.frames.end();
@@ -155,7 +153,7 @@ export class UdfConversation {
   wake({ nowMs, wallNs }: UdfInstant): void {
     const halfMs = this.timeoutMs / 2;
     if (nowMs >= this.silenceAt) {
-      // If the member itself was suspended, it sent no keepalive request, so the silence is not the function's fault.
+      // If the member itself was suspended, it sent no keepalive request, so the silence is not the UDF's fault.
       const hasAsked = nowMs < this.keepaliveAt + halfMs;
       if (this.phase === 'ending') this.fail('UDF did not end after its input had');
       else if (hasAsked) this.fail(`keepalive timedout, last keepalive received was: ${goTime(this.lastHeardNs)}`);
@@ -176,7 +174,7 @@ export class UdfConversation {
     this.lastHeardNs = wallNs;
   }
 
-  /** Sends a request with at most one value. */
+  /** Sends a request whose payload is either empty or a single value. */
   private send(kind: keyof typeof messageField, value?: bigint | Uint8Array): void {
     writeRequest(this.writer, kind, () => {
       if (typeof value === 'bigint') writeField(this.writer, 1, value);
@@ -229,7 +227,7 @@ export class UdfConversation {
     }
   }
 
-  /** Called when the function has been initialized or restored. */
+  /** Called when the UDF has been initialized or restored. */
   private proceed(after: 'init' | 'restore', error: string | null): void {
     if (error !== null) {
       this.fail(after === 'init' ? `failed to initialize processes ${error}` : `error restoring snapshot: ${error}`);

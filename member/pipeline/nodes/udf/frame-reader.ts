@@ -1,7 +1,7 @@
 import { err, ok } from '../../../base/result.ts';
 import type { Result } from '../../../base/result.ts';
 
-/** Longer messages are treated as invalid. If a function prints plain text, its first bytes get misread as a length. */
+/** Longer messages are treated as invalid. If a UDF prints plain text, its first bytes get misread as a length. */
 export const longestFrameBytes = 256 * 1024 * 1024;
 const longestVarint = 10;
 
@@ -17,8 +17,8 @@ export class FrameReader {
   private filled = 0;
 
   /**
-   * Calls `take` for each complete message. The bytes are valid until `take` returns. Its return value determines
-   * whether reading stops.
+   * Calls `take` for each complete message. The bytes are valid until `take` returns. If it returns false, reading
+   * stops.
    */
   feed(chunk: Uint8Array<ArrayBuffer>, take: (frame: Uint8Array<ArrayBuffer>) => boolean): Result<void, string> {
     let at = 0;

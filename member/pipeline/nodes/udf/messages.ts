@@ -29,7 +29,9 @@ export interface InitRequest {
   readonly nodeId: string;
 }
 
-/** Field numbers of the outermost messages, which contain all others. Most requests and responses share a number. */
+/**
+ * Field numbers in the top-level messages, which wrap all others. Most requests use the same number as their response.
+ */
 export const messageField = {
   info: 1,
   init: 2,

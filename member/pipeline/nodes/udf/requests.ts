@@ -29,7 +29,7 @@ export function writeInit(writer: BinaryWriter, { options, taskId, nodeId }: Ini
       for (const { type, value } of values) {
         const number = optionTypes.indexOf(type);
         writer.uint32(sized(2)).fork().uint32(varint(1)).uint32(number);
-        // Each type has its own field.
+        // Each value type has its own protobuf field.
         writeField(writer, number + 2, value);
         writer.join();
       }
@@ -79,7 +79,7 @@ function writeEntry(writer: BinaryWriter, field: number, key: string, value: big
 /** Maps each value type to its field number in a point message. The protocol supports no other types. */
 const valueFields: Readonly<Partial<Record<ValueType, number>>> = { float: 8, int: 9, string: 10, bool: 12 };
 
-/** A null that a join created in place of a value has the type `missing`. It is left out. */
+/** Nulls that a join filled in have the type `missing`. They are left out of the message. */
 function isSupported(type: ValueType): boolean {
   return type === 'missing' || valueFields[type] !== undefined;
 }

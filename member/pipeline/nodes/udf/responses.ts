@@ -35,7 +35,7 @@ export type UdfResponse =
   | UdfData
   | { readonly kind: 'keepalive' }
   | { readonly kind: 'info'; readonly info: Result<UdfInfo, string> }
-  /** `error` is null if the function succeeded. */
+  /** `error` is null if the UDF succeeded. */
   | { readonly kind: 'init' | 'restore'; readonly error: string | null }
   | { readonly kind: 'snapshot'; readonly snapshot: Uint8Array }
   | { readonly kind: 'error'; readonly error: string };

@@ -36,7 +36,9 @@ class Pipe implements UdfConnection {
 
 const groups = new GroupTable();
 
-/** Rows with a numbered field. Each row is so long that only a few hundred fit into a chunk. */
+/**
+ * Creates rows with a sequence number in one field. The rows are long enough that only a few hundred fit into a chunk.
+ */
 function block(first: number, length: number): Rows {
   const builder = new RowsBuilder({ name: 'm', database: '', retentionPolicy: '', tagTable: groups.tags });
   const tags = groups.tags.intern(['long'], ['x'.repeat(200)]);

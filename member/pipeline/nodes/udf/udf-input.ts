@@ -1,4 +1,4 @@
-/** The queue of rows and batches for a function. They are encoded in chunks while the connection has room. */
+/** The queue of rows and batches for a UDF. They are encoded in chunks while the connection has room. */
 import { BinaryWriter } from '@bufbuild/protobuf/wire';
 import type { Batch } from '../../engine/batch.ts';
 import type { GroupTable } from '../../engine/groups.ts';
@@ -9,8 +9,8 @@ import { PointWriter, writeBegin, writeEnd } from './requests.ts';
 import type { UdfConnection } from './udf-port.ts';
 
 /**
- * If fewer than one in this many rows of a block are waiting, the waiting rows are copied, so that the block is not
- * kept in memory.
+ * If the queued rows make up less than 1/`sparseFactor` of their block, they are copied, so that the block is not kept
+ * in memory.
  */
 const sparseFactor = 4;
 /** Messages per chunk. */
@@ -55,7 +55,7 @@ export class UdfInput {
 
   addBatch(batch: Batch, connection: UdfConnection | undefined): void {
     this.waiting += batch.count + 1;
-    // The parts are requested now, because a window's batch is valid only until the window changes.
+    // Get the batch's parts now, because a window's batch is valid only until the window changes.
     this.queue.push(this.batchMessages(batch, batch.parts()));
     if (connection !== undefined) this.write(connection);
   }

@@ -1,6 +1,6 @@
 /**
- * A running UDF node. Points are queued until the function is initialized, and again whenever it stops accepting data.
- * The backlog throttles writers. If the function falls too far behind, the task fails. A failure stops only this task.
+ * A running UDF node. Points are queued until the UDF is initialized, and again whenever it stops accepting data. The
+ * backlog throttles writers. If the UDF falls too far behind, the task fails. A failure stops only this task.
  */
 import { decodeBase64, encodeBase64 } from '../../../base/base64.ts';
 import type { Millis } from '../../../base/deadline.ts';
@@ -40,7 +40,7 @@ export class UdfMachine extends Machine {
   private conversation: UdfConversation | undefined;
   private isFinished = false;
   private restored: Uint8Array | undefined;
-  /** The last state that the function reported, or the saved state it started with. */
+  /** The last state that the UDF reported, or the saved state it started with. */
   private state: JsonValue | null = null;
   private readonly snapshotWaiters: (() => void)[] = [];
 

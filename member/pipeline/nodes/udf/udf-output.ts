@@ -1,4 +1,4 @@
-/** The points and batches from a function, collected into as few blocks as their order and types allow. */
+/** The points and batches from a UDF, collected into as few blocks as their order and types allow. */
 import { nanosOf, secondsOf } from '../../../influx/block.ts';
 import { areEqual } from '../../../influx/tag-table.ts';
 import { PartBatch } from '../../engine/batch.ts';

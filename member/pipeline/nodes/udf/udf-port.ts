@@ -1,30 +1,30 @@
-/** Gives nodes access to the configured functions. Each node has its own connection: a process or a socket. */
+/** Gives nodes access to the configured UDFs. Each node has its own connection: a process or a socket. */
 import type { Millis } from '../../../base/deadline.ts';
 import type { Result } from '../../../base/result.ts';
 
 export interface UdfPort {
   /**
-   * Connects to a function. Don't write until `opened` is called. Callbacks always run later, never during `open`.
-   * Returns an error if there is no such function. An unreachable function is reported through `ended`.
+   * Connects to a UDF. Don't write until `opened` is called. Callbacks always run later, never during `open`. Returns
+   * an error if there is no such UDF. An unreachable UDF is reported through `ended`.
    */
   open(name: string, receiver: UdfReceiver): Result<UdfConnection, string>;
 }
 
 export interface UdfReceiver {
-  /** The connection is open. From now on, the function must not be silent for longer than its timeout. */
+  /** The connection is open. From now on, the UDF must not be silent for longer than its timeout. */
   opened(): void;
-  /** Output from the function. The receiver may keep and change the array. */
+  /** Output from the UDF. The receiver may keep and change the array. */
   received(bytes: Uint8Array<ArrayBuffer>): void;
-  /** There is room again after `hasRoom` returned false. */
+  /** Called when the connection can accept data again after `hasRoom` returned false. */
   drained(): void;
-  /** No more data will arrive. Null means that the function exited normally or closed its end of the connection. */
+  /** No more data will arrive. Null means that the UDF exited normally or closed its end of the connection. */
   ended(error: string | null): void;
-  /** A log line from the function. */
+  /** A log line from the UDF. */
   logged(text: string): void;
 }
 
 export interface UdfConnection {
-  /** How long the function may be silent before it is considered dead. */
+  /** How long the UDF may be silent before it is considered dead. */
   readonly timeoutMs: Millis;
   /** Returns false if too much written data is still buffered. Resume writing when `drained` is called. */
   hasRoom(): boolean;
@@ -33,8 +33,8 @@ export interface UdfConnection {
   /** Nothing more will be written. Earlier data is still delivered. */
   end(): void;
   /**
-   * Closes the connection, with no further callbacks. The function's input is closed, and the function is killed if it
-   * does not exit.
+   * Closes the connection, with no further callbacks. The UDF's input is closed, and the UDF is killed if it does not
+   * exit.
    */
   close(): void;
 }

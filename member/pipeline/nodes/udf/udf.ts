@@ -17,7 +17,7 @@ import type { Graph } from '../../graph/node.ts';
 import type { UdfInfo, UdfOption, UdfOptionType, UdfOptionValue } from './messages.ts';
 import { UdfMachine } from './udf-machine.ts';
 
-/** The methods that scripts use to call the configured functions. */
+/** The methods that scripts use to call the configured UDFs. */
 export function udfMethods(functions: ReadonlyMap<string, UdfInfo>): ReadonlyMap<string, DynamicMethod> {
   return new Map(
     [...functions].map(([name, info]) => {
@@ -33,8 +33,8 @@ export function udfMethods(functions: ReadonlyMap<string, UdfInfo>): ReadonlyMap
 }
 
 /**
- * A node for a user-defined function, with the options given by the script. Options may be repeated, and the function
- * gets all of them in order.
+ * A node for a UDF, with the options given by the script. Options may be repeated, and the UDF gets all of them in
+ * order.
  */
 class UdfNode extends PipelineNode {
   readonly definition: ObjectDefinition<UdfNode>;
@@ -60,8 +60,7 @@ function definitionOf(info: UdfInfo): ObjectDefinition<UdfNode> {
   const set = variadicMethod([], 'any', (node: UdfNode, _args, values, call) => {
     const { name } = call;
     const types = info.options.get(name);
-    // Scripts may write an option's first letter in upper or lower case. The function always receives the name as
-    // declared.
+    // Scripts may write an option's first letter in upper or lower case. The UDF always receives the name as declared.
     if (types === undefined) return call.fail(`no method or property "${name}" on *pipeline.UDFNode`);
     return setOption(node, { name, types, values, call });
   });
@@ -84,8 +83,8 @@ function setOption(node: UdfNode, { name, types, values, call }: GivenOption): C
     const value = optionValue(given);
     const expected = types[index];
     if (value === undefined || value.type !== expected) {
-      // Invalid values give the same error as in 1.5.4. But 1.5.4 accepts values of unsupported types, such as lists,
-      // for a BOOL.
+      // Invalid values give the same error as in 1.5.4, except that 1.5.4 accepts unsupported types, such as lists,
+      // where a BOOL is expected.
       const got = value?.type ?? (expected === 'BOOL' ? goTypeOf(given) : 'BOOL');
       return call.fail(`unexpected arg to ${name}, got ${got} expected ${expected}`);
     }

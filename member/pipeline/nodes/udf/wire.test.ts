@@ -63,7 +63,7 @@ const point: fc.Arbitrary<AgentPoint> = fc.record({
 /** A tag name that can't be set by a normal assignment, and a string with a byte order mark. */
 const oddTexts: AgentPoint = { ...emptyPoint(), name: '\ufeffm', tags: { ['__proto__']: 'a' } };
 
-/** The point as rows in a separate block. */
+/** Converts the point to a single-row block. */
 function rowsOf(from: AgentPoint, groups: GroupTable): Rows {
   const builder = new RowsBuilder({ ...from, tagTable: groups.tags });
   for (const [key, value] of Object.entries(from.doubles)) builder.setField(key, 'float', value);

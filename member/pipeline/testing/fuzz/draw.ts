@@ -25,7 +25,7 @@ export class Draw {
 
   pick<T>(items: readonly T[]): T {
     const [item] = items.slice(this.below(items.length));
-    // Items may themselves be null or undefined, so there is no check for that.
+    // Use a cast instead of a check, because null and undefined can be valid items.
     return item as T;
   }
 

@@ -21,36 +21,36 @@ const usualTimeoutMs: Millis = 10_000;
 const usualRoomBytes = 65_536;
 const usualGathering = 5;
 /**
- * Once the function has created this many points, it returns only one per point received. Otherwise a chain of
- * functions would multiply the points without limit.
+ * Once the UDF has created this many points, it returns only one per point received. Otherwise a chain of UDFs would
+ * multiply the points without limit.
  */
 const mostMade = 2000;
 const optionTypes = ['BOOL', 'INT', 'DOUBLE', 'STRING', 'DURATION'];
 
-/** What the function needs from its environment. */
+/** What the UDF needs from its environment. */
 export interface FunctionWorld {
   nowMs(): Millis;
   wallNs(): bigint;
   later(work: () => void): void;
-  /** Called for each message that the function understood. */
+  /** Called for each message that the UDF understood. */
   heard(message: Uint8Array): void;
 }
 
 export class FakeFunction implements UdfConnection {
   readonly timeoutMs: Millis;
-  /** Whether the function follows the protocol. */
+  /** Whether the UDF follows the protocol. */
   readonly isTidy: boolean;
-  /** The ID of the function's node, once the member has sent it. */
+  /** The ID of the UDF's node, once the member has sent it. */
   nodeId = '';
   /** The received points, or whole batches, as text. */
   readonly heard: string[] = [];
-  /** The points or batches created by the function that have reached the member. */
+  /** The points or batches that the UDF has created and the member has received. */
   readonly told: string[] = [];
   isClosed = false;
   isReady = false;
-  /** The state that the function started with. */
+  /** The state that the UDF started with. */
   restored: Uint8Array | undefined;
-  /** The state that the function sent for the next run, if it was received in full. */
+  /** The state that the UDF sent for the next run, if it was received in full. */
   kept: Uint8Array | undefined;
   nextTakeMs: Millis = never;
   private readonly own: FuzzFunction;
@@ -106,7 +106,7 @@ export class FakeFunction implements UdfConnection {
     return this.own.wants;
   }
 
-  /** True once the function has read all its input and all its output has been delivered. */
+  /** True once the UDF has read all its input and all its output has been delivered. */
   get isAtRest(): boolean {
     return this.waitingBytes === 0 && !this.isToTake && this.undelivered === 0;
   }
@@ -126,7 +126,7 @@ export class FakeFunction implements UdfConnection {
     if (this.hasLeft) return;
     this.waiting.push(new Uint8Array(bytes));
     this.waitingBytes += bytes.length;
-    // The function now owns the array. Overwriting it reveals whether the member still uses it.
+    // The UDF now owns the array. Overwriting the contents reveals whether the member is still using the array.
     bytes.fill(0xff);
     this.planTake();
   }
@@ -145,7 +145,7 @@ export class FakeFunction implements UdfConnection {
 
   // ---- reading ----
 
-  /** Called when it is time for a slow function to read more. */
+  /** Called when it is time for a slow UDF to read more. */
   wake(nowMs: Millis): void {
     if (nowMs < this.nextTakeMs) return;
     this.nextTakeMs = never;
@@ -187,7 +187,7 @@ export class FakeFunction implements UdfConnection {
     this.receiver.drained();
   }
 
-  /** Returns false if the function stops reading. */
+  /** Returns false if the UDF stops reading. */
   private hear(frame: Uint8Array<ArrayBuffer>): boolean {
     const request = readRequest(frame);
     this.world.heard(frame);

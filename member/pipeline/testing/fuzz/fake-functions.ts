@@ -1,4 +1,4 @@
-/** All running functions in a fuzzing case. Environments use this as their port to user-defined functions. */
+/** All running UDFs in a fuzzing case. This class serves as the pipeline environment's UDF port. */
 import { assert } from '../../../base/assert.ts';
 import type { Millis } from '../../../base/deadline.ts';
 import { earliest, never } from '../../../base/deadline.ts';
@@ -16,13 +16,13 @@ import { RunRecord } from './run-record.ts';
 export class FakeFunctions implements UdfPort {
   /** A hash of the member's messages. Equal if the same messages were sent in the same order. */
   digest = 0;
-  /** Number of points and batches that functions received. */
+  /** Number of points and batches that UDFs received. */
   heardItems = 0;
   private readonly functions: readonly FuzzFunction[];
   private readonly world: FakeWorld;
   /** Saved states from earlier runs, by node. */
   private readonly kept = new Map<string, Uint8Array>();
-  /** For the current run. */
+  /** The UDF connections for the current run. */
   private connections: FakeFunction[] = [];
   private record: RunRecord | undefined;
 
@@ -47,7 +47,7 @@ export class FakeFunctions implements UdfPort {
     for (const connection of this.connections) connection.wake(nowMs);
   }
 
-  /** Whether all functions follow the protocol and respond immediately. */
+  /** Whether all UDFs follow the protocol and respond immediately. */
   get areDutiful(): boolean {
     return this.functions.every(({ quirks }) => !quirks.some((quirk) => isLax(quirk)));
   }
@@ -59,7 +59,7 @@ export class FakeFunctions implements UdfPort {
     return this.record;
   }
 
-  /** Call this when a run has ended. The next run gets new functions. */
+  /** Call this when a run has ended. The next run gets new UDFs. */
   endRun(): void {
     assert(
       this.connections.every(({ isClosed }) => isClosed),
@@ -72,10 +72,7 @@ export class FakeFunctions implements UdfPort {
     this.connections = [];
   }
 
-  /**
-   * Checks that functions get exactly what their nodes receive, and that the nodes pass on exactly what the functions
-   * create.
-   */
+  /** Checks that UDFs get exactly what their nodes receive, and that the nodes pass on exactly what the UDFs create. */
   check({ nodes, edges }: RunStats): void {
     const { record } = this;
     if (record === undefined) return;

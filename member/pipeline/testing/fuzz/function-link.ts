@@ -1,16 +1,14 @@
-/**
- * Creates calls to user-defined functions in a script. Most calls use the function's own options, and some use others.
- */
+/** Generates UDF calls for a script. Most calls use options that the UDF declares, but some use other options. */
 import type { UdfOptionType } from '../../nodes/udf/messages.ts';
 import type { Draw } from './draw.ts';
 import type { FunctionOption, FuzzFunction } from './fuzz-function.ts';
 import type { EdgeKind, Link } from './fuzz-nodes.ts';
 import * as value from './fuzz-values.ts';
 
-/** The proportion of nodes that are functions, provided a suitable function exists. */
+/** The proportion of nodes that are UDFs, provided a suitable UDF exists. */
 const share = 0.35;
 
-/** Undefined if another node should be used here. */
+/** Generates a UDF call, or returns undefined if a different kind of node should be used here. */
 export function functionLink(
   draw: Draw,
   edge: EdgeKind,

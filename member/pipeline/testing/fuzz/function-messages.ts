@@ -1,4 +1,7 @@
-/** The protocol as a fake function sees it. It strictly checks what the member writes, but may send any response. */
+/**
+ * The UDF side of the protocol, for fake UDFs. It strictly validates the member's messages, but can send arbitrary
+ * responses.
+ */
 import { BinaryReader, BinaryWriter, WireType } from '@bufbuild/protobuf/wire';
 import { assert } from '../../../base/assert.ts';
 import { messageField } from '../../nodes/udf/messages.ts';
@@ -53,7 +56,7 @@ class Reader extends BinaryReader {
   wireType = WireType.Varint;
   private end = this.len;
 
-  /** 0 at the end of the message. */
+  /** Reads the next field number. Returns 0 at the end of the message. */
   field(): number {
     if (!this.hasMore()) return 0;
     const [field, wireType] = this.tag();

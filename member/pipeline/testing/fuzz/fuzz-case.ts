@@ -6,7 +6,7 @@ import type { FuzzFunction, Quirk } from './fuzz-function.ts';
 import { randomScript } from './fuzz-script.ts';
 import type { FuzzScript } from './fuzz-script.ts';
 
-/** A script, the events during its run, and the functions that it may use. Plain JSON. */
+/** A fuzzing case: a script, the events during its run, and the UDFs that it may use. It can be serialized as JSON. */
 export interface FuzzCase {
   readonly script: FuzzScript;
   readonly functions: readonly FuzzFunction[];

@@ -1,4 +1,4 @@
-/** How a fake function changes the points that it returns. Plain JSON. */
+/** Describes, in JSON-serializable form, how a fake UDF modifies the points that it returns. */
 import type { Draw } from './draw.ts';
 import type { FunctionMark, FunctionPoint } from './function-messages.ts';
 

@@ -1,4 +1,7 @@
-/** The events during a script's run: points, responses from InfluxDB, and clock advances. Plain JSON. */
+/**
+ * The events during a script's run: points, responses from InfluxDB, and clock advances. All of them can be serialized
+ * as JSON.
+ */
 import type { Draw } from './draw.ts';
 
 export type Step =
@@ -10,7 +13,7 @@ export type Step =
   | { readonly kind: 'answer'; readonly lines: readonly string[]; readonly error: string | null }
   | { readonly kind: 'pass'; readonly ms: number }
   /**
-   * With `isHolding`, requests get no response until this event occurs again. Otherwise requests get an immediate
+   * If `isHolding` is true, responses are withheld until the next `hold` event. Otherwise requests get an immediate
    * response.
    */
   | { readonly kind: 'hold'; readonly isHolding: boolean }

@@ -1,6 +1,6 @@
 /**
- * Something that a fake function does at the wrong moment. It always violates the protocol, even if the message is
- * well-formed. Plain JSON.
+ * An action that a fake UDF performs at the wrong moment. It always violates the protocol, even if the message is
+ * well-formed. Actions can be serialized as JSON.
  */
 import { messageField } from '../../nodes/udf/messages.ts';
 import type { Draw } from './draw.ts';
@@ -13,11 +13,11 @@ export type Deed =
   /** Writes a valid message that was not requested. */
   | { readonly kind: 'says'; readonly message: UnaskedMessage }
   | { readonly kind: 'error'; readonly text: string }
-  /** Corrupts the next bytes that the function writes: at each position, flips the bits in the mask. */
+  /** Corrupts the next bytes that the UDF writes: at each position, flips the bits in the mask. */
   | { readonly kind: 'spoils'; readonly places: readonly (readonly [place: number, mask: number])[] }
-  /** Truncates the function's next write. */
+  /** Truncates the UDF's next write. */
   | { readonly kind: 'cuts'; readonly bytes: number }
-  /** Closes the function's side of the connection. */
+  /** Closes the UDF's side of the connection. */
   | { readonly kind: 'closes'; readonly error: string | null }
   /** Stops writing. */
   | { readonly kind: 'falls silent' }

@@ -8,7 +8,7 @@ import { randomDeed } from './fuzz-deed.ts';
 import type { Deed } from './fuzz-deed.ts';
 import type { EdgeKind } from './fuzz-nodes.ts';
 
-/** By default a function returns all points, responds to every request immediately, and exits when its input ends. */
+/** By default a UDF returns all points, responds to every request immediately, and exits when its input ends. */
 export interface FuzzFunction {
   readonly name: string;
   readonly wants: EdgeKind;
@@ -23,13 +23,13 @@ export interface FunctionOption {
 }
 
 export type Quirk =
-  /** For each received point, creates one point per list, with the changes in that list. */
+  /** For each received point, emits one point per list of changes, with those changes applied. */
   | { readonly kind: 'makes'; readonly points: readonly (readonly Change[])[] }
   /** Returns the points this many times. */
   | { readonly kind: 'repeats'; readonly times: number }
-  /** Number of points per batch, for a function that creates batches from a stream. */
+  /** Number of points per batch, for a UDF that creates batches from a stream. */
   | { readonly kind: 'gathers'; readonly points: number }
-  /** The function's output arrives in chunks, cycling through these sizes. */
+  /** The UDF's output arrives in chunks, cycling through these sizes. */
   | { readonly kind: 'pieces'; readonly sizes: readonly number[] }
   /** At each interval, reads only this many bytes. */
   | { readonly kind: 'slow'; readonly bytes: number; readonly everyMs: Millis }
@@ -40,9 +40,9 @@ export type Quirk =
   | { readonly kind: 'unreachable'; readonly error: string }
   | { readonly kind: 'refuses'; readonly request: 'init' | 'restore'; readonly error: string }
   | { readonly kind: 'ignores'; readonly request: 'init' | 'restore' | 'snapshot' | 'keepalive' }
-  /** The function's response to a request for a snapshot. */
+  /** The UDF's response to a request for a snapshot. */
   | { readonly kind: 'keeps'; readonly snapshot: readonly number[] }
-  /** How the function exits after its input has ended. Null means that it never exits. */
+  /** The error that the UDF exits with after its input has ended. Null means that it never exits. */
   | { readonly kind: 'ends'; readonly error: string | null }
   /** Performs an action on the nth event of a given kind, counting from 1. */
   | { readonly kind: 'does'; readonly at: Moment; readonly nth: number; readonly deed: Deed };
@@ -56,7 +56,7 @@ export function quirkOf<K extends Quirk['kind']>({ quirks }: FuzzFunction, kind:
   return quirks.find((quirk): quirk is QuirkOf<K> => quirk.kind === kind);
 }
 
-/** What the member would know about the functions after it has started. */
+/** What the member would know about the UDFs after it has started. */
 export function infosOf(functions: readonly FuzzFunction[]): ReadonlyMap<string, UdfInfo> {
   return new Map(
     functions.map(({ name, wants, provides, options }) => [
@@ -72,7 +72,7 @@ const optionNames = ['field', 'size', 'period', 'as', 'Model', 'quiet'];
 const oddOptionNames = ['__proto__', 'constructor', 'größe', '', 'not a name', 'stats'];
 const optionTypes: readonly UdfOptionType[] = ['BOOL', 'INT', 'DOUBLE', 'STRING', 'DURATION'];
 
-/** Most cases have no functions. */
+/** Generates the UDFs for a fuzzing case. Most cases have none. */
 export function randomFunctions(draw: Draw): readonly FuzzFunction[] {
   if (draw.chance(0.6)) return [];
   const functions = draw.list(1, 3, () => randomFunction(draw));

@@ -20,14 +20,14 @@ export interface Place {
   readonly others: readonly string[];
   /** A number unique to this node within the script. */
   readonly serial: number;
-  /** Number of arguments, for nodes that need the same number of names in a property. */
+  /** The node's argument count, for nodes with a property that needs one name per argument. */
   readonly arity: number;
 }
 
 interface NodeShape {
   readonly name: string;
   readonly takes?: EdgeKind;
-  /** `nothing` means that no node can follow. */
+  /** The node's output edge type. The value `nothing` means that no node can be chained after it. */
   readonly gives: 'same' | EdgeKind | 'nothing';
   /** How often the node is used, relative to the others. */
   readonly weight?: number;
@@ -108,7 +108,7 @@ const others = ({ draw, others: names, arity }: Place): string =>
   draw.list(arity, arity, () => draw.pick(names)).join(', ');
 const twice = (draw: Draw, make: () => string, most: number): string => draw.list(1, most, make).join(', ');
 
-/** Returns this many names, and sometimes one more or one fewer. */
+/** Returns the requested number of names, or occasionally one too many or one too few. */
 function namesOf(draw: Draw, names: readonly string[], count: number): string {
   const taken = names.slice(0, Math.max(1, draw.chance(0.03) ? count + draw.between(-1, 1) : count));
   return `.as(${taken.map((name) => value.quoted(draw.chance(0.01) ? '' : name)).join(', ')})`;

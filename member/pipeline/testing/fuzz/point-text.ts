@@ -1,4 +1,7 @@
-/** Converts points and batches to text, to compare those in a function's messages with those on an edge. */
+/**
+ * Converts points and batches to text, so that the data in a UDF's messages can be compared with the data on a pipeline
+ * edge.
+ */
 import { byteOrder } from '../../../base/byte-order.ts';
 import { timeNs } from '../../../influx/block.ts';
 import type { TagSet } from '../../../influx/tag-table.ts';
@@ -80,7 +83,7 @@ function timeText(seconds: number, nanos: number): string {
   return String(BigInt.asIntN(64, timeNs(seconds, nanos)));
 }
 
-/** Undefined if the row has a value that functions do not support. */
+/** Undefined if the row has a value that UDFs do not support. */
 export function rowText(rows: Rows, row: number, groups: GroupTable): string | undefined {
   const { name, database, retentionPolicy } = rows;
   const inner = innerRowText(rows, row);

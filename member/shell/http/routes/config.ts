@@ -16,7 +16,7 @@ export interface ConfigElement {
 }
 
 export interface ConfigApi {
-  /** `[config-override] enabled`. */
+  /** The value of the `[config-override] enabled` option. */
   readonly isEnabled: boolean;
   readonly sections: readonly string[];
   /** Undefined if the section does not exist or can't be overridden. */

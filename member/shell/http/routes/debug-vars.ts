@@ -17,7 +17,7 @@ export interface MemberFigures {
   readonly tasks: number;
   readonly subscriptions: number;
   readonly uptimeSeconds: number;
-  /** Bytes. */
+  /** Memory usage in bytes. */
   readonly memory: {
     readonly rss: number;
     readonly heapUsed: number;
@@ -48,13 +48,13 @@ export function debugVarsRoutes(api: DebugVarsApi): readonly Route[] {
   ];
 }
 
-/** One property per line, as in 1.5.4, because people search it with `grep`. */
+/** One property per line, as in 1.5.4, because people search the output with `grep`. */
 function lines(members: Readonly<Record<string, GoJson>>): string {
   const texts = Object.entries(members).map(([name, value]) => `${JSON.stringify(name)}: ${compactJson(value)}`);
   return `{\n${texts.join(',\n')}\n}\n`;
 }
 
-/** Formats the average as text, as 1.5.4 does. Telegraf's plugin crashes if it finds a number. */
+/** Formats the average execution time as text, as 1.5.4 does. Telegraf's plugin crashes if it finds a number. */
 function durationText({ avg_exec_time_ns: average }: Statistic['values']): { readonly avg_exec_time_ns?: string } {
   return typeof average === 'number' ? { avg_exec_time_ns: formatGoDuration(BigInt(Math.round(average))) } : {};
 }

@@ -8,14 +8,14 @@ import type { WireObject, WireValue } from '../../../base/wire-value.ts';
 
 export type TestDefaults = WireObject;
 
-/** Covers alert handlers as well as services that are not handlers. */
+/** Returns the default test options for every service, whether or not it is an alert handler. */
 export function serviceTestOptions(config: MemberConfig): Readonly<Record<string, TestDefaults>> {
   const ofHandlers = [...alertServices].map(([name, service]) => [name, service.testOptions(config)] as const);
   return { ...others, ...Object.fromEntries(ofHandlers) };
 }
 
 const levels: readonly WireValue[] = ['OK', 'INFO', 'WARNING', 'CRITICAL'];
-/** `exactly-one` is a spelling mistake in 1.5.4. */
+/** `exactly-one` reproduces a typo in 1.5.4. */
 const qualities: readonly WireValue[] = ['at-most-once', 'at-least-once', 'exactly-once', 'exactly-one'];
 
 /**
@@ -33,7 +33,7 @@ export function wrongTestOption(usualOptions: TestDefaults, given: WireObject): 
   return null;
 }
 
-/** The type of an option's value, as named in error messages. Null stands for a list. */
+/** The type of an option's value, as named in error messages. Null is treated as a list. */
 function kindOf(value: WireValue | undefined): string {
   if (value === null || value === undefined || Array.isArray(value)) return 'a list';
   if (typeof value === 'object') return 'an object';

@@ -1,4 +1,6 @@
-/** `/storage`: names of the stores, and a consistent copy of everything (http-api.md#storage-and-service-tests). */
+/**
+ * `/storage`: lists the stores and provides a consistent backup of all data (http-api.md#storage-and-service-tests).
+ */
 import type { FileHandle } from 'node:fs/promises';
 import type { ServerResponse } from 'node:http';
 import { pipeline } from 'node:stream/promises';

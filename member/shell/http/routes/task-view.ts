@@ -178,7 +178,7 @@ function valueView(value: ScriptValue, printer: ScriptPrinter): GoJson {
     case 'list':
       return value.value.map((item) => ({ type: item.type, value: valueView(item, printer), description: '' }));
     case 'star':
-      // This is how 1.5.4 prints a star.
+      // This is how 1.5.4 prints the `*` value.
       return { typeOf: 'star' };
     case 'reference':
     case 'object':

@@ -1,6 +1,6 @@
 /**
- * The function's side of the protocol. It uses a different library, so that the member's messages are read by
- * independent code.
+ * The UDF's side of the protocol. It uses a different library, so that the member's messages are read by independent
+ * code.
  */
 import { BinaryReader, BinaryWriter, WireType } from '@bufbuild/protobuf/wire';
 

@@ -1,6 +1,6 @@
 /**
- * Runs scripts with real functions. Programs are bundled into a folder and started by the service, and the scripts
- * receive line protocol.
+ * Runs scripts with real UDFs. Programs are bundled into a folder and started by the service, and the scripts receive
+ * line protocol.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -41,7 +41,7 @@ export async function bundleFunction(): Promise<FunctionProgram> {
   return { path, dir, dispose: () => rmSync(dir, { recursive: true, force: true }) };
 }
 
-/** A function that runs the bundled program. */
+/** Returns the configuration for a UDF that runs the bundled program. */
 export function programOf(program: FunctionProgram, args: readonly string[], timeoutMs = 10_000): UdfFunction {
   return {
     socket: '',
@@ -55,7 +55,7 @@ export function programOf(program: FunctionProgram, args: readonly string[], tim
 const wallNs = (): bigint => BigInt(Date.now()) * 1_000_000n;
 const realMs = (): number => performance.now();
 
-/** `nowMs` is the clock that measures how long a function has been silent. Use the same one for the run. */
+/** `nowMs` is the clock that measures how long a UDF has been silent. Use the same one for the run. */
 export function udfService(functions: Readonly<Record<string, UdfFunction>>, nowMs = realMs): UdfService {
   const sink = { write: () => undefined, close: () => Promise.resolve() };
   const logger = createLog({ sink, level: 'error', now: () => Date.now() });

@@ -148,7 +148,7 @@ function nearY1(x: number): number {
   return (2 / Math.PI) * ((Math.log(x / 2) + eulerGamma - 1) * besselJ(1, x) + sum - besselJ(0, x) / x);
 }
 
-/** All significant orders. For tiny x, orders 2 and above are negligible. */
+/** Bessel functions of the first kind for all significant orders. For tiny x, orders 2 and above are negligible. */
 function ordersFor(x: number): Float64Array {
   return x < 1e-8 ? new Float64Array(0) : downwards(x, 2);
 }

@@ -17,7 +17,7 @@ import * as text from './text-functions.ts';
 export interface Signature {
   readonly args: readonly ValueType[];
   readonly kernel: Kernel;
-  /** A faster form that takes whole seconds. Set only if smaller units don't matter. */
+  /** A faster kernel that takes whole seconds. Set only if the result does not depend on fractions of a second. */
   readonly onSeconds?: Kernel;
 }
 

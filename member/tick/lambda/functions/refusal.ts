@@ -1,4 +1,4 @@
-/** The errors that functions report for invalid arguments, worded exactly as in 1.5.4. */
+/** The error messages that functions report for invalid arguments. They match 1.5.4's exactly. */
 import type { ValueType } from '../column.ts';
 
 const goNames: Readonly<Record<ValueType, string>> = {

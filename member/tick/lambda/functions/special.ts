@@ -88,7 +88,7 @@ export function frexp(x: number): readonly [number, number] {
   return [fraction, isTiny ? exponent - 52 : exponent];
 }
 
-/** fraction · 2^exponent. */
+/** Returns fraction · 2^exponent. */
 function ldexp(fraction: number, exponent: number): number {
   if (exponent > 1023) return fraction * 2 ** 1023 * 2 ** Math.min(exponent - 1023, 1023);
   if (exponent < -1022) return fraction * 2 ** Math.max(exponent + 53, -1074) * 2 ** -53;

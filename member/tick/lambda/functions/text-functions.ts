@@ -53,8 +53,8 @@ export function bytesBetween(text: string, start: number, stop: number): string 
 }
 
 /**
- * Replaces the first `limit` matches, or all if it is negative. An empty `old` matches before each character and at the
- * end.
+ * Replaces the first `limit` matches, or all matches if `limit` is negative. If `old` is empty, it matches before each
+ * character and at the end.
  */
 export function replace(text: string, old: string, by: string, limit: number): string {
   if (old === by || limit === 0) return text;

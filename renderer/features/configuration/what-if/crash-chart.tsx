@@ -1,4 +1,4 @@
-/** What happens if the first owner crashes just as an alert is raised: one lane per owner, on one scale. */
+/** What happens if the first owner crashes just as an alert is raised: one lane per owner, on a shared time scale. */
 import { X } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
 import type { Measurement } from '../../../../electron/contract/configuration.ts';
@@ -8,7 +8,7 @@ import { classes } from '../../../ui/class-names.ts';
 import { predict, turnAfterMs, type ClusterSettings } from './predictions.ts';
 
 const shownOwners = 4;
-/** The scale is not extended beyond this. Anything later is drawn at its end, labelled with the real time. */
+/** The scale's maximum. Anything later is drawn at the end and labelled with its actual time. */
 const longestMs = 40_000;
 const ordinals = ['First', 'Second', 'Third', 'Fourth'] as const;
 
@@ -136,7 +136,7 @@ function Bar({
   );
 }
 
-/** Draws `sign` at this position, with the text to the right of it. */
+/** Draws the `sign` element at the given position, with a label to its right. */
 function Mark({
   at,
   sign,

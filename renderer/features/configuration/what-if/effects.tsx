@@ -24,19 +24,19 @@ interface EffectRow {
   readonly key: keyof Measured;
   readonly name: string;
   readonly text: (value: number) => string;
-  /** The prediction is an upper limit. */
+  /** True if the prediction is an upper bound. */
   readonly isLimit?: boolean;
 }
 
 const rows: readonly EffectRow[] = [
-  { key: 'deadAfterMs', name: 'A dead member is noticed after', text: duration },
+  { key: 'deadAfterMs', name: 'A dead member is detected after', text: duration },
   { key: 'secondDeliversAfterMs', name: 'The second owner delivers after', text: duration },
-  { key: 'newsWithinMs', name: 'News reaches every member within', text: duration, isLimit: true },
+  { key: 'newsWithinMs', name: 'Updates reach every member within', text: duration, isLimit: true },
   { key: 'packetsPerSecond', name: 'Packets that each member sends', text: (value) => `${value.toFixed(1)} /s` },
   { key: 'bytesPerSecond', name: 'Gossip bytes that each member sends', text: (value) => `${value.toFixed(0)} /s` },
 ];
 
-/** The three figures that matter most, each with its current value. */
+/** Shows the three most important predictions, each with its value under the current settings. */
 export function Figures({
   running,
   settings,
@@ -45,10 +45,10 @@ export function Figures({
   const [now, then] = [predict(running, members), predict(settings, members)];
   const late = (ms: number | null): string => (ms === null ? 'never' : duration(ms));
   const cards = [
-    ['A dead member is noticed after', duration(then.deadAfterMs), duration(now.deadAfterMs)],
+    ['A dead member is detected after', duration(then.deadAfterMs), duration(now.deadAfterMs)],
     ['If owners crash, an alert arrives within', late(then.latestDeliveryMs), late(now.latestDeliveryMs)],
     [
-      'Gossip costs each member',
+      'Gossip traffic per member',
       `${then.bytesPerSecond.toFixed(0)} bytes/s`,
       `${now.bytesPerSecond.toFixed(0)} bytes/s`,
     ],
@@ -68,7 +68,7 @@ export function Figures({
   );
 }
 
-/** Shows predictions beside measurements. A measurement that is more than 20 % off is marked. */
+/** Shows predictions next to measurements, and flags any measurement that is more than 20% off. */
 export function Effects({ running, settings, members, now, then }: EffectsProps): ReactElement {
   const predictions = [predict(running, members), predict(settings, members)] as const;
   const measurements = [

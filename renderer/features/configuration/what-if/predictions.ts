@@ -1,12 +1,12 @@
 /**
- * Predicts how a cluster behaves with certain settings. The constants were fitted to measurements on clusters of 3, 5
+ * Predicts how a cluster behaves with the given settings. The constants were fitted to measurements on clusters of 3, 5
  * and 8 members.
  */
 import { parseGoDuration } from '../../../../member/base/duration.ts';
 import type { Measurement } from '../../../../electron/contract/configuration.ts';
 
 export interface ClusterSettings {
-  /** 0 means every member. */
+  /** A redundancy of 0 means all members. */
   readonly redundancy: number;
   readonly delayMs: number;
   readonly gossipIntervalMs: number;
@@ -24,7 +24,7 @@ export const settingPaths: Readonly<Record<SettingName, string>> = {
   syncIntervalMs: 'cluster.gossip-sync-interval',
 };
 
-/** The values that apply if the file says 0. */
+/** The defaults, used when the file specifies 0. */
 const usual: ClusterSettings = {
   redundancy: 0,
   delayMs: 10_000,
@@ -67,10 +67,10 @@ export interface Prediction {
 /** The time until the crashed member is probed again, including that probe. */
 const suspectedAfterMs = 1_800;
 const suspicionMs = 4_000;
-/** A probe and an answer each second. */
+/** One probe and one reply per second. */
 const packetsPerSecond = 2;
 const packetBytes = 104.5;
-/** The size of a full comparison between two members, in both directions. */
+/** The size of a full sync between two members, counting both directions. */
 const syncBytes = (members: number): number => 460 + 166 * members;
 
 export function ownersOf({ redundancy }: ClusterSettings, members: number): number {
@@ -78,9 +78,9 @@ export function ownersOf({ redundancy }: ClusterSettings, members: number): numb
 }
 
 /**
- * The latest time at which the owner of this rank delivers, if all owners before it crash. It waits `delayMs` for each
- * of them, or until that owner is declared dead. If several owners crash at once, fewer members are left to confirm
- * that they are dead. That can take longer than the waits, so then only the waits count.
+ * The latest time at which the owner with this rank delivers, if all owners ahead of it crash. It waits `delayMs` for
+ * each of them, or until that owner is declared dead. If several owners crash at once, fewer members are left to
+ * confirm the deaths. That can take longer than the delays, so in that case only the delays count.
  */
 export function turnAfterMs(rank: number, delayMs: number, deadAfterMs: number): number {
   return rank === 1 ? Math.min(delayMs, deadAfterMs) : rank * delayMs;
@@ -136,8 +136,8 @@ export function measurementOf(
 }
 
 /**
- * How far a measurement is from its prediction, as a fraction. An upper limit is wrong only if the measurement exceeds
- * it.
+ * How far a measurement is from its prediction, as a fraction. For an upper bound, only exceeding it counts as a
+ * deviation.
  */
 export function deviation(predicted: number, measured: number, isLimit: boolean): number {
   const off = (measured - predicted) / predicted;

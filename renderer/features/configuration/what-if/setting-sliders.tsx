@@ -8,9 +8,9 @@ import { settingText } from './setting-words.ts';
 const hints: Readonly<Record<SettingName, string>> = {
   redundancy: 'How many members own a topic and can deliver its alerts.',
   delayMs: 'How long each owner waits for the one before it.',
-  gossipIntervalMs: 'How often each member passes on news.',
-  gossipMembers: 'How many members it tells each time.',
-  syncIntervalMs: 'How often two members compare everything they know.',
+  gossipIntervalMs: 'How often each member gossips its updates.',
+  gossipMembers: 'How many members it sends them to each time.',
+  syncIntervalMs: 'How often two members sync their full state.',
 };
 
 const steps: Readonly<Record<Exclude<SettingName, 'redundancy'>, readonly number[]>> = {
@@ -45,8 +45,8 @@ export function SettingSliders({ running, settings, members, onChange }: Setting
     >
       {(Object.keys(settingPaths) as SettingName[]).map((name) => {
         const places = positions(name, running[name], members);
-        // A redundancy equal to the number of members has no position of its own. It also means all members, like the
-        // last position.
+        // A redundancy equal to the number of members has no slider position of its own. It is equivalent to the last
+        // position, which means all members.
         const placeOf = (value: number): number => {
           const place = places.indexOf(value);
           return place < 0 ? places.length - 1 : place;

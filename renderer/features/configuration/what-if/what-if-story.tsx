@@ -6,7 +6,7 @@ import { StatusGlyph } from '../../../ui/glyphs.tsx';
 import { Icon } from '../../../ui/icon.tsx';
 import { predict, type ClusterSettings } from './predictions.ts';
 
-/** One sentence that says what the settings would change or, during a measurement, what is being done now. */
+/** One sentence describing what the settings would change or, during a measurement, the current step. */
 export function WhatIfStory({
   running,
   settings,
@@ -27,7 +27,7 @@ export function WhatIfStory({
     changing === null
       ? 'Measuring. This takes about a minute.'
       : changing.process === 'crashed'
-        ? `${changing.name} was made to crash. Waiting until the others notice and deliver its alert.`
+        ? `${changing.name} has been crashed on purpose. Waiting for the others to notice and deliver its alert.`
         : `${changing.name} restarts.`;
   return (
     <div
@@ -51,7 +51,7 @@ function sentence(now: Predicted, then: Predicted): ReactNode {
   if (then.latestDeliveryMs === null)
     return (
       <>
-        If the owner of a topic crashes, its alerts {isSame ? 'wait' : 'would wait'} <b>until it is back</b>
+        If a topic’s owner crashes, its alerts {isSame ? 'wait' : 'would wait'} <b>until it is back</b>
         {now.latestDeliveryMs !== null && ` instead of arriving up to ${duration(now.latestDeliveryMs)} late`}.
       </>
     );

@@ -39,14 +39,10 @@ export default function WhatIfView(): ReactElement {
         {error === null ? (
           <>
             <div className="h-11 shrink-0 border-b border-line-1" />
-            <LoadingColumns what="Reading the settings of the members" list={isNarrow ? 'w-[296px]' : 'w-[336px]'} />
+            <LoadingColumns what="Reading settings from the members" list={isNarrow ? 'w-[296px]' : 'w-[336px]'} />
           </>
         ) : (
-          <ErrorPanel
-            title="The settings could not be read."
-            original={error.message}
-            next="They will be read again soon."
-          />
+          <ErrorPanel title="The settings could not be read." original={error.message} next="Retrying shortly." />
         )}
       </>
     );
@@ -172,7 +168,7 @@ function useMeasurements(): {
       setRunning(false);
       readAgain();
       if (answer.ok) return setPast((known) => [...known, answer.value]);
-      const title = 'The effect of these settings was not measured.';
+      const title = 'These settings could not be measured.';
       showNote({
         title,
         original: answer.error.message,
