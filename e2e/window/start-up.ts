@@ -13,7 +13,7 @@ test('the first paint takes under 1 s, and the window is usable within 2 s', asy
   const usableMs = performance.now() - startedMs;
   await expect(new FirstStart(page).start).toBeEnabled();
   const paint = await page.waitForFunction(() => performance.getEntriesByName('first-contentful-paint')[0]?.startTime);
-  const paintMs = Number(await paint.jsonValue());
+  const paintMs = await paint.jsonValue();
   const bytes = await page.evaluate(() =>
     performance
       .getEntriesByType('resource')

@@ -13,6 +13,7 @@ import { fakeKapacitor } from '../lab/import/testing/fake-kapacitor.ts';
 import { healthOf } from '../remote/rollout/health.ts';
 import { changesOf } from '../remote/rollout/merge.ts';
 import { prepareRollout } from '../remote/rollout/prepare.ts';
+import { shownChange } from '../remote/rollout/review.ts';
 import { someMember, type SomeMember } from '../remote/testing/some-member.ts';
 import { ConnectionDoor } from './connection-door.ts';
 
@@ -111,15 +112,12 @@ async function pageWithRollout() {
   if (!api.ok) throw new Error(api.error);
   const before = { templates: [], tasks: [], handlers: [], unreadable: [] };
   const lab = { ...before, templates: [{ id: 'limit', type: 'stream', script: 'stream|from()' }] };
-  vi.mocked(prepareRollout).mockResolvedValue(
-    ok({
-      members: [{ name: 'a', api: api.value, before, health: healthOf('a', api.value, Date.now), earlier: null }],
-      changes: changesOf({ copied: before, lab, cluster: before }).map((one) => ({ ...one, checks: [] })),
-    }),
-  );
+  const members = [{ name: 'a', api: api.value, before, health: healthOf('a', api.value, Date.now), earlier: null }];
+  const changes = changesOf({ copied: before, lab, members, logins: [] });
+  vi.mocked(prepareRollout).mockResolvedValue(ok({ members, changes, record: async () => ok(undefined) }));
   const opened = await page({ isReadOnly: false, isProduction: false });
   await opened.door.store.until(() => opened.door.isKnown, 10_000);
-  const items = [{ kind: 'template', id: 'limit', topic: null }];
+  const items = changes.map(shownChange);
   return {
     ...opened,
     target,

@@ -20,6 +20,7 @@ import { LoadingPanel } from '../../ui/panels.tsx';
 import { showNote } from '../../ui/toasts.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { GuardChips } from '../../shared/guard-chips.tsx';
+import { ConnectionRates } from './connection-rates.tsx';
 import { ConnectionTopics } from './connection-topics.tsx';
 import { CopyDialog } from './copy-dialog.tsx';
 import { Guard } from './guard-step.tsx';
@@ -100,6 +101,7 @@ function Body({ settings }: DetailProps): ReactElement {
         {story.text}
       </p>
       <Members host={host} reach={connection.reach} now={now} />
+      <ConnectionRates />
       <Behaviour settings={settings} />
       <ConnectionTopics host={host} />
     </div>

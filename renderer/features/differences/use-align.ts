@@ -2,6 +2,8 @@
 import { CircleX, Equal } from 'lucide-react';
 import { useState } from 'react';
 import { itemName } from '../../../electron/contract/alignment.ts';
+import type { Answer } from '../../../electron/contract/bridge.ts';
+import type { RequestOutput } from '../../../electron/contract/requests.ts';
 import { confirmation } from '../../shared/api/confirm-change.ts';
 import { readAgain } from '../../shared/api/read-again.ts';
 import { useLab } from '../../shared/lab-context.tsx';
@@ -53,9 +55,7 @@ export function useAlign(compareAgain: () => Promise<void>): Align {
       setRunning(true);
       for (const member of targets) {
         const answer = await bridge.request('align.run', { member, like, only, ...confirmed });
-        const error = answer.ok
-          ? (answer.value.items.find((done) => done.error !== null)?.error ?? null)
-          : answer.error.message;
+        const error = errorOf(answer);
         if (error === null) continue;
         showNote({ title: `${member} still has its own version.`, original: error, icon: CircleX, tone: 'bad' });
         break;
@@ -80,9 +80,7 @@ export function useAlign(compareAgain: () => Promise<void>): Align {
         const from = wallNow();
         show(only, { state: 'running', ms: 0, error: null });
         const answer = await bridge.request('align.run', { member, like, only, ...confirmed });
-        const error = answer.ok
-          ? (answer.value.items.find((item) => item.error !== null)?.error ?? null)
-          : answer.error.message;
+        const error = errorOf(answer);
         show(only, { state: error === null ? 'done' : 'failed', ms: wallNow() - from, error });
         failed = error;
         if (failed !== null) break;
@@ -97,4 +95,8 @@ export function useAlign(compareAgain: () => Promise<void>): Align {
       setRunning(false);
     },
   };
+}
+
+function errorOf(answer: Answer<RequestOutput<'align.run'>>): string | null {
+  return answer.ok ? (answer.value.items.find(({ error }) => error !== null)?.error ?? null) : answer.error.message;
 }
