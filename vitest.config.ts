@@ -2,13 +2,14 @@ import { defineConfig } from 'vitest/config';
 
 // A busy machine should not fail tests. Only a test that hangs should hit this timeout.
 const testTimeout = 30_000;
+const shared = { testTimeout, setupFiles: process.env['CI'] === undefined ? [] : ['.tools/property-seed.mjs'] };
 
 export default defineConfig({
   test: {
     projects: [
-      { test: { name: 'member', include: ['member/**/*.test.ts'], environment: 'node', testTimeout } },
-      { test: { name: 'electron', include: ['electron/**/*.test.ts'], environment: 'node', testTimeout } },
-      { test: { name: 'renderer', include: ['renderer/**/*.test.{ts,tsx}'], environment: 'jsdom', testTimeout } },
+      { test: { name: 'member', include: ['member/**/*.test.ts'], environment: 'node', ...shared } },
+      { test: { name: 'electron', include: ['electron/**/*.test.ts'], environment: 'node', ...shared } },
+      { test: { name: 'renderer', include: ['renderer/**/*.test.{ts,tsx}'], environment: 'jsdom', ...shared } },
     ],
     // With two cores, extra workers would only make timing less reliable in tests that use real processes.
     maxWorkers: 2,

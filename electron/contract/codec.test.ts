@@ -9,7 +9,8 @@ const leaf = fc.oneof(
   fc.double(),
   fc.bigInt(),
   fc.constantFrom(null, undefined, -0, Number.NaN),
-  fc.date({ noInvalidDate: false }),
+  // Node 20 never treats two invalid dates as equal, so they have their own test.
+  fc.date({ noInvalidDate: true }),
   fc.uint8Array(),
 );
 const anything = fc.letrec((tie) => ({
@@ -33,6 +34,10 @@ describe('codec', () => {
         expect(isDeepStrictEqual(decode(encode(value)), structuredClone(value))).toBe(true);
       }),
     );
+  });
+
+  test('an invalid date stays invalid', () => {
+    expect(decode(encode(new Date(Number.NaN)))).toEqual(new Date(Number.NaN));
   });
 
   test('errors keep name, message and stack', () => {
