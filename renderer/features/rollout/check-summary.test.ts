@@ -18,7 +18,7 @@ const change = (id: string, ...results: readonly RolloutCheck['result'][]): Roll
 test('has a tick only if every change passed', () => {
   expect(checkSummary([change('cpu', 'good', 'good'), change('mem', 'good', 'unknown')], null)).toEqual([
     { isGood: true, text: 'All scripts compile' },
-    { isGood: false, text: 'The database of mem may not exist' },
+    { isGood: false, text: 'The database for mem may not exist' },
     { isGood: true, text: 'All members answer' },
   ]);
 });

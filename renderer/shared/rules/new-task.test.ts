@@ -26,6 +26,6 @@ test('opens the variables of a task with the values it has, as they would be typ
     changes: 'cpu_low',
     template: 'host_threshold',
     values: { field: 'usage_idle', period: '90s', warn: '25.0' },
-    rule: { db: 'telegraf', rp: 'weekly' },
+    dbrps: [{ db: 'telegraf', rp: 'weekly' }],
   });
 });

@@ -89,15 +89,16 @@ test('tries pasted lines, and says what is wrong with them', async () => {
   expect(outcome()).toMatch(/^The data can't be read: /);
 });
 
-test("tries a member's recording", async () => {
+test("tries a member's recording, and shows no earlier result for one that can't be read", async () => {
   await show(
     {},
     {
       api: {
         'GET /recordings': ({ member }) => ({
-          recordings: member === 'kapacitor-2' ? [{ id: 'hot', status: 'finished' }] : [],
+          recordings: member === 'kapacitor-2' ? ['hot', 'gone'].map((id) => ({ id, status: 'finished' })) : [],
         }),
         'GET /recordings/hot/data': () => ({
+          points: 1,
           writes: [{ db: 'telegraf', rp: 'autogen', lines: 'cpu,host=a usage_idle=5 1600000000000000000\n' }],
           queries: [],
         }),
@@ -111,6 +112,11 @@ test("tries a member's recording", async () => {
   });
   await pass(400);
   expect(outcome()).toBe('1 event would fire: CRITICAL.');
+  fireEvent.change(screen.getByRole('combobox', { name: 'Recording to use' }), {
+    target: { value: 'kapacitor-2/gone' },
+  });
+  await pass(400);
+  expect(screen.getByText(/^The data could not be read/)).toBeTruthy();
 });
 
 test('a batch script needs a recording of its queries', async () => {

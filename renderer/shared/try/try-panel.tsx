@@ -76,7 +76,8 @@ export function TryPanel(props: TryPanelProps): ReactElement {
       ? null
       : { script, type, taskId: task, dbrps, vars: vars ?? {}, ending: 'open', limits: { alerts: 500 }, ...read.data },
   );
-  const shown = source === null || isEmpty || isUnfit || isBlank ? null : tried;
+  const isUnreadable = read.data === null && read.error !== null;
+  const shown = source === null || isUnreadable || isEmpty || isUnfit || isBlank ? null : tried;
   return (
     <section
       aria-label="Try before define"

@@ -62,7 +62,7 @@ test('ends a worker that does not answer, and runs the next script in a new one'
   await vi.advanceTimersByTimeAsync(5_000);
   expect((await endless).outcome).toMatchObject({
     kind: 'refused',
-    message: 'stopped: the script did not end within 5 s',
+    message: 'stopped: the script did not finish within 5 s',
   });
   expect((await next).outcome.kind).toBe('shown');
   expect(workers.map(({ isEnded }) => isEnded)).toEqual([true, false]);
