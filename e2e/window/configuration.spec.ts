@@ -146,7 +146,7 @@ test('D6: predicts what other settings would do, and measures it on the lab with
   const row = (name: RegExp): Locator => table.getByRole('row', { name });
   await expect(row(/^The second owner delivers after/)).toContainText('3 s');
   await page.getByRole('button', { name: 'Measure in the lab' }).click();
-  for (const name of [/^A dead member is noticed/, /^The second owner delivers/, /^Gossip bytes/]) {
+  for (const name of [/^A dead member is detected/, /^The second owner delivers/, /^Gossip bytes/]) {
     await expect(row(name).getByRole('cell').last()).toHaveText(/^[\d.]+ (ms|s|\/s)$/, { timeout: 200_000 });
   }
   // The members' previous settings are restored.

@@ -7,7 +7,7 @@ import type { Publication } from './publication.ts';
 const longestKeyBytes = 1000;
 const encoder = new TextEncoder();
 
-/** Combines several parts into one string. It is unique for these parts, and short enough for the store. */
+/** Joins the parts into a key that identifies them uniquely and is short enough to store. */
 export function joinKey(parts: readonly string[]): string {
   const text = parts.map((part) => part.replace(/[\\|]/g, '\\$&')).join('|');
   if (text.length * 3 <= longestKeyBytes || encoder.encode(text).length <= longestKeyBytes) return text;

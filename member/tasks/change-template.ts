@@ -74,7 +74,9 @@ export function patchTemplate(
   return ok({ subject: newId, ...moved.value, templates });
 }
 
-/** Returns the template's tasks with the new script. The error names the enabled task that can't run with it. */
+/**
+ * Returns the template's tasks, updated to the new script. If an enabled task can't run it, the error names that task.
+ */
 function tasksOnTemplate(
   catalog: Catalog,
   original: Template,

@@ -132,7 +132,7 @@ function Connecting({ since }: { readonly since: number }): ReactElement {
           what="Connecting to the lab"
           note={
             waited > 10_000
-              ? 'No answer yet. Is the window or the terminal that runs the lab still open? This page keeps trying.'
+              ? 'No response yet. Is the window or terminal running the lab still open? This page will keep trying.'
               : 'This usually takes less than a second.'
           }
         />

@@ -176,7 +176,7 @@ function deliveredSentence(host: HostState, history: History, alert: AlertRecord
     `${after}. ${old}`,
   ];
   if (alert.outcome === 'duplicate')
-    return [...head, `The second delivery is allowed: ${alert.cause ?? 'no cause is on record'}.`];
+    return [...head, `The second delivery is allowed: ${alert.cause ?? 'the cause was not recorded'}.`];
   return [...head, ...silentOwners(host, history, alert)];
 }
 

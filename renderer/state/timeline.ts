@@ -143,10 +143,10 @@ interface Draw {
   readonly laneY: (key: string) => number;
 }
 
-/** With up to this many members, each gets its own lane. */
+/** Each member gets its own lane in clusters of this size or smaller. */
 const fewMembers = 4;
 
-/** The topic's owners come first, then any members with something to show besides being alive. */
+/** The topic's owners come first, then any members with faults or other activity. */
 function membersWithNews(host: HostState, history: History, topic: string | null, from: number): readonly string[] {
   const names = host.members.map((member) => member.name);
   if (names.length <= fewMembers) return names;

@@ -92,7 +92,7 @@ export function offset(ms: number): string {
   return `${sign}${longDuration(length)}`;
 }
 
-/** `14:32:09` with up to three decimals, in the chosen time zone. */
+/** Formats a time as `14:32:09` in the chosen time zone, with up to three fractional digits. */
 export function clock(at: number, digits = 0): string {
   const base = clockParts(at).map(two).join(':');
   if (digits === 0) return base;

@@ -2,7 +2,7 @@
 import { request, type ClientRequest, type IncomingHttpHeaders, type IncomingMessage } from 'node:http';
 import { gunzipSync, gzipSync } from 'node:zlib';
 
-/** The body is one of `json`, `body` and `form`. */
+/** Specify the request body with `json`, `body` or `form`. */
 export interface Call {
   readonly method?: string;
   readonly path: string;

@@ -142,7 +142,7 @@ class JournalReader {
     if (!stateful.test(line)) return;
     const entry = entryOf(line);
     if (entry?.kind === 'state') this.state = entry.state;
-    // The journal's changes were computed from host states, so applying them gives a host state again.
+    // Journal changes are diffs between host states, so applying one yields a valid `HostState`.
     if (entry?.kind === 'change' && this.state !== null)
       this.state = withDifference(this.state, entry.change) as unknown as HostState;
   }

@@ -73,10 +73,7 @@ function readCapacity(xml: string): Result<number, string> {
   return capacity !== undefined && /^\d+$/.test(capacity) ? ok(Number(capacity)) : err('there is no such group');
 }
 
-/**
- * The text of the first element with this name. That is enough, because names do not repeat in a response about one
- * group.
- */
+/** The text of the first element with this name. Names are unique in a response for a single group. */
 function element(xml: string, name: string): string | undefined {
   const text = new RegExp(`<${name}>([^<]*)</${name}>`).exec(xml)?.[1];
   return text?.replaceAll(/&(lt|gt|quot|apos|amp);/g, (_match, entity: string) => entities[entity] ?? '');

@@ -208,7 +208,7 @@ export class ReplayService implements ReplayApi {
     else await table.put({ ...ended(replay, outcome.error, nowNs()), stats: outcome.stats });
   }
 
-  /** Runs the replay. Returns undefined if the member stops before it finishes. */
+  /** Runs the replay. Returns undefined if the member stops before the replay finishes. */
   private async play(
     replay: Replay,
     run: PrivateRun,

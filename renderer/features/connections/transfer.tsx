@@ -60,7 +60,7 @@ function ImportDialog({ added, skipped, onClose }: Preview & { readonly onClose:
     onClose();
     for (const settings of added) {
       const saved = await link.request('connections.save', { settings, secrets: {}, before: null });
-      if (!saved.ok) return fail(`The import stopped at ${settings.name}.`, saved.error);
+      if (!saved.ok) return fail(`Could not import ${settings.name} or the connections after it.`, saved.error);
     }
     showNote({ title: `${counted(added.length, 'connection')} imported.`, icon: Download });
   };

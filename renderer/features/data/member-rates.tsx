@@ -157,7 +157,7 @@ export function HowItArrives(): ReactElement {
     return (
       <SideSection title="Directly to the members">
         <p className="text-xs text-ink-2">
-          No InfluxDB is needed. Each member gets the same points over its own write address.
+          No InfluxDB is needed. Each member gets the same points at its own write endpoint.
         </p>
       </SideSection>
     );

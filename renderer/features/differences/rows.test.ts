@@ -36,7 +36,7 @@ test('steps define templates before tasks, and restart the member at the end', (
     item('handler', 'topic/post', 'x', 'y'),
   );
   expect(stepsFor(compared, { member: 'k2', like: 'k1' }).map(({ title, note }) => `${title}: ${note}`)).toEqual([
-    'Define the template disk: It is new on k2.',
+    'Define the template disk: It will be created on k2.',
     'Define cpu: The task restarts, and its counts start again at zero.',
     'Set smtp.password to a secret value: Restarts k2.',
   ]);

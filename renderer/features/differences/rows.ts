@@ -98,14 +98,14 @@ function stepFor(item: ComparedItem, member: string, like: string, isLab: boolea
     return {
       item,
       title: `Define the template ${id}`,
-      note: isNew ? `It is new on ${member}.` : 'Its tasks change too.',
+      note: isNew ? `It will be created on ${member}.` : 'Its tasks change too.',
     };
   if (kind === 'handler')
     return {
       item,
       title: `Define the handler ${id}`,
-      note: isNew ? `It is new on ${member}.` : 'It applies to all future alerts in its topic.',
+      note: isNew ? `It will be created on ${member}.` : 'It applies to all future alerts in its topic.',
     };
-  const note = isNew ? `It is new on ${member}.` : 'The task restarts, and its counts start again at zero.';
+  const note = isNew ? `It will be created on ${member}.` : 'The task restarts, and its counts start again at zero.';
   return { item, title: `Define ${id}`, note };
 }

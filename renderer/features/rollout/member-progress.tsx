@@ -139,7 +139,7 @@ function Figures({ name, before, now, isBack }: FiguresProps): ReactElement {
           <th className="w-13 pb-1 text-right" title="Since the lab and the cluster were compared">
             before
           </th>
-          <th className="w-14 pb-1 text-right" title="Since the member got the changes">
+          <th className="w-14 pb-1 text-right" title="After the rollout to this member">
             {isBack ? 'changed' : 'now'}
           </th>
         </tr>

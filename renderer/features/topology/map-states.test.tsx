@@ -100,6 +100,6 @@ test('M19: a connection with a single, silent member offers neither to add nor t
   for (const name of ['kapacitor-1', 'kapacitor-2']) host.cluster.set({ part: 'member-gone', name });
   await pass(200);
   expect(screen.getByText('No other member can take over.')).toBeTruthy();
-  expect(screen.getByText('How far we get')).toBeTruthy();
+  expect(screen.getByText('Connection checks')).toBeTruthy();
   expect(screen.queryAllByText(/^(Add member|Start only)/)).toEqual([]);
 });
