@@ -78,4 +78,15 @@ test('originals are put together by hand, and the window says what they can not 
     await second?.call('/tasks/hot_hosts', { method: 'PATCH', json: { status: 'disabled' } });
     await expect(page.getByRole('log', { name: 'Log lines' })).toContainText('hot_hosts');
   });
+  await test.step('their tasks, handlers and alert services can be copied into a lab', async () => {
+    await first?.call('/config/slack/', {
+      method: 'POST',
+      json: { set: { enabled: true, url: 'http://127.0.0.1:9' } },
+    });
+    await page.getByRole('tab', { name: 'All labs and connections' }).click();
+    await page.getByRole('button', { name: 'Copy into a lab' }).click();
+    await expect(page.getByRole('checkbox', { name: 'slack' })).toBeChecked();
+    await page.getByRole('button', { name: 'Copy into a new lab' }).click();
+    await expect(page.getByRole('dialog', { name: / is ready$/ })).toContainText(/3 \w+ copied/, { timeout: 60_000 });
+  });
 });
