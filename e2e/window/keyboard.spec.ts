@@ -33,6 +33,9 @@ test('a script is written, defined on all members, and its alert is found', asyn
   await open(page, keys, 2, /^Events/);
   const event = alerts.events('CRITICAL', `${id}:web-04`).first();
   await expect(event).toBeVisible({ timeout: 30_000 });
+  // An earlier test may have left an older alert selected.
+  await keys.reach(alerts.list);
+  await keys.press('Home');
   await keys.choose(alerts.list, event, 'ArrowDown');
   await expect(alerts.outcome).toContainText('Delivered once');
   await keys.runFromPalette('cool web-04', 'Let web-04 cool down');
@@ -98,8 +101,11 @@ test('sample data is shaped, own lines are sent, and data is recorded', async ({
   const dialog = page.getByRole('dialog', { name: 'Record data' });
   await keys.write(dialog.getByRole('textbox', { name: 'Name' }), 'by keys');
   await keys.activate(dialog.getByRole('button', { name: 'Record', exact: true }));
-  await keys.activate(page.getByRole('button', { name: 'Stop recording by keys' }));
+  const stop = page.getByRole('button', { name: 'Stop recording by keys' });
+  await keys.activate(stop);
+  await expect(stop).toBeHidden();
   await keys.activate(page.getByRole('button', { name: 'Delete by keys' }));
+  await expect(lab.note('by keys was deleted.')).toBeVisible();
   await expect(page.getByRole('option', { name: /^by keys, / })).toBeHidden();
 });
 

@@ -32,13 +32,13 @@ export function DeleteRecording({ recorded }: { readonly recorded: Recorded }): 
     if (type !== 'stream' || status !== 'finished') return setAsking(true);
     const path = `/recordings/${encodeURIComponent(id)}`;
     const data = await api.read(member, `${path}/data?limit=${restorable}`, recordedData);
-    if (!data.ok || data.value.points === 0 || data.value.points > restorable) return setAsking(true);
+    if (!data.ok || data.value.points > restorable) return setAsking(true);
     const command = kapacitorCommand(target, 'delete', 'recordings', id);
     const removed = await api.change(member, { method: 'DELETE', path, command });
     if (!removed.ok)
       return showNote({ title: `${title} was not deleted.`, original: removed.error.message, tone: 'bad' });
     const undo = { label: 'Undo', run: () => void restore(data.value.writes) };
-    showNote({ title: `${title} was deleted.`, icon: Trash2, actions: [undo] });
+    showNote({ title: `${title} was deleted.`, icon: Trash2, actions: data.value.points === 0 ? [] : [undo] });
   };
   return (
     <>
