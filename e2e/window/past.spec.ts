@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { labCommand, labFolder } from '../fixtures/running-lab.ts';
+import { described } from '../fixtures/frames.ts';
 import { expect, test } from '../fixtures/window-test.ts';
 import { FirstStart } from '../pages/first-start.ts';
 import { LabWindow } from '../pages/lab-window.ts';
@@ -125,13 +126,11 @@ test('the last hour is saved as one small film without secrets, which opens with
   await expect(elsewhere.page.getByRole('main', { name: 'Topology, past' })).toBeVisible();
   await shown.openDock('Logs');
   await elsewhere.page.getByRole('button', { name: 'Maximise dock' }).click();
-  const { rows, frames } = await scrollThrough(elsewhere.page);
-  const sorted = frames.toSorted((a, b) => a - b);
-  const middle = sorted[Math.floor(sorted.length / 2)] ?? 0;
-  const description = `${frames.length} frames, half within ${middle.toFixed(1)} ms, the longest ${sorted.at(-1)?.toFixed(1) ?? ''} ms`;
-  test.info().annotations.push({ type: 'scrolling 100,000 lines', description });
-  console.log(description);
-  expect(rows).toBeLessThan(200);
+  for (const [how, stepPx] of Object.entries({ wheel: 100, 'scroll bar': 16_000 })) {
+    const { rows, frames } = await scrollThrough(elsewhere.page, stepPx);
+    console.log(`100,000 log lines by ${how}: ${described(frames)}`);
+    expect(rows).toBeLessThan(200);
+  }
   await elsewhere.page.getByRole('searchbox', { name: 'Filter lines' }).fill('line 99999 ');
   await expect(elsewhere.page.getByRole('log', { name: 'Log lines' })).toContainText('line 99999 of many');
 });
@@ -160,18 +159,21 @@ function manyLines(at: number): string {
   }).join('');
 }
 
-/** Scrolls from the first to the last line in 120 steps, and measures the time between frames. */
-async function scrollThrough(page: Page): Promise<{ readonly rows: number; readonly frames: readonly number[] }> {
-  return page.getByRole('log', { name: 'Log lines' }).evaluate(async (list) => {
+/** Scrolls down from the first line in 120 steps, and measures the time between frames. */
+async function scrollThrough(
+  page: Page,
+  stepPx: number,
+): Promise<{ readonly rows: number; readonly frames: readonly number[] }> {
+  return page.getByRole('log', { name: 'Log lines' }).evaluate(async (list, px) => {
     const frame = (): Promise<number> => new Promise((resolve) => requestAnimationFrame(resolve));
     const frames: number[] = [];
     let before = await frame();
     for (let step = 0; step <= 120; step += 1) {
-      list.scrollTop = (list.scrollHeight * step) / 120;
+      list.scrollTop = step * px;
       const now = await frame();
       frames.push(now - before);
       before = now;
     }
     return { rows: list.querySelectorAll('button').length, frames };
-  });
+  }, stepPx);
 }
