@@ -59,6 +59,21 @@ describe('state store', () => {
     );
   });
 
+  test('gives the page more time after a flood of alerts', () => {
+    vi.useFakeTimers();
+    const store = new StateStore(hostState());
+    const listener = vi.fn();
+    store.follow({ listener, isVisible: () => true });
+    for (let at = 0; at < 100; at++) store.change({ part: 'alert', value: alert(String(at), at) });
+    vi.runAllTimers();
+    listener.mockClear();
+    store.change({ part: 'alert', value: alert('next', 100) });
+    vi.advanceTimersByTime(300);
+    expect(listener).not.toHaveBeenCalled();
+    vi.advanceTimersByTime(100);
+    expect(listener).toHaveBeenCalledOnce();
+  });
+
   test('until() resolves with true when the condition holds, or with false after the time limit', async () => {
     const store = new StateStore(hostState());
     const waiting = store.until(({ alerts }) => alerts.length > 0, 5_000);

@@ -7,8 +7,10 @@ import type { Change, StateNotice } from '../contract/notices.ts';
 import type { HostState } from '../contract/state.ts';
 
 const flushMs = 20;
-/** Minimum time between two batches, so that a page redraws at most ten times a second while alerts pour in. */
+/** Minimum time between two batches, so that a page redraws at most ten times a second. */
 const pauseMs = 100;
+/** A batch with this many changes is followed by a longer pause. Otherwise a slow page falls further and further behind. */
+const flood = { changes: 30, pauseMs: 400 };
 const hiddenFlushMs = 1_000;
 
 export interface Follower {
@@ -20,7 +22,8 @@ export interface Follower {
 interface Following extends Follower {
   pending: Change[];
   seq: number;
-  flushedAt: number;
+  /** The earliest time for the next batch. */
+  nextAt: number;
   timer: NodeJS.Timeout | null;
 }
 
@@ -61,7 +64,7 @@ export class StateStore {
   }
 
   follow(follower: Follower): () => void {
-    const following: Following = { ...follower, pending: [], seq: 1, flushedAt: 0, timer: null };
+    const following: Following = { ...follower, pending: [], seq: 1, nextAt: 0, timer: null };
     this.followers.add(following);
     follower.listener({ kind: 'snapshot', seq: following.seq, state: this.current });
     return () => {
@@ -90,13 +93,13 @@ export class StateStore {
     follower.timer ??= setTimeout(
       () => {
         follower.timer = null;
-        follower.flushedAt = performance.now();
         const changes = merged(follower.pending);
+        follower.nextAt = performance.now() + (changes.length < flood.changes ? pauseMs : flood.pauseMs);
         follower.pending = [];
         follower.seq++;
         follower.listener({ kind: 'changes', seq: follower.seq, changes });
       },
-      follower.isVisible() ? Math.max(flushMs, follower.flushedAt + pauseMs - performance.now()) : hiddenFlushMs,
+      follower.isVisible() ? Math.max(flushMs, follower.nextAt - performance.now()) : hiddenFlushMs,
     );
   }
 }

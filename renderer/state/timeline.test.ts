@@ -203,3 +203,13 @@ test('a member elsewhere that does not answer is not said to be down, and someth
   expect(scene.isEmpty).toBe(false);
   expect(timelineScene(aHost(), { ...seen, statuses: alive }, null, frame, anchor).isEmpty).toBe(true);
 });
+
+test('draws a backlog of a thousand alerts with a few marks', () => {
+  const alerts = Array.from({ length: 1_000 }, (_, index) => {
+    const at = anchor - index / 10;
+    return anAlert({ key: String(index), at, steps: [aStep('waiting', memberName(3), at, { rank: 1 })] });
+  });
+  const { past, ahead } = timelineScene(aHost({ alerts }), history, 'cpu-alerts', frame, anchor);
+  expect(past.length).toBeLessThan(20);
+  expect(ahead).toMatchObject([{ kind: 'takeover-ahead', label: 'takes over, in 1.9 s' }]);
+});

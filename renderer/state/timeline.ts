@@ -11,7 +11,7 @@ import { allMembers } from './members.ts';
 import { statusWord } from './member-words.ts';
 import { nameOf } from './names.ts';
 import { clusterSides, splitSince } from './sides.ts';
-import { allWaits, isActive, isTakeover, ranksOf, shortEvent } from './topics.ts';
+import { allWaits, isActive, isTakeover, ranksOf, shortEvent, type Waiting } from './topics.ts';
 import type { LevelName } from '../../electron/contract/state.ts';
 import { countdown, duration, listed, numberOf } from './words.ts';
 
@@ -113,8 +113,7 @@ export function timelineScene(
     ...memberMarks(draw),
     ...sideMarks(draw),
     ...waitMarks(draw),
-    ...takeoverMarks(draw),
-    ...alertMarks(draw, topic),
+    ...withoutCovered([...takeoverMarks(draw), ...alertMarks(draw, topic)]),
   ];
   const marks = withoutCrowdedLabels([...past, ...aheadMarks(draw)]);
   const last = lanes.at(-1);
@@ -316,8 +315,27 @@ function memberMarks({ host, history, shown, x, isSeen, frame, laneY, from, now 
   });
 }
 
+/** For each member, the wait that ends first. The bars of its other waits would be drawn on top of each other. */
+function firstWaits(host: HostState): readonly Waiting[] {
+  const first = new Map<string, Waiting>();
+  for (const wait of allWaits(host))
+    if (wait.until < (first.get(wait.member)?.until ?? Infinity)) first.set(wait.member, wait);
+  return [...first.values()];
+}
+
+const coveredPx = 4;
+
+/** Keeps only one of several points that look the same and are in almost the same place. */
+function withoutCovered(marks: readonly TimelineMark[]): readonly TimelineMark[] {
+  const placeOf = (mark: TimelineMark): unknown =>
+    mark.kind === 'span'
+      ? mark
+      : `${Math.round(mark.x / coveredPx)} ${mark.y} ${mark.kind === 'alert' ? mark.level : mark.kind}`;
+  return [...new Map(marks.map((mark) => [placeOf(mark), mark])).values()];
+}
+
 function waitMarks({ host, x, laneY, frame }: Draw): readonly TimelineMark[] {
-  return allWaits(host).map((wait) => ({
+  return firstWaits(host).map((wait) => ({
     kind: 'span',
     look: 'waiting',
     x1: x(wait.from),
@@ -373,7 +391,7 @@ function aheadMarks({ host, x, laneY, now, frame }: Draw): readonly TimelineMark
       { kind: 'dead-ahead', x: x(member.deadAt), y, label: `dead, in ${countdown(member.deadAt - now)}` },
     ];
   });
-  const waiting = allWaits(host).map((wait): TimelineMark => ({
+  const waiting = firstWaits(host).map((wait): TimelineMark => ({
     kind: 'takeover-ahead',
     x: x(wait.until),
     y: laneY(`member:${wait.member}`),

@@ -34,15 +34,24 @@ export interface Waiting {
 
 /** All current waits: the member has taken no further step, and nobody has handled the event. */
 export function allWaits(host: HostState): readonly Waiting[] {
-  return host.alerts.filter((alert) => alert.outcome === 'pending').flatMap((alert) => waitsOf(host, alert));
+  const known = knownWaits.get(host);
+  if (known !== undefined) return known;
+  const ranks = new Map(host.topics.map((topic) => [topic.topic, ranksOf(host, topic)]));
+  const waits = host.alerts
+    .filter((alert) => alert.outcome === 'pending')
+    .flatMap((alert) => waitsOf(host, alert, ranks.get(alert.topic) ?? {}));
+  knownWaits.set(host, waits);
+  return waits;
 }
+
+/** Several parts of the window need the waits for the same state, and a backlog can have a thousand of them. */
+const knownWaits = new WeakMap<HostState, readonly Waiting[]>();
 
 /** A dropped copy does not end a wait: it may be the same event from another publisher. */
 const ends = new Set(['took-over', 'handled', 'attempted', 'told']);
 
-function waitsOf(host: HostState, alert: AlertRecord): readonly Waiting[] {
+function waitsOf(host: HostState, alert: AlertRecord, ranks: Ranks): readonly Waiting[] {
   if (alert.steps.some((step) => step.did === 'handled' || step.did === 'took-over')) return [];
-  const ranks = ranksOf(host, host.topics.find((topic) => topic.topic === alert.topic) ?? null);
   const waits = new Map<string, Waiting>();
   for (const step of alert.steps) {
     const member = nameOf(host.members, step.member);

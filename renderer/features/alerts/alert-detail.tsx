@@ -39,7 +39,7 @@ export function AlertDetail({ alert }: { readonly alert: AlertRecord }): ReactEl
           {alert.inline && <Chip tone="suspect">inline, one per member</Chip>}
           <span className="ml-auto flex items-center">
             {isLab && <ShowMoment alert={alert} />}
-            <CopyAsText text={() => alertAsText(host, history, alert)} />
+            <CopyAsText key={alert.key} text={() => alertAsText(host, history, alert)} />
           </span>
         </div>
         <p role="status" aria-label="What happened to it" className="mt-2 max-w-[780px] text-md">

@@ -212,7 +212,7 @@ function AlertBody({ alerts, filter, counts, onFilter }: AlertBodyProps): ReactE
           />
         )}
       </div>
-      {chosen !== undefined && <AlertDetail key={chosen.key} alert={chosen} />}
+      {chosen !== undefined && <AlertDetail alert={chosen} />}
     </div>
   );
 }

@@ -114,6 +114,7 @@ class PulseDrawer {
   }
 
   add(flights: readonly Flight[]): void {
+    if (flights.length === 0) return;
     const now = performance.now();
     this.ink = getComputedStyle(this.context.canvas).color;
     for (const flight of flights) {
