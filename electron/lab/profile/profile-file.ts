@@ -54,7 +54,8 @@ export function readProfile(text: string): Result<Profile, string> {
   if (version === undefined) return err('this is not a lab profile: the line "profile: 1" is missing');
   if (version > 1) return err('a newer version of Kapacitor Lab saved this profile; update the app to open it');
   const read = profileSchema.safeParse(value.value);
-  if (!read.success) return err(issueOf(read.error, 'the file'));
+  if (!read.success)
+    return err(`the profile is incomplete or has an invalid value; check ${issueOf(read.error, 'the file')}`);
   const { source, paused, incidents } = read.data.data;
   if (source === 'none' && (paused || incidents.length > 0))
     return err('data: paused and incidents need sample data; set source to generator');

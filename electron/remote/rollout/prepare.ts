@@ -4,9 +4,10 @@ import { err, ok, type Result } from '../../../member/base/result.ts';
 import { readDefinitions, type Definitions } from '../../lab/import/definitions.ts';
 import { KapacitorApi } from '../../lab/import/kapacitor-api.ts';
 import { readSamples, type Samples } from '../../lab/data/samples.ts';
-import { ownerUrl, shownUrl } from '../../lab/lab-context.ts';
+import { ownerUrl } from '../../lab/lab-context.ts';
 import { readPlan } from '../../lab/folder/lab-files.ts';
 import type { LabFolder } from '../../lab/folder/lab-folder.ts';
+import { inboxUrl } from '../../lab/plan/member-config.ts';
 import type { Programs } from '../../lab/processes/programs.ts';
 import type { ReachedMember } from '../remote-comparison.ts';
 import { readCopy, recordRollout, type CopyRecord } from './copy-record.ts';
@@ -65,7 +66,7 @@ async function labDefinitions(
   }
   if (plan.value === null || all?.ok !== true)
     return err(`start ${lab.name} first, because the changes are read from its members`);
-  const samples = await readSamples(resources, shownUrl(plan.value, plan.value.inboxPort));
+  const samples = await readSamples(resources, inboxUrl(plan.value));
   return ok(withoutLabsOwn(all.value, record, samples));
 }
 

@@ -186,7 +186,7 @@ function Progress(): ReactElement {
             <Button look="primary" icon={RotateCcw} onClick={() => actions.startLab()}>
               Try again
             </Button>
-            <Button onClick={() => actions.planLab()}>Choose other ports</Button>
+            {lab.error?.step !== 'profile' && <Button onClick={() => actions.planLab()}>Choose other ports</Button>}
           </>
         ) : (
           !isStopping && (

@@ -79,7 +79,7 @@ function DetailHead({ delivery, host }: Pick<DetailProps, 'delivery' | 'host'>):
       </div>
       <p className="mt-1.5 text-md">
         <b className="font-semibold">{senderOf(delivery, host)}</b> sent it {after} after the event.{' '}
-        {to !== null && (
+        {to !== null && to !== `127.0.0.1:${host.lab.plan.inboxPort}` && (
           <>
             It would have gone to <b className="font-semibold break-words">{to}</b>.
           </>

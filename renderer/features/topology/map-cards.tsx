@@ -70,7 +70,7 @@ function LabData({ at, model }: CardProps): ReactElement {
     unsteady === undefined
       ? data.title
       : others.length > 0
-        ? `${others.length + 1} hosts are not steady`
+        ? `${others.length + 1} incidents`
         : `${unsteady.host} ${unsteady.incident === 'hot' ? 'runs hot' : (unsteady.incident ?? '')}`;
   return (
     <div

@@ -123,3 +123,8 @@ test('a batch script needs a recording of its queries', async () => {
   await show({ script: `batch|query('SELECT mean(v) FROM "a"."b"."m"').period(1m).every(1m)|log()`, type: 'batch' });
   expect(screen.getByText(/^This script queries InfluxDB\./)).toBeTruthy();
 });
+
+test('warns if the events would go to a topic without handlers', async () => {
+  await show({ script: script.replace('cpu-alerts', 'mine') });
+  expect(screen.getByText(/^The topic mine has no handlers/)).toBeTruthy();
+});

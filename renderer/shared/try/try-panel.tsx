@@ -12,7 +12,7 @@ import { classes } from '../../ui/class-names.ts';
 import { LineChart } from '../../ui/line-chart.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
 import type { Dbrp, ListedTask } from '../api/tasks.ts';
-import { useHost } from '../lab-context.tsx';
+import { useHost, useLacks } from '../lab-context.tsx';
 import { varsOf } from '../tickscript/script-vars.ts';
 import { whySilent } from '../tickscript/why-silent.ts';
 import { OutcomeLine } from './outcome-line.tsx';
@@ -192,14 +192,26 @@ function Remark({
     const places = dbrps.length === 0 ? writes : dbrps;
     return whySilent({ script, vars: varsOf(vars), dbrps: places, outcome, writes });
   }, [script, vars, dbrps, outcome, data]);
+  const unheard = useUnheardTopic(outcome);
+  const usual =
+    unheard === null
+      ? 'Nothing is sent. The task on the members stays as it is.'
+      : `The topic ${unheard} has no handlers. Add one in Topics and handlers.`;
   return (
-    <span className={classes('min-w-0 flex-1', silence?.isFine === false && 'text-suspect')}>
+    <span className={classes('min-w-0 flex-1', (silence?.isFine === false || unheard !== null) && 'text-suspect')}>
       {data?.isCut === true && <b className="font-semibold text-suspect">{cutNotice} </b>}
-      {silence === null
-        ? 'Nothing is sent. The task on the members stays as it is.'
-        : `${silence.title} ${silence.text}`}
+      {silence === null ? usual : `${silence.title} ${silence.text}`}
     </span>
   );
+}
+
+/** A topic that would get events but has no handlers, or null. Original Kapacitors don't report their topics. */
+function useUnheardTopic(outcome: PreviewOutcome | null): string | null {
+  const topics = useHost((host) => host.topics);
+  const isUnknown = useLacks('alerts');
+  if (isUnknown || outcome?.kind !== 'shown') return null;
+  const heard = new Set(topics.filter(({ handlers }) => handlers > 0).map(({ topic }) => topic));
+  return firedEvents(outcome).find(({ topic, handlers }) => handlers.length === 0 && !heard.has(topic))?.topic ?? null;
 }
 
 function Note({ children }: { readonly children: string }): ReactElement {
