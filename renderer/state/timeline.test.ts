@@ -211,5 +211,5 @@ test('draws a backlog of a thousand alerts with a few marks', () => {
   });
   const { past, ahead } = timelineScene(aHost({ alerts }), history, 'cpu-alerts', frame, anchor);
   expect(past.length).toBeLessThan(20);
-  expect(ahead).toMatchObject([{ kind: 'takeover-ahead', label: 'takes over, in 1.9 s' }]);
+  expect(ahead).toMatchObject([{ kind: 'takeover-ahead', x: expect.closeTo(190.01) }]);
 });
