@@ -12,7 +12,9 @@ test('the first paint takes under 1 s, and the window is usable within 2 s', asy
   // This includes starting the host and the browser.
   const usableMs = performance.now() - startedMs;
   await expect(new FirstStart(page).start).toBeEnabled();
-  const paint = await page.waitForFunction(() => performance.getEntriesByName('first-contentful-paint')[0]?.startTime);
+  const paint = await page.waitForFunction(
+    () => performance.getEntriesByName('first-contentful-paint')[0]?.startTime ?? 0,
+  );
   const paintMs = await paint.jsonValue();
   const bytes = await page.evaluate(() =>
     performance
