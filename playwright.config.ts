@@ -1,6 +1,9 @@
 import { defineConfig } from '@playwright/test';
 import type { HostOptions } from './e2e/fixtures/window-test.ts';
 
+// Playwright sets FORCE_COLOR. If NO_COLOR is set too, Node adds a warning to the output that tests compare.
+delete process.env['NO_COLOR'];
+
 const inWindow = '**/window/*.spec.ts';
 /** These tests check the page itself, regardless of the host. */
 const ofThePage = '**/window/accessibility.spec.ts';
