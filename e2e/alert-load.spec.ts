@@ -5,10 +5,10 @@
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, test } from '@playwright/test';
+import { until } from '../member/shell/testing/until.ts';
 import { startLab, type LabProcess } from './fixtures/lab-process.ts';
 import { defineLoadTask } from './fixtures/load.ts';
 import { allAlive, clusterTopics, write } from './fixtures/member-api.ts';
-import { until } from './fixtures/until.ts';
 
 const burst = Number(process.env['ALERT_BURST'] ?? 1_000);
 const slowSeconds = Number(process.env['SLOW_SECONDS'] ?? 15);

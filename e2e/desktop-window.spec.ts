@@ -17,9 +17,9 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
+import { until } from '../member/shell/testing/until.ts';
 import { electronMirror, type ElectronMirror } from './fixtures/electron-mirror.ts';
 import { root } from './fixtures/lab-process.ts';
-import { until } from './fixtures/until.ts';
 
 const version = (
   JSON.parse(readFileSync(join(root, 'node_modules/electron/package.json'), 'utf8')) as { version: string }

@@ -4,6 +4,7 @@
  * once. Inline handlers deliver once per member. `FAILOVER_RUNS` sets the number of rounds (20 before a release).
  */
 import { expect, test } from '@playwright/test';
+import { until } from '../member/shell/testing/until.ts';
 import { fault, startLab, type LabProcess } from './fixtures/lab-process.ts';
 import {
   allAlive,
@@ -14,7 +15,6 @@ import {
   ownersOf,
   write,
 } from './fixtures/member-api.ts';
-import { until } from './fixtures/until.ts';
 
 const runs = Number(process.env['FAILOVER_RUNS'] ?? 3);
 const delayMs = 2000;

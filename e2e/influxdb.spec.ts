@@ -1,8 +1,8 @@
 /** With a real InfluxDB 1.x, every written point reaches every member, even after either side restarts. */
 import { existsSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
+import { until } from '../member/shell/testing/until.ts';
 import { fault, startLab, type LabProcess } from './fixtures/lab-process.ts';
-import { until } from './fixtures/until.ts';
 
 const hasInflux = (process.env['PATH'] ?? '').split(':').some((folder) => existsSync(`${folder}/influxd`));
 test.skip(!hasInflux, 'needs influxd (apt-get install -y influxdb)');

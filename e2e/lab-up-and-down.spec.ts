@@ -3,12 +3,12 @@ import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { expect, test } from '@playwright/test';
+import { until } from '../member/shell/testing/until.ts';
 import { removeHome, startHost } from './fixtures/app-host.ts';
 import { fault, run, startLab, type LabProcess } from './fixtures/lab-process.ts';
 import { clusterView } from './fixtures/member-api.ts';
 import { allFree } from './fixtures/ports.ts';
 import { descendants, isRunning } from './fixtures/processes.ts';
-import { until } from './fixtures/until.ts';
 
 const portsOf = (lab: LabProcess): number[] =>
   lab.ready.members.flatMap(({ api, rpc, gossip }) =>

@@ -1,9 +1,9 @@
 /** Lists, adds and removes members with kapacitorctl, as described in the guide. */
 import { expect, test } from '@playwright/test';
+import { until } from '../member/shell/testing/until.ts';
 import { fault, kapacitorctl, startLab, type LabProcess } from './fixtures/lab-process.ts';
 import { allAlive, clusterView } from './fixtures/member-api.ts';
 import { startMember } from './fixtures/member-process.ts';
-import { until } from './fixtures/until.ts';
 
 test.describe.configure({ mode: 'serial' });
 

@@ -1,10 +1,10 @@
 /** Runs the terminal commands from the README exactly as printed. */
 import { spawn } from 'node:child_process';
 import { expect, test } from '@playwright/test';
+import { until } from '../member/shell/testing/until.ts';
 import { freshHome, removeHome } from './fixtures/app-host.ts';
 import { root } from './fixtures/lab-process.ts';
 import { readmeSection } from './fixtures/readme.ts';
-import { until } from './fixtures/until.ts';
 
 test('the commands in the README raise a first alert and show a failover', async () => {
   const home = freshHome();

@@ -1,9 +1,9 @@
 /** Checks every screen of a lab with axe, in both themes. `guards.spec.ts` checks a connection. */
+import { until } from '../../member/shell/testing/until.ts';
 import { axe, expectNoViolation } from '../fixtures/axe.ts';
 import { kapacitor } from '../fixtures/lab-process.ts';
 import { descendantsLike } from '../fixtures/processes.ts';
 import { runningMembers } from '../fixtures/running-lab.ts';
-import { until } from '../fixtures/until.ts';
 import { expect, test } from '../fixtures/window-test.ts';
 import { FirstStart } from '../pages/first-start.ts';
 import { eachView } from '../pages/views.ts';
@@ -131,7 +131,7 @@ test('scenarios, settings, the player as a card and in presenter mode, the palet
 test('data with each of its sources, and troubleshooting with its report', async ({ lab }) => {
   const { page } = lab;
   await lab.goTo('Data');
-  await expect(page.getByRole('table', { name: 'Last points' }).getByRole('row').nth(3)).toBeVisible();
+  await expect(page.getByRole('table', { name: 'Latest points' }).getByRole('row').nth(3)).toBeVisible();
   await expectNoViolation(page, 'generator');
   await page.getByRole('tab', { name: 'Own lines' }).click();
   await page.getByRole('textbox', { name: 'Line protocol' }).fill('cpu,host=a idle=high\ncpu,host=a idle=3');

@@ -1,10 +1,13 @@
-/** Tests the kapacitor.conf editor (S10), the comparison of members (S9), and the what-if feature (D6). */
+/**
+ * Tests the kapacitor.conf editor, the comparison of members, and the what-if feature (S10, S9 and D6 in
+ * acceptance.md).
+ */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator } from '@playwright/test';
+import { until } from '../../member/shell/testing/until.ts';
 import { run, type ReadyMember } from '../fixtures/lab-process.ts';
 import { labCommand, runningMembers } from '../fixtures/running-lab.ts';
-import { until } from '../fixtures/until.ts';
 import { expect, test } from '../fixtures/window-test.ts';
 import type { LabWindow } from '../pages/lab-window.ts';
 
@@ -120,7 +123,7 @@ test('S9: shows what one member has differently, and one click brings it in line
   await expect(cell('logging.level', 'kapacitor-3: differs')).toBeVisible();
   await expect(page.getByRole('region', { name: 'Difference in cpu_high' })).toContainText('// only here');
   await page.getByRole('button', { name: 'Bring kapacitor-3 in line' }).click();
-  await expect(page.getByText('All members are equal')).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByText('All members match')).toBeVisible({ timeout: 60_000 });
   expect(await labCommand(home, 'config', 'kapacitor-3')).toContain('level = "INFO"');
 
   // The command line can also make one member match another.

@@ -1,10 +1,10 @@
 /** Tests that one click turns an empty folder into a running cluster, and that closing the window stops everything. */
+import { until } from '../../member/shell/testing/until.ts';
 import { expect, test } from '../fixtures/window-test.ts';
 import { clusterView } from '../fixtures/member-api.ts';
 import { allFree } from '../fixtures/ports.ts';
 import { descendants, descendantsLike, isRunning } from '../fixtures/processes.ts';
 import { runningMembers } from '../fixtures/running-lab.ts';
-import { until } from '../fixtures/until.ts';
 import { FirstStart } from '../pages/first-start.ts';
 import { LabWindow } from '../pages/lab-window.ts';
 

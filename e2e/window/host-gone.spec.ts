@@ -2,12 +2,12 @@
  * Tests a lab that runs in another process, or whose host was killed. The window reports the situation and reconnects
  * to the lab.
  */
+import { until } from '../../member/shell/testing/until.ts';
 import { expect, test } from '../fixtures/window-test.ts';
 import { freshHome, removeHome, startHost, type AppHost } from '../fixtures/app-host.ts';
 import { run } from '../fixtures/lab-process.ts';
 import { isRunning } from '../fixtures/processes.ts';
 import { labCommand } from '../fixtures/running-lab.ts';
-import { until } from '../fixtures/until.ts';
 import { FirstStart } from '../pages/first-start.ts';
 import { LabWindow } from '../pages/lab-window.ts';
 

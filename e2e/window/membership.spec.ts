@@ -3,12 +3,12 @@
  * continues on its own.
  */
 import { existsSync } from 'node:fs';
+import { until } from '../../member/shell/testing/until.ts';
 import { expect, test } from '../fixtures/window-test.ts';
 import { freshHome, removeHome } from '../fixtures/app-host.ts';
 import { run } from '../fixtures/lab-process.ts';
 import { allAlive } from '../fixtures/member-api.ts';
 import { influxOf, runningMembers } from '../fixtures/running-lab.ts';
-import { until } from '../fixtures/until.ts';
 import { FirstStart } from '../pages/first-start.ts';
 import { LabWindow } from '../pages/lab-window.ts';
 import { join } from 'node:path';

@@ -1,8 +1,8 @@
 /** Follows the README's instructions for the window, with the exact names and commands printed there. */
+import { until } from '../../member/shell/testing/until.ts';
 import { expect, test } from '../fixtures/window-test.ts';
 import { readmeSection } from '../fixtures/readme.ts';
 import { inboxOf, runningMembers } from '../fixtures/running-lab.ts';
-import { until } from '../fixtures/until.ts';
 import { FirstStart } from '../pages/first-start.ts';
 import { LabWindow } from '../pages/lab-window.ts';
 import type { MemberAct } from '../pages/topology.ts';

@@ -4,10 +4,10 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { until } from '../../member/shell/testing/until.ts';
 import { kapacitor, run } from '../fixtures/lab-process.ts';
 import { write } from '../fixtures/member-api.ts';
 import { labCommand, runningMembers } from '../fixtures/running-lab.ts';
-import { until } from '../fixtures/until.ts';
 import { expect, test } from '../fixtures/window-test.ts';
 
 const id = 'e2e_hot';

@@ -4,6 +4,8 @@
  *
  * Invariant: `withDifference(before, differenceOf(before, after))` equals `after`.
  */
+import { isObject } from '../../member/base/shape.ts';
+
 export type Json = null | boolean | number | string | readonly Json[] | JsonObject;
 interface JsonObject {
   readonly [key: string]: Json;
@@ -97,8 +99,4 @@ function identityOf(item: Json): string | null {
 
 function isList(value: Json): value is readonly Json[] {
   return Array.isArray(value);
-}
-
-function isObject(value: Json): value is JsonObject {
-  return typeof value === 'object' && value !== null && !isList(value);
 }

@@ -1,17 +1,31 @@
 /** Polls with a timeout, for tests that use real sockets and processes. */
 import { setTimeout as delay } from 'node:timers/promises';
 
+type Read<T> = () => T | Promise<T>;
+
 /** Calls `read` every 20 ms until its value is accepted, and returns that value. The error shows the last value. */
+export function until<T>(read: Read<T>, isWanted?: (value: T) => boolean, limitMs?: number): Promise<T>;
+/** Waits for a truthy value. After a timeout, `describe` supplies the error message. */
+export function until<T>(
+  read: Read<T | undefined | null | false>,
+  limitMs: number,
+  describe?: () => string,
+): Promise<T>;
 export async function until<T>(
-  read: () => T | Promise<T>,
-  isWanted: (value: T) => boolean = Boolean,
-  limitMs = 20_000,
+  read: Read<T>,
+  second: number | ((value: T) => boolean) = Boolean,
+  third?: number | (() => string),
 ): Promise<T> {
+  const isWanted = typeof second === 'function' ? second : Boolean;
+  const limitMs = [second, third].find((given) => typeof given === 'number') ?? 20_000;
   const endMs = performance.now() + limitMs;
   for (;;) {
     const value = await read();
     if (isWanted(value)) return value;
-    if (performance.now() > endMs) throw new Error(`it did not come about within ${limitMs} ms; last: ${shown(value)}`);
+    if (performance.now() > endMs) {
+      const cause = typeof third === 'function' ? third() : `the last value was ${shown(value)}`;
+      throw new Error(`Timed out after ${limitMs} ms: ${cause}`);
+    }
     await delay(20);
   }
 }
