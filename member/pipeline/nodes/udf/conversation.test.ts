@@ -1,21 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import {
-  errorResponse,
-  infoResponse,
-  keepaliveResponse,
-  outcomeResponse,
-  readRequest,
-  snapshotResponse,
-  type AgentRequest,
-} from '../../../shell/udf/testing/agent-messages.ts';
 import { FrameReader } from './frame-reader.ts';
 import { UdfConversation } from './conversation.ts';
+import { readRequest, response, type FunctionInfo, type FunctionRequest } from './testing/function-messages.ts';
 
 /** A conversation with a UDF. The test acts as the UDF and controls the clock. */
 class Talk {
   nowMs = 0;
-  readonly said: AgentRequest[] = [];
+  readonly said: FunctionRequest[] = [];
   readonly heard: string[] = [];
   readonly conversation: UdfConversation;
   private readonly frames = new FrameReader();
@@ -67,7 +59,10 @@ class Talk {
   }
 }
 
-const initialized = outcomeResponse(2, '');
+const initialized = response((to) => to.outcome('init', null));
+const keepalive = response((to) => to.keepalive(0n));
+const infoResponse = (info: FunctionInfo) => response((to) => to.info(info));
+const snapshotResponse = (snapshot: Uint8Array) => response((to) => to.snapshot(snapshot));
 
 describe('the conversation', () => {
   test('asks the function for its description', () => {
@@ -83,9 +78,9 @@ describe('the conversation', () => {
     expect(talk.conversation.isReady).toBe(false);
     talk.hear(initialized);
     expect(talk.conversation.isReady).toBe(false);
-    talk.hear(outcomeResponse(5, ''));
+    talk.hear(response((to) => to.outcome('restore', null)));
     expect(talk.said).toEqual([
-      { kind: 'init', options: [{ name: 'n', values: [-1n] }], taskId: 't', nodeId: 'f2' },
+      { kind: 'init', options: [{ name: 'n', types: [1], values: [-1n] }], taskId: 't', nodeId: 'f2' },
       { kind: 'restore', snapshot: Uint8Array.of(1, 2) },
     ]);
     expect(talk.heard).toEqual(['ready']);
@@ -93,8 +88,8 @@ describe('the conversation', () => {
 
   test('requests a sign of life after every half of the timeout, and fails after a full one without any', () => {
     const talk = new Talk().init().hear(initialized).goTo(999);
-    expect(talk.said.slice(1)).toEqual([{ kind: 'keepalive', time: 1_800_000_000_500_000_000n }]);
-    talk.hear(keepaliveResponse(0n)).goTo(1998);
+    expect(talk.said.slice(1)).toEqual([{ kind: 'keepalive', timeNs: 1_800_000_000_500_000_000n }]);
+    talk.hear(keepalive).goTo(1998);
     expect(talk.said).toHaveLength(4);
     expect(talk.heard).toEqual(['ready']);
     talk.goTo(2100);
@@ -108,7 +103,7 @@ describe('the conversation', () => {
     const talk = new Talk().init().hear(initialized);
     talk.nowMs = 60_000;
     talk.conversation.wake(talk.at);
-    expect(talk.said.slice(1)).toEqual([{ kind: 'keepalive', time: 1_800_000_060_000_000_000n }]);
+    expect(talk.said.slice(1)).toEqual([{ kind: 'keepalive', timeNs: 1_800_000_060_000_000_000n }]);
     talk.goTo(60_499);
     expect(talk.heard).toEqual(['ready']);
     talk.goTo(60_500);
@@ -137,15 +132,15 @@ describe('the conversation', () => {
   });
 
   const failures: readonly (readonly [string, readonly Uint8Array[], string])[] = [
-    ['a refused init', [outcomeResponse(2, 'no')], 'failed to initialize processes no'],
-    ['an error', [errorResponse('no more')], 'no more'],
+    ['a refused init', [response((to) => to.outcome('init', 'no'))], 'failed to initialize processes no'],
+    ['an error', [response((to) => to.error('no more'))], 'no more'],
     ['an empty message', [Uint8Array.of(0)], 'read error: unexpected response message <nil>'],
     ['text', [new TextEncoder().encode('\u0005hello')], 'read error: proto: cant skip wire type 4'],
     ['a tag that is none', [Uint8Array.of(1, 0)], 'read error: proto: illegal tag: field no 0 wire type 0'],
   ];
 
   test.each(failures)('%s ends the conversation', (_what, messages, reason) => {
-    const talk = new Talk().init().hear(...messages, keepaliveResponse(0n));
+    const talk = new Talk().init().hear(...messages, keepalive);
     expect(talk.heard).toEqual([`failed: ${reason}`]);
     expect(talk.conversation.isOver).toBe(true);
   });
@@ -164,7 +159,7 @@ describe('the conversation', () => {
     talk.conversation.end(talk.at);
     talk.goTo(59_999);
     expect(talk.said).toHaveLength(1);
-    talk.hear(keepaliveResponse(0n)).goTo(119_000);
+    talk.hear(keepalive).goTo(119_000);
     expect(talk.heard).toEqual(['ready']);
     talk.goTo(120_000);
     expect(talk.heard).toEqual(['ready', 'failed: UDF did not end after its input had']);

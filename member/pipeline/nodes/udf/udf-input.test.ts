@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { readRequest } from '../../../shell/udf/testing/agent-messages.ts';
 import { PartBatch } from '../../engine/batch.ts';
 import { GroupTable } from '../../engine/groups.ts';
 import type { Rows } from '../../engine/rows.ts';
 import { RowsBuilder } from '../../engine/rows-builder.ts';
 import { FrameReader } from './frame-reader.ts';
+import { readRequest } from './testing/function-messages.ts';
 import { UdfInput } from './udf-input.ts';
 import type { UdfConnection } from './udf-port.ts';
 
@@ -24,7 +24,7 @@ class Pipe implements UdfConnection {
     this.room--;
     this.frames.feed(new Uint8Array(bytes), (frame) => {
       const request = readRequest(frame);
-      this.said.push(request.kind === 'point' ? String(request.point.doubles['v']) : request.kind);
+      this.said.push(request.kind === 'point' ? String(new Map(request.point.fields).get('v')) : request.kind);
       return true;
     });
   }

@@ -1,7 +1,6 @@
 import { BinaryWriter } from '@bufbuild/protobuf/wire';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { emptyPoint, pointResponse, readRequest, type AgentPoint } from '../../../shell/udf/testing/agent-messages.ts';
 import { present } from '../../../base/assert.ts';
 import { decodeBase64, encodeBase64 } from '../../../base/base64.ts';
 import { nanosOf, secondsOf } from '../../../influx/block.ts';
@@ -11,6 +10,7 @@ import type { Rows } from '../../engine/rows.ts';
 import { FrameReader } from './frame-reader.ts';
 import { PointWriter } from './requests.ts';
 import { readResponse } from './responses.ts';
+import { emptyPoint, readRequest, response, type FunctionPoint } from './testing/function-messages.ts';
 import { UdfOutput } from './udf-output.ts';
 import { FieldReader, varint, writeField } from './wire.ts';
 
@@ -29,50 +29,42 @@ function onlyFrame(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
   return present(frames[0], 'a frame');
 }
 
-const point: fc.Arbitrary<AgentPoint> = fc.record({
-  time: int64,
+const point: fc.Arbitrary<FunctionPoint> = fc.record({
+  timeNs: int64,
   name,
   database: name,
   retentionPolicy: name,
   group: fc.constant(''),
   dimensions: fc.constant([]),
   byName: fc.constant(false),
-  tags: fc.dictionary(name, name, { maxKeys: 4, noNullPrototype: true }),
-  doubles: fc.dictionary(
-    name.map((text) => `d${text}`),
-    fc.double(),
-    { maxKeys: 3, noNullPrototype: true },
-  ),
-  ints: fc.dictionary(
-    name.map((text) => `i${text}`),
-    int64,
-    { maxKeys: 3, noNullPrototype: true },
-  ),
-  strings: fc.dictionary(
-    name.map((text) => `s${text}`),
-    name,
-    { maxKeys: 3, noNullPrototype: true },
-  ),
-  bools: fc.dictionary(
-    name.map((text) => `b${text}`),
-    fc.boolean(),
-    { maxKeys: 3, noNullPrototype: true },
-  ),
+  tags: fc.array(fc.tuple(name, name), { maxLength: 4 }).map((tags) => new Map(tags)),
+  fields: fc.uniqueArray(fc.tuple(name, fc.oneof(fc.double(), int64, name, fc.boolean())), {
+    maxLength: 12,
+    selector: ([key]) => key,
+  }),
 });
 
 /** A tag name that can't be set by a normal assignment, and a string with a byte order mark. */
-const oddTexts: AgentPoint = { ...emptyPoint(), name: '\ufeffm', tags: { ['__proto__']: 'a' } };
+const oddTexts: FunctionPoint = { ...emptyPoint(), name: '\ufeffm', tags: new Map([['__proto__', 'a']]) };
 
 /** Converts the point to a single-row block. */
-function rowsOf(from: AgentPoint, groups: GroupTable): Rows {
+function rowsOf(from: FunctionPoint, groups: GroupTable): Rows {
   const builder = new RowsBuilder({ ...from, tagTable: groups.tags });
-  for (const [key, value] of Object.entries(from.doubles)) builder.setField(key, 'float', value);
-  for (const [key, value] of Object.entries(from.ints)) builder.setField(key, 'int', canonical(value));
-  for (const [key, value] of Object.entries(from.strings)) builder.setField(key, 'string', value);
-  for (const [key, value] of Object.entries(from.bools)) builder.setField(key, 'bool', value);
-  const tags = groups.tags.internRecord(from.tags);
-  builder.addRow(secondsOf(from.time), nanosOf(from.time), tags.id, 0);
+  for (const [key, value] of from.fields) {
+    if (typeof value === 'number') builder.setField(key, 'float', value);
+    else if (typeof value === 'bigint') builder.setField(key, 'int', canonical(value));
+    else builder.setField(key, typeof value === 'string' ? 'string' : 'bool', value);
+  }
+  const tags = groups.tags.internRecord(Object.fromEntries(from.tags));
+  builder.addRow(secondsOf(from.timeNs), nanosOf(from.timeNs), tags.id, 0);
   return builder.finish();
+}
+
+/** The protocol keeps fields in maps, so their order does not matter. */
+function expectPoint(bytes: Uint8Array, expected: FunctionPoint): void {
+  const request = readRequest(onlyFrame(bytes));
+  const read = request.kind === 'point' ? { ...request.point, fields: new Map(request.point.fields) } : request;
+  expect(read).toEqual({ ...expected, fields: new Map(expected.fields) });
 }
 
 describe('the wire format', () => {
@@ -82,7 +74,7 @@ describe('the wire format', () => {
         const groups = new GroupTable();
         const writer = new BinaryWriter();
         expect(new PointWriter(writer, groups).write(rowsOf(made, groups), 0)).toBe(true);
-        expect(readRequest(onlyFrame(writer.finish()))).toEqual({ kind: 'point', point: made });
+        expectPoint(writer.finish(), made);
       }),
       { examples: [[oddTexts]] },
     );
@@ -94,13 +86,13 @@ describe('the wire format', () => {
         const groups = new GroupTable();
         const blocks: Rows[] = [];
         const output = new UdfOutput(groups, 'stream', { rows: (rows) => blocks.push(rows), batch: () => undefined });
-        const response = present(readResponse(onlyFrame(pointResponse(made))), 'a response');
-        expect(response.kind === 'point' ? output.take(response) : response.kind).toBeUndefined();
+        const read = present(readResponse(onlyFrame(response((to) => to.point(made)))), 'a response');
+        expect(read.kind === 'point' ? output.take(read) : read.kind).toBeUndefined();
         output.flush();
         const rows = present(blocks[0], 'a block');
         const again = new BinaryWriter();
         new PointWriter(again, groups).write(rows, 0);
-        expect(readRequest(onlyFrame(again.finish()))).toEqual({ kind: 'point', point: made });
+        expectPoint(again.finish(), made);
       }),
       { examples: [[oddTexts]] },
     );

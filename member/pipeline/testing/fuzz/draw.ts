@@ -43,7 +43,7 @@ export class Draw {
   }
 }
 
-/** The seed for each case in a run. Cases with consecutive numbers are unrelated. */
+/** Derives a case's seed from the run's seed. Consecutive cases get unrelated seeds. */
 export function caseSeed(seed: number, index: number): number {
   const mixed = Math.imul(seed ^ Math.imul(index + 1, 0x9e3779b1), 0x85ebca6b);
   return (mixed ^ (mixed >>> 15)) >>> 0;

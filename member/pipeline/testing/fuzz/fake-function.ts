@@ -14,8 +14,13 @@ import { infosOf, quirkOf } from './fuzz-function.ts';
 import type { FuzzFunction, Moment } from './fuzz-function.ts';
 import type { EdgeKind } from './fuzz-nodes.ts';
 import { batchText, groupOf, groupOfBatch, pointText } from './point-text.ts';
-import { emptyPoint, readRequest, ResponseWriter } from './function-messages.ts';
-import type { FunctionMark, FunctionPoint, FunctionRequest, GivenOption } from './function-messages.ts';
+import { emptyMark, emptyPoint, readRequest, ResponseWriter } from '../../nodes/udf/testing/function-messages.ts';
+import type {
+  FunctionMark,
+  FunctionPoint,
+  FunctionRequest,
+  GivenOption,
+} from '../../nodes/udf/testing/function-messages.ts';
 
 const usualTimeoutMs: Millis = 10_000;
 const usualRoomBytes = 65_536;
@@ -83,7 +88,7 @@ export class FakeFunction implements UdfConnection {
   private toldPoints: FunctionPoint[] = [];
   private gathered: FunctionPoint[] = [];
   private lastPoint = emptyPoint();
-  private lastMark: FunctionMark = { name: '', group: '', byName: false, tags: new Map(), size: 0n, timeNs: 0n };
+  private lastMark = emptyMark();
 
   constructor(own: FuzzFunction, world: FunctionWorld, receiver: UdfReceiver) {
     this.own = own;
@@ -190,13 +195,14 @@ export class FakeFunction implements UdfConnection {
   /** Returns false if the UDF stops reading. */
   private hear(frame: Uint8Array<ArrayBuffer>): boolean {
     const request = readRequest(frame);
+    assert(request.kind !== 'info', 'a running task does not request the description of its function');
     this.world.heard(frame);
     this.doDeeds(request.kind);
     this.answer(request);
     return !this.isLeaving && !this.isDeaf;
   }
 
-  private answer(request: FunctionRequest): void {
+  private answer(request: Exclude<FunctionRequest, { kind: 'info' }>): void {
     switch (request.kind) {
       case 'init':
         assert(this.nodeId === '' && request.taskId === 'task', 'a function is initialized once');
@@ -443,7 +449,8 @@ export class FakeFunction implements UdfConnection {
   private say(message: UnaskedMessage): void {
     switch (message) {
       case 'info':
-        this.writer.info();
+        // Edge type 7 does not exist.
+        this.writer.info({ wants: 7, provides: 0, options: {} });
         return;
       case 'init':
       case 'restore':

@@ -1,6 +1,6 @@
 /** Describes, in JSON-serializable form, how a fake UDF modifies the points that it returns. */
 import type { Draw } from './draw.ts';
-import type { FunctionMark, FunctionPoint } from './function-messages.ts';
+import type { FunctionMark, FunctionPoint } from '../../nodes/udf/testing/function-messages.ts';
 
 export type Change =
   | { readonly kind: 'name' | 'database' | 'retentionPolicy' | 'group'; readonly text: string }

@@ -12,7 +12,7 @@ export interface Link {
   readonly properties: readonly string[];
 }
 
-/** What is available at this point in the script. */
+/** The context in which the next node of the script is generated. */
 export interface Place {
   readonly draw: Draw;
   readonly edge: EdgeKind;

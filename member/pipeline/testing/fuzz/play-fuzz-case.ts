@@ -20,7 +20,7 @@ export type FuzzOutcome = 'refused' | 'not started' | 'ended' | 'ran';
 
 export interface FuzzResult {
   readonly outcome: FuzzOutcome;
-  /** A hash of the results. Equal if the behaviour was the same. */
+  /** A hash of the results. Two runs that behave the same have the same hash. */
   readonly digest: number;
   readonly points: number;
   /** Number of points and batches that reached user-defined functions. */

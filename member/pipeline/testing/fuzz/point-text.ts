@@ -10,8 +10,8 @@ import type { Batch } from '../../engine/batch.ts';
 import type { GroupTable } from '../../engine/groups.ts';
 import { isPresent } from '../../engine/rows.ts';
 import type { Rows } from '../../engine/rows.ts';
-import { emptyPoint } from './function-messages.ts';
-import type { FunctionMark, FunctionPoint, FunctionValue } from './function-messages.ts';
+import { emptyPoint } from '../../nodes/udf/testing/function-messages.ts';
+import type { FunctionMark, FunctionPoint, FunctionValue } from '../../nodes/udf/testing/function-messages.ts';
 
 // ---- in messages ----
 

@@ -12,22 +12,16 @@
  */
 import { createServer } from 'node:net';
 import type { Readable, Writable } from 'node:stream';
-import {
-  beginResponse,
-  emptyPoint,
-  endResponse,
-  errorResponse,
-  infoResponse,
-  keepaliveResponse,
-  outcomeResponse,
-  pointResponse,
-  readRequest,
-  snapshotResponse,
-  type AgentBatch,
-  type AgentOption,
-  type AgentPoint,
-  type AgentRequest,
-} from './agent-messages.ts';
+import { FrameReader } from '../../../pipeline/nodes/udf/frame-reader.ts';
+import { emptyMark, emptyPoint, readRequest, response } from '../../../pipeline/nodes/udf/testing/function-messages.ts';
+import type {
+  FunctionMark,
+  FunctionPoint,
+  FunctionRequest,
+  GivenOption,
+} from '../../../pipeline/nodes/udf/testing/function-messages.ts';
+
+type Write = (responses: Parameters<typeof response>[0]) => void;
 
 interface Settings {
   readonly wants: string;
@@ -38,51 +32,51 @@ interface Settings {
 
 class MovingAverage {
   private readonly settings: Settings;
-  private readonly write: (bytes: Uint8Array) => void;
+  private readonly write: Write;
   private readonly misbehave: (kind: string) => void;
   private field = '';
   private size = 0;
   private as = 'average';
   private windows = new Map<string, number[]>();
-  private readonly collected = new Map<string, AgentPoint[]>();
-  private batch: AgentPoint[] | undefined;
-  private head: AgentBatch | undefined;
+  private readonly collected = new Map<string, FunctionPoint[]>();
+  private batch: FunctionPoint[] | undefined;
+  private head: FunctionMark | undefined;
 
-  constructor(settings: Settings, write: (bytes: Uint8Array) => void, misbehave: (kind: string) => void) {
+  constructor(settings: Settings, write: Write, misbehave: (kind: string) => void) {
     this.settings = settings;
     this.write = write;
     this.misbehave = misbehave;
   }
 
-  take(request: AgentRequest): void {
+  take(request: FunctionRequest): void {
     switch (request.kind) {
       case 'info':
         if (this.settings.fault === 'deaf') this.misbehave('hang');
-        else this.write(infoResponse(this.info()));
+        else this.write((to) => to.info(this.info()));
         return;
       case 'init':
         process.stderr.write(`init of ${request.taskId} ${request.nodeId}\n`);
-        this.write(outcomeResponse(2, this.init(request.options)));
+        this.write((to) => to.outcome('init', this.init(request.options)));
         return;
       case 'keepalive':
-        this.write(keepaliveResponse(request.time));
+        this.write((to) => to.keepalive(request.timeNs));
         return;
       case 'snapshot':
         process.stderr.write(`snapshot of ${this.windows.size} groups\n`);
-        this.write(snapshotResponse(new TextEncoder().encode(JSON.stringify([...this.windows]))));
+        this.write((to) => to.snapshot(new TextEncoder().encode(JSON.stringify([...this.windows]))));
         return;
       case 'restore':
-        this.write(outcomeResponse(5, this.restore(new TextDecoder().decode(request.snapshot))));
+        this.write((to) => to.outcome('restore', this.restore(new TextDecoder().decode(request.snapshot))));
         return;
       case 'begin':
-        this.head = request.batch;
+        this.head = request.mark;
         this.batch = [];
         return;
       case 'point':
         this.takePoint(request.point);
         return;
       case 'end':
-        this.takeEnd(request.batch);
+        this.takeEnd(request.mark);
     }
   }
 
@@ -95,7 +89,7 @@ class MovingAverage {
     };
   }
 
-  private init(options: readonly AgentOption[]): string {
+  private init(options: readonly GivenOption[]): string | null {
     for (const { name, values } of options) {
       if (name === 'field') this.field = String(values[0]);
       else if (name === 'size') this.size = Number(values[0]);
@@ -103,17 +97,18 @@ class MovingAverage {
       else process.stderr.write(`option ${name} ${values.map(String).join(' ')}\n`);
     }
     if (this.field === '') return 'must supply field';
-    return this.size > 0 ? '' : 'must supply window size';
+    return this.size > 0 ? null : 'must supply window size';
   }
 
-  private restore(text: string): string {
+  private restore(text: string): string | null {
     if (!text.startsWith('[')) return 'not a state of mine';
     this.windows = new Map(JSON.parse(text) as [string, number[]][]);
-    return '';
+    return null;
   }
 
-  private takePoint(point: AgentPoint): void {
-    const value = point.doubles[this.field] ?? Number(point.ints[this.field] ?? 0n);
+  private takePoint(point: FunctionPoint): void {
+    const fields = new Map(point.fields);
+    const value = Number(fields.get(this.field) ?? 0);
     if (value === 666 && this.settings.fault !== '') {
       this.misbehave(this.settings.fault);
       return;
@@ -123,25 +118,25 @@ class MovingAverage {
     window.push(value);
     if (window.length > this.size) window.shift();
     const average = window.reduce((sum, each) => sum + each, 0) / window.length;
-    const made = { ...point, doubles: { ...point.doubles, [this.as]: average } };
+    const made = { ...point, fields: [...fields.set(this.as, average)] };
     if (this.batch !== undefined) this.batch.push(made);
-    else if (this.settings.provides === 'stream') this.write(pointResponse(made));
+    else if (this.settings.provides === 'stream') this.write((to) => to.point(made));
     else this.collect(made);
   }
 
   /** Emits one batch for every `size` points in a group. */
-  private collect(point: AgentPoint): void {
+  private collect(point: FunctionPoint): void {
     const points = this.collected.get(point.group) ?? [];
     this.collected.set(point.group, points);
     points.push(point);
     if (points.length < this.size) return;
     this.collected.delete(point.group);
-    const tags = Object.fromEntries(point.dimensions.map((name) => [name, point.tags[name] ?? '']));
-    const { name, group, byName, time } = point;
-    this.writeBatch({ name, group, tags, byName, size: BigInt(points.length), tmax: time }, points);
+    const tags = new Map(point.dimensions.map((name) => [name, point.tags.get(name) ?? '']));
+    const { name, group, byName, timeNs } = point;
+    this.writeBatch({ name, group, tags, byName, size: BigInt(points.length), timeNs }, points);
   }
 
-  private takeEnd(end: AgentBatch): void {
+  private takeEnd(end: FunctionMark): void {
     const points = this.batch ?? [];
     const size = BigInt(points.length);
     this.batch = undefined;
@@ -151,62 +146,47 @@ class MovingAverage {
     }
     const last = points.at(-1);
     if (last === undefined) return;
-    const { name, tags, tmax } = end;
-    const doubles = { [this.as]: last.doubles[this.as] ?? 0 };
-    this.write(pointResponse({ ...emptyPoint(), name, tags, time: tmax, doubles, dimensions: Object.keys(tags) }));
+    const { name, tags, timeNs } = end;
+    const fields = last.fields.filter(([key]) => key === this.as);
+    this.write((to) => to.point({ ...emptyPoint(), name, tags, timeNs, fields, dimensions: [...tags.keys()] }));
   }
 
-  private writeBatch(batch: AgentBatch, points: readonly AgentPoint[]): void {
-    this.write(beginResponse(batch));
-    for (const point of points) this.write(pointResponse(point));
-    this.write(endResponse(batch));
+  private writeBatch(batch: FunctionMark, points: readonly FunctionPoint[]): void {
+    this.write((to) => to.begin(batch));
+    for (const point of points) this.write((to) => to.point(point));
+    this.write((to) => to.end(batch));
   }
 }
 
 function serve(settings: Settings, input: Readable, output: Writable): void {
-  let rest = Buffer.alloc(0);
+  const frames = new FrameReader();
   let isHanging = false;
-  const write = (bytes: Uint8Array): void => void (isHanging || output.write(bytes));
+  const write: Write = (responses) => void (isHanging || output.write(response(responses)));
   const misbehave = (kind: string): void => {
     if (kind === 'quit') output.end();
     if (kind === 'empty') output.write(Uint8Array.of(0));
-    else if (kind === 'orphan')
-      write(endResponse({ name: '', group: '', tags: {}, byName: false, size: 0n, tmax: 0n }));
-    else if (kind === 'error') write(errorResponse('does not like 666'));
+    else if (kind === 'orphan') write((to) => to.end(emptyMark()));
+    else if (kind === 'error') write((to) => to.error('does not like 666'));
     else if (kind === 'garbage')
       output.write('hello, this is no message, but it is long enough to be taken for one\n'.repeat(3));
     else if (kind === 'die' || kind === 'leave') process.exit(kind === 'die' ? 3 : 0);
     else if (kind === 'slow') {
       input.pause();
-      setInterval(() => write(keepaliveResponse(0n)), 20);
+      setInterval(() => write((to) => to.keepalive(0n)), 20);
     } else isHanging = true;
   };
   const average = new MovingAverage(settings, write, misbehave);
   input.on('data', (chunk: Buffer) => {
-    rest = Buffer.concat([rest, chunk]);
-    for (;;) {
-      const frame = frameOf(rest);
-      if (frame === undefined || input.isPaused()) return;
-      rest = rest.subarray(frame.end);
-      average.take(readRequest(frame.body));
-    }
+    const read = frames.feed(new Uint8Array(chunk), (frame) => {
+      if (!input.isPaused()) average.take(readRequest(frame));
+      return true;
+    });
+    if (!read.ok) throw new Error(read.error);
   });
   input.on('end', () => {
     if (isHanging && settings.fault !== 'quit') setInterval(() => undefined, 1_000);
     else output.end();
   });
-}
-
-function frameOf(bytes: Buffer): { readonly body: Buffer; readonly end: number } | undefined {
-  let size = 0;
-  for (let at = 0; at < bytes.length; at++) {
-    const byte = bytes[at] ?? 0;
-    size += (byte & 0x7f) * 2 ** (7 * at);
-    if (byte >= 0x80) continue;
-    const end = at + 1 + size;
-    return end > bytes.length ? undefined : { body: bytes.subarray(at + 1, end), end };
-  }
-  return undefined;
 }
 
 function settingsOf(args: readonly string[]): Settings {

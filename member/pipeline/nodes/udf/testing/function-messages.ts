@@ -1,10 +1,10 @@
 /**
- * The UDF side of the protocol, for fake UDFs. It strictly validates the member's messages, but can send arbitrary
- * responses.
+ * The UDF's side of the protocol, for tests and the fuzzer. It is written independently of the member's codec. It
+ * strictly validates the member's messages, but can send arbitrary responses.
  */
 import { BinaryReader, BinaryWriter, WireType } from '@bufbuild/protobuf/wire';
-import { assert } from '../../../base/assert.ts';
-import { messageField } from '../../nodes/udf/messages.ts';
+import { assert } from '../../../../base/assert.ts';
+import { messageField } from '../messages.ts';
 
 /** Floats are numbers, and integers are bigints. */
 export type FunctionValue = number | bigint | string | boolean;
@@ -34,6 +34,14 @@ export interface FunctionMark {
 export interface GivenOption {
   readonly name: string;
   readonly types: readonly number[];
+  readonly values: readonly FunctionValue[];
+}
+
+/** Edge and option types are given as their numbers in the protocol, so that tests can send invalid ones. */
+export interface FunctionInfo {
+  readonly wants: number;
+  readonly provides: number;
+  readonly options: Readonly<Record<string, readonly number[]>>;
 }
 
 export type FunctionRequest =
@@ -44,6 +52,7 @@ export type FunctionRequest =
       readonly nodeId: string;
     }
   | { readonly kind: 'keepalive'; readonly timeNs: bigint }
+  | { readonly kind: 'info' }
   | { readonly kind: 'snapshot' }
   | { readonly kind: 'restore'; readonly snapshot: Uint8Array }
   | { readonly kind: 'begin' | 'end'; readonly mark: FunctionMark }
@@ -90,6 +99,8 @@ export function readRequest(frame: Uint8Array<ArrayBuffer>): FunctionRequest {
 
 function readBody(reader: Reader, field: number): FunctionRequest {
   switch (field) {
+    case messageField.info:
+      return { kind: 'info' };
     case messageField.init:
       return readInit(reader);
     case messageField.keepalive:
@@ -134,6 +145,7 @@ function readInit(reader: Reader): FunctionRequest {
 function readOption(reader: Reader): GivenOption {
   let name = '';
   const types: number[] = [];
+  const values: FunctionValue[] = [];
   for (let field = reader.field(); field !== 0; field = reader.field()) {
     if (field === 1) name = reader.string();
     else
@@ -142,14 +154,20 @@ function readOption(reader: Reader): GivenOption {
         const type = reader.uint32();
         types.push(type);
         assert(reader.field() === type + 2, 'a value is of its type');
-        reader.skip(reader.wireType);
+        values.push(readOptionValue(reader, type));
       });
   }
-  return { name, types };
+  return { name, types, values };
+}
+
+function readOptionValue(reader: Reader, type: number): FunctionValue {
+  if (type === 0) return reader.bool();
+  if (type === 2) return reader.double();
+  return type === 3 ? reader.string() : BigInt(reader.int64());
 }
 
 function readMark(reader: Reader, isEnd: boolean): FunctionMark {
-  const mark = { name: '', group: '', byName: false, tags: new Map<string, string>(), size: 0n, timeNs: 0n };
+  const mark = emptyMark();
   for (let field = reader.field(); field !== 0; field = reader.field()) {
     if (field === 1) mark.name = reader.string();
     else if (field === 2) mark.group = reader.string();
@@ -211,6 +229,10 @@ function readEntry<T>(reader: Reader, none: T, read: () => T, add: (key: string,
   add(key, value);
 }
 
+export function emptyMark(): FunctionMark {
+  return { name: '', group: '', byName: false, tags: new Map(), size: 0n, timeNs: 0n };
+}
+
 export function emptyPoint(): FunctionPoint {
   return {
     timeNs: 0n,
@@ -226,6 +248,13 @@ export function emptyPoint(): FunctionPoint {
 }
 
 // ---- responses ----
+
+/** Returns the bytes of the responses that `write` produces. */
+export function response(write: (writer: ResponseWriter) => void): Uint8Array {
+  const writer = new ResponseWriter();
+  write(writer);
+  return writer.take();
+}
 
 /** Writes length-prefixed messages. */
 export class ResponseWriter {
@@ -243,9 +272,16 @@ export class ResponseWriter {
     this.writer.bytes(Uint8Array.from(bytes));
   }
 
-  /** Includes an edge type that does not exist, to test how the member handles it. */
-  info(): void {
-    this.message(messageField.info, () => this.int(1, 7n));
+  info({ wants, provides, options }: FunctionInfo): void {
+    this.message(messageField.info, () => {
+      this.int(1, BigInt(wants));
+      this.int(2, BigInt(provides));
+      for (const [name, types] of Object.entries(options))
+        this.nested(3, () => {
+          this.text(1, name);
+          this.nested(2, () => this.nested(1, () => types.forEach((type) => this.writer.int32(type))));
+        });
+    });
   }
 
   outcome(request: 'init' | 'restore', error: string | null): void {
