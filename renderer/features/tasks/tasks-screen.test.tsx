@@ -78,7 +78,7 @@ test('M19: production asks once for all commands of a reload, and asks again for
   click('Cancel');
   await lab.pass(200);
   expect(sent()).toBe(6);
-  expect(screen.queryByText(/was not reloaded/)).toBeNull();
+  expect(screen.queryByText(/Could not reload/)).toBeNull();
 });
 
 test('says so if the only member does not accept a script', async () => {
@@ -120,7 +120,7 @@ test('after a failure, only the member that failed is asked again', async () => 
   expect(dialog.textContent).toContain('kapacitor-3 has crashed. Start it, then repeat.');
   fireEvent.click(within(dialog).getByText('Start kapacitor-3'));
   await lab.pass(100);
-  expect(dialog.textContent).toContain('kapacitor-3 is starting. Repeat when it runs.');
+  expect(dialog.textContent).toContain('kapacitor-3 is starting. Repeat once it is running.');
   expect(within(dialog).getByText('Repeat on kapacitor-3').closest('[aria-disabled=true]')).not.toBeNull();
   await lab.pass(1_000);
   const before = commands(lab).length;
@@ -139,4 +139,16 @@ test('a read-only connection shows scripts and figures, and offers no change', a
   expect(editor.getAttribute('aria-readonly')).toBe('true');
   expect(screen.queryByText('Define on 3 members')).toBeNull();
   expect(screen.queryByLabelText('Actions for cpu_high')).toBeNull();
+});
+
+test("the sum of all members shows its age if it includes a silent member's last figures", async () => {
+  const lab = await tasks();
+  fireEvent.click(option(/^cpu_high/));
+  click('Sum');
+  await lab.pass(1_100);
+  const pipeline = within(screen.getByLabelText('Pipeline'));
+  expect(pipeline.queryByText(/ old$/)).toBeNull();
+  lab.host.crash('kapacitor-3');
+  await lab.pass(8_000);
+  expect(pipeline.getByText(/^\d s old$/)).toBeTruthy();
 });

@@ -12,7 +12,7 @@ export interface LivePipeline {
   /** How many series a node gains per minute. Null unless the number keeps growing. */
   readonly growth: (node: string) => number | null;
   readonly details: ReadonlyMap<string, Live<TaskDetail>>;
-  /** If a member stops responding, its last statistics are kept, along with their age. */
+  /** When the oldest of the statistics were read. If a member stops responding, its last statistics are kept. */
   readonly readAt: number | null;
   readonly isRunning: boolean;
 }
@@ -26,13 +26,14 @@ export function usePipeline(id: string, members: readonly string[]): LivePipelin
   const [readings, setReadings] = useState<readonly SeriesReading[]>([]);
   const known = useMemo(() => [...details.values()].flatMap(({ value }) => value ?? []), [details]);
   const pipeline = useMemo(() => pipelineOf(known), [known]);
-  const readAt = Math.max(0, ...[...details.values()].map((live) => live.readAt ?? 0));
+  const readTimes = [...details.values()].flatMap(({ readAt }) => readAt ?? []);
+  const atMs = Math.max(0, ...readTimes);
   // Totals are used only once all members have responded. Otherwise the numbers would jump.
   const isWhole = known.length === members.length;
-  const next = isWhole ? withSample(samples, { atMs: readAt, edges: pipeline.edges }) : samples;
+  const next = isWhole ? withSample(samples, { atMs, edges: pipeline.edges }) : samples;
   if (next !== samples) setSamples(next);
   const series = Object.fromEntries(pipeline.nodes.map(({ name, stats }) => [name, stats['working_cardinality'] ?? 0]));
-  const nextReadings = isWhole ? withReading(readings, { atMs: readAt, series }) : readings;
+  const nextReadings = isWhole ? withReading(readings, { atMs, series }) : readings;
   if (nextReadings !== readings) setReadings(nextReadings);
   if (known.length === 0) return null;
   const rate = (from: string, to: string): number | null => rateOf(next, from, to);
@@ -45,7 +46,7 @@ export function usePipeline(id: string, members: readonly string[]): LivePipelin
       const rates = pipeline.edges.filter(({ to }) => to === node).map(({ from }) => rate(from, node));
       return rates.includes(null) ? null : rates.reduce<number>((sum, each) => sum + (each ?? 0), 0);
     },
-    readAt: readAt === 0 ? null : readAt,
+    readAt: readTimes.length === 0 ? null : Math.min(...readTimes),
     isRunning: known.some(({ executing }) => executing),
   };
 }
