@@ -45,7 +45,7 @@ export class Topology {
     await this.link(a, b).focus();
     await this.page.keyboard.press('f');
     await this.page
-      .getByRole('menu', { name: `Faults for the link ${a} to ${b}` })
+      .getByRole('menu', { name: `Faults for the link between ${a} and ${b}` })
       .getByRole('menuitem', { name: act, exact: true })
       .click();
   }

@@ -55,7 +55,7 @@ test('M18, M23: one address is enough to see a whole cluster, and a member that 
   const table = page.getByRole('table', { name: 'Members of prod-eu' });
   await expect(table.getByRole('row').filter({ hasText: 'port failed' })).toContainText(/nothing listens.*\d\ss ago/);
 
-  // Once nobody answers, the map keeps all members and says how old they are.
+  // When no member responds any more, the map still shows them all, each with the age of its data.
   for (const { pid } of remote.ready.members.slice(0, 2)) process.kill(pid ?? 0, 'SIGKILL');
   await tab.click();
   await expect(page.getByText(/^as of \d+\ss ago$/)).toHaveCount(3);
@@ -75,10 +75,10 @@ test.describe('with an SSH host', () => {
   });
 });
 
-/** Defines a task that pages through an endpoint, a global Slack workspace and a topic handler. */
+/** Defines a task that sends its alerts to an HTTP endpoint, a global Slack workspace and a topic handler. */
 async function definePaging(api: string, url: string): Promise<void> {
   const script = "stream|from().measurement('door')|alert().crit(lambda: TRUE).topic('door').post().endpoint('pager')";
-  // This broker is gone before the copy, so its configuration would be refused if the lab tried to contact it.
+  // This broker is shut down before the copy. If the lab tried to contact it, copying its configuration would fail.
   const broker = await standIn(() => ({ body: '' }));
   const dbrps = [{ db: 'telegraf', rp: 'autogen' }];
   for (const [path, body] of Object.entries({

@@ -1,4 +1,7 @@
-/** A read-only connection offers no change, and production asks for its name. The shared lab is the remote cluster. */
+/**
+ * A read-only connection offers no way to change anything. A production connection requires the user to type the
+ * cluster's name before a change. The shared lab serves as the remote cluster.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
@@ -18,7 +21,7 @@ const scriptFor = (measurement: string): string =>
   `dbrp "rooms"."autogen"\nstream|from().measurement('${measurement}')`;
 const apisOf = async (home: string): Promise<readonly string[]> => (await runningMembers(home)).map(({ api }) => api);
 
-// The third member lacks the task, so the window has a difference that it could offer to remove.
+// The third member lacks the task, so the members differ, and the window could offer to fix that.
 test.beforeEach(async ({ lab }) => {
   const body = JSON.stringify({ id, script: scriptFor('before'), status: 'enabled' });
   for (const api of (await apisOf(lab.home)).slice(0, 2))
@@ -113,7 +116,7 @@ test('M19, D13: production asks once before a task is redefined, and its tab ret
   await expect(remote.note(`${id} is defined on two members.`)).toBeVisible();
   await expectRunning('after');
 
-  // The command for an option names the member, and quotes the value (S1).
+  // The command shown for changing an option contains the member's address and quotes the value (S1 in acceptance.md).
   await remote.goTo('Configuration');
   await page.getByRole('button', { name: 'Change smtp.from' }).click();
   await page.getByRole('table').getByRole('textbox').fill(`"it's"`);

@@ -1,4 +1,6 @@
-/** Turns a rule into a script, and the script back into a rule. The resulting task fires when the rule says so. */
+/**
+ * Turns an alert rule from the form into a script, and back. The resulting task fires when the rule's condition is met.
+ */
 import { kapacitor } from '../fixtures/lab-process.ts';
 import { runningMembers } from '../fixtures/running-lab.ts';
 import { expect, test } from '../fixtures/window-test.ts';

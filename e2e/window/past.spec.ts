@@ -109,7 +109,7 @@ test('the last hour is saved as one small film without secrets, which opens with
   expect(await past.beliefs()).toEqual(beliefs);
   await expect(past.returnToLive).toHaveCount(0);
 
-  // A shared moment opens with its screen, its time and its selection (D12).
+  // Opening a shared moment restores its screen, time and selection (D12 in acceptance.md).
   await elsewhere.page.getByRole('tab', { name: 'All labs and connections' }).click();
   await elsewhere.page.getByLabel('Film to open').setInputFiles(shared);
   await expect(elsewhere.page.getByRole('main', { name: 'Alerts, past' })).toBeVisible();

@@ -35,7 +35,10 @@ async function takeBoth(page: Page, name: string): Promise<void> {
   for (const theme of themes) await take(page, name, theme);
 }
 
-/** Takes a screenshot in each theme while the condition holds. It may hold only briefly. */
+/**
+ * Switches to the theme, calls `prepare`, and then takes the screenshot right away, because the prepared state may last
+ * only briefly.
+ */
 async function takeWhen(lab: LabWindow, name: string, theme: Theme, prepare: () => Promise<void>): Promise<void> {
   await show(lab.page, theme);
   await prepare();

@@ -1,6 +1,6 @@
 /**
- * M20: a session that uses a password, a token and a client key leaks none of them into files, logs, exports, the
- * journal or the process list.
+ * A session that uses a password, a token and a client key leaks none of them into files, logs, exports, the journal or
+ * the process list (M20 in acceptance.md).
  */
 import { createHmac } from 'node:crypto';
 import { readFileSync } from 'node:fs';

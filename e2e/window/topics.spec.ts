@@ -139,7 +139,7 @@ test('M14: while an owner is down, a change is refused with its ID, and one clic
   await page.getByRole('textbox', { name: 'Name' }).fill('late');
   await page.getByRole('textbox', { name: 'Channel' }).fill('#late');
   await page.getByRole('button', { name: 'Create handler' }).click();
-  const refusal = page.getByRole('alert').filter({ hasText: 'The handler was not created.' });
+  const refusal = page.getByRole('alert').filter({ hasText: 'The handler could not be created.' });
   await expect(refusal).toContainText(`status of ${owner} is dead`);
   await refusal.getByRole('button', { name: `Start ${name}` }).click();
   await expect(lab.memberLink(name)).toHaveAccessibleName(`${name}, alive`, { timeout: 30_000 });

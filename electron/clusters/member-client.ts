@@ -77,7 +77,7 @@ export class MemberClient {
     return this.read('/cluster/topics', clusterTopics);
   }
 
-  /** An invitation may take up to 10 s to fail. */
+  /** Adding a member can take up to 10 s to fail, so this call has a longer timeout. */
   addMember(rpc: string): Promise<Result<unknown, string>> {
     return this.call('/cluster/members', { method: 'POST', json: { rpc }, timeoutMs: 15_000 });
   }
@@ -154,7 +154,7 @@ export class MemberClient {
     const parsed = schema.safeParse(answer.value);
     return parsed.success
       ? ok(parsed.data)
-      : err(`GET ${path} returned an unexpected answer: ${parsed.error.issues[0]?.message ?? ''}`);
+      : err(`GET ${path} returned an unexpected response: ${parsed.error.issues[0]?.message ?? ''}`);
   }
 }
 

@@ -34,7 +34,7 @@ function pageSocket(token: string): SocketLike {
     socket.addEventListener('close', (event) => like.onclose?.(event as never));
     socket.addEventListener('message', (event: MessageEvent<unknown>) => like.onmessage?.({ data: event.data }));
   };
-  // The host is gone. The bridge retries, as it does after a socket closes.
+  // If the host doesn't respond, report a closed socket so that the bridge retries.
   openSession(token, window.localStorage).then(connect, () => like.onclose?.(undefined as never));
   return like;
 }

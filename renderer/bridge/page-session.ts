@@ -1,8 +1,8 @@
 /**
- * Where the page stores the secret for the browser host's WebSocket. To get this secret, the page sends the token from
- * the printed URL, or the secret from the last visit. It needs neither if the operating system confirms that the
- * request comes from the lab's owner. The secret is stored for this origin only: a cookie would be sent to every port
- * on this computer.
+ * The storage key for the secret that opens the browser host's WebSocket. To get this secret, the page sends the token
+ * from the printed URL, or the secret from the last visit. It needs neither if the operating system confirms that the
+ * request comes from the lab's owner. The secret is kept in local storage, which only this origin can read. A cookie
+ * would be sent to every port on this computer.
  */
 const key = 'kapacitor-lab-session';
 

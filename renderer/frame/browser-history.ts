@@ -35,8 +35,8 @@ export function followHistory(
     else page.history.pushState(placeOf(now), '');
   });
   const onReturn = (event: PopStateEvent): void => {
-    // Only this file sets the state of history entries. An entry without state comes from before the app was opened, or
-    // from a changed #anchor.
+    // Only this file sets the state of history entries. An entry without state either predates the app or was created
+    // by a change to the URL's #anchor.
     const place = event.state as Place | null;
     if (place === null) return;
     isReturning = true;

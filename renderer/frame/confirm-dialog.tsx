@@ -44,7 +44,7 @@ export function ConfirmDialog(): ReactElement | null {
     >
       <form onSubmit={submit} className="flex min-h-0 flex-col gap-3.5 px-[22px] pb-[18px]">
         <p className="text-ink-2">
-          <Chip tone="line">production</Chip> This changes <b className="text-ink-1">{listed(members)}</b> of {cluster}.
+          <Chip tone="line">production</Chip> This changes <b className="text-ink-1">{listed(members)}</b> in {cluster}.
         </p>
         <div className="grid min-h-0 grid-cols-1 gap-1.5 overflow-y-auto">
           {[...new Set(changes.map(({ command }) => command))].map((command) => (

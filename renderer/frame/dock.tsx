@@ -128,7 +128,7 @@ function DockTabs({ isOpen, active }: { readonly isOpen: boolean; readonly activ
             )}
           >
             <Icon of={icon} size={14} className="text-ink-3" />
-            {/* In the past, the timeline has more tools, which need the room. */}
+            {/* In history view the timeline has more tools, so a narrow dock hides the inactive tabs' names. */}
             <span className={classes(isPast && isOpen && !isOn && '@max-[1080px]:sr-only')}>{name}</span>
             {tab === 'terminals' && (
               <span aria-hidden="true" className="num font-normal text-ink-3">

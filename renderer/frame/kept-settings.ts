@@ -54,7 +54,7 @@ export function readKept(stored: Readonly<Record<string, unknown>>): Partial<Ses
   };
 }
 
-/** The saved view may no longer exist. Its screen then ignores the saved value. */
+/** A saved view may no longer exist. In that case, the screen ignores it. */
 function readViews(stored: unknown): Session['views'] {
   const fields = isObject(stored) ? stored : {};
   return Object.fromEntries(

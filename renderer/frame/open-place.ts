@@ -49,7 +49,7 @@ function showMoment(replay: Replay, cluster: string, at: number): void {
     if (!replay.isFilm) replay.leave();
     showNote({
       title: `${cluster} has no record of that moment.`,
-      text: 'A lab records its last hour. A saved film can show older moments.',
+      text: 'A lab keeps only the last hour. For anything earlier, open a saved film.',
       icon: Link2Off,
       tone: 'bad',
     });

@@ -82,7 +82,7 @@ function ConnectionHead(): ReactElement {
       <Spoken layout="through" name={`Connection ${name}`}>
         <span className="block overflow-hidden font-semibold text-ellipsis">{name}</span>
         <span className="block text-xs text-ink-3">
-          {answering} of {members} answer
+          {answering} of {members} responding
         </span>
       </Spoken>
     </button>
@@ -305,7 +305,9 @@ function AddMember(): ReactElement {
   );
 }
 
-/** In the narrow sidebar, names are tooltips. In the wide one they are beside the icons. */
+/**
+ * The narrow sidebar shows each label as a tooltip. The wide sidebar needs none, because labels are beside the icons.
+ */
 function RailTip({ label, children }: { readonly label: string; readonly children: ReactNode }): ReactElement {
   const { isNarrow } = useFrame();
   if (!isNarrow) return <>{children}</>;

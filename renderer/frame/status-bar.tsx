@@ -68,7 +68,7 @@ function PastFacts(): ReactElement {
   return (
     <>
       <span className="flex items-center gap-[5px] text-focus">
-        <Icon of={History} size={12} /> {replay.isFilm ? `Film, ${behind} before its end` : `Past, ${behind} behind`}
+        <Icon of={History} size={12} /> {replay.isFilm ? `Film, ${behind} before the end` : `Past, ${behind} behind`}
       </span>
       {!replay.isFilm && (
         <>

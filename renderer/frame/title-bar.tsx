@@ -47,7 +47,7 @@ function openPalette(): void {
   session.setState({ isPaletteOpen: true });
 }
 
-/** Hidden until the first lab has run, because with a single lab there is nothing to choose from. */
+/** The tabs are hidden on first start, while the only lab is not running, because there is nothing to switch to. */
 function Tabs(): ReactElement {
   const tabs = useTabs();
   const open = useTabsState((state) => state.tabs);

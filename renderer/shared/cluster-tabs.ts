@@ -30,7 +30,7 @@ export interface TabsState {
   readonly tabs: readonly ClusterTab[];
 }
 
-/** The tabs that the next start opens again. */
+/** The tabs to reopen the next time the app starts. */
 export interface SavedTabs {
   readonly open: readonly string[];
   readonly front: string;
@@ -51,7 +51,7 @@ export class ClusterTabs {
   private readonly now: () => number;
   private readonly resting = new Map<string, TabPart>();
   private readonly isReloaded: boolean;
-  /** Saved tabs that wait for the list of clusters. */
+  /** Saved tabs that will be restored once the list of clusters arrives. */
   private waiting: { readonly saved: SavedTabs; readonly savedAt: number } | null = null;
 
   /** The `remembered` parameter names the tab that this page showed before it was reloaded. */
@@ -64,7 +64,8 @@ export class ClusterTabs {
     this.window.subscribe('clusters', null, (list) => {
       const isFirst = this.store.getState().list === null;
       const { film } = this.store.getState().list ?? { film: null };
-      // The tab of a new connection opens before the list has its colour, and the user can change that colour later.
+      // Refresh the tab colours. A new connection's tab opens before its colour appears in the list, and the user can
+      // change the colour later.
       const tabs = this.store.getState().tabs.map((tab) => {
         const hue = chosenHue(list, tab.name) ?? tab.hue;
         return hue === tab.hue ? tab : { ...tab, hue };
@@ -75,7 +76,7 @@ export class ClusterTabs {
     });
   }
 
-  /** Null if only the tab is open that every start opens. Films are not opened again. */
+  /** The tabs to save, excluding films. Null if only the default tab is open, because the app always opens that one. */
   get saved(): SavedTabs | null {
     const { list, tabs } = this.store.getState();
     if (list === null) return this.waiting?.saved ?? null;
@@ -90,7 +91,8 @@ export class ClusterTabs {
     if (list === null) return;
     const known = new Set(saved.open.filter((name) => list.clusters.some((cluster) => cluster.name === name)));
     for (const name of known) if (tabs.every((tab) => tab.name !== name)) this.add(name);
-    // A lab that has been started since, by `kapacitor-lab up`, stays in front. So does an opened film.
+    // If `kapacitor-lab up` has started a lab since the tabs were saved, that lab's tab stays active. The same applies
+    // to a film that has just been opened.
     const isJustStarted = list.clusters.some(
       ({ name, status, usedAt }) => name === list.first && status !== 'stopped' && (usedAt ?? 0) > savedAt,
     );
@@ -222,7 +224,7 @@ export class ClusterTabs {
   }
 }
 
-/** Null for a lab. Connections count their colours from 1, and tabs from 0. */
+/** The colour chosen for a connection, or null for a lab. A connection's `hue` is 1-based, but a tab's is 0-based. */
 function chosenHue(list: ClusterList | null, name: string): number | null {
   const hue = list?.clusters.find((cluster) => cluster.name === name)?.connection?.hue;
   return hue === undefined ? null : hue - 1;

@@ -17,5 +17,5 @@ export const filmBridge: LabBridge = {
 
 export function noteFilmRefused(file: string, reason: string): void {
   const name = file.split(/[\\/]/).at(-1) ?? file;
-  showNote({ title: `${name} was not opened.`, text: reason, icon: CircleX, tone: 'bad', durationMs: 20_000 });
+  showNote({ title: `Could not open ${name}.`, text: reason, icon: CircleX, tone: 'bad', durationMs: 20_000 });
 }

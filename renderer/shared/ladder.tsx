@@ -1,4 +1,7 @@
-/** Shows the steps of a probe in one row: name, route, port, TLS, login, Kapacitor. The failed step is highlighted. */
+/**
+ * Shows the steps of a connection test in one row: name, route, port, TLS, login, Kapacitor. The failed step is
+ * highlighted.
+ */
 import { Check, Minus, X } from 'lucide-react';
 import type { ReactElement } from 'react';
 import type { ProbeReport, ProbeStep } from '../../electron/contract/connections.ts';

@@ -12,7 +12,7 @@ export function OpenProfile(button: Pick<ButtonProps, 'look' | 'className'>): Re
     const opened = await tabs.window.request('clusters.openProfile', { name: file.name, text: await file.text() });
     if (opened.ok) tabs.open(opened.value.name);
     else
-      showNote({ title: `${file.name} was not opened.`, original: opened.error.message, icon: CircleX, tone: 'bad' });
+      showNote({ title: `Could not open ${file.name}.`, original: opened.error.message, icon: CircleX, tone: 'bad' });
   };
   return (
     <FileButton {...button} icon={FolderOpen} label="Lab profile to open" accept=".kaplab" onFile={open}>

@@ -9,7 +9,8 @@ export function presentOnly(bridge: LabBridge, isPast: () => boolean): LabBridge
   return {
     subscribe: (stream, parameter, listener) => bridge.subscribe(stream, parameter, listener),
     request: async (name, input) => {
-      // Terminals stay open while the window shows the past, and a past moment can be marked.
+      // Two kinds of change are allowed in history view: terminal requests, because terminals stay open, and adding a
+      // mark.
       const isAllowed = !requests[name].changes || name.startsWith('terminal.') || name === 'lab.mark';
       if (!isPast() || isAllowed) return bridge.request(name, input);
       const message = 'History is read-only. Return to the live view first.';

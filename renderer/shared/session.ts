@@ -41,7 +41,7 @@ export interface Session {
   readonly selection: Selection;
   readonly alertKey: string | null;
   readonly topic: string | null;
-  /** The task that the Tasks screen shows, or the key of a template. */
+  /** The ID of the task that the Tasks screen shows, or a template's key (see `templateKey`). */
   readonly task: string | null;
   readonly dockTab: DockTab;
   /** Height of the open dock for each tab. Terminals take all the height that the map does not need. */

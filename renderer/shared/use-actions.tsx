@@ -97,13 +97,6 @@ const processDone: Readonly<Record<ProcessAction, string>> = {
   stop: 'You stopped',
   start: 'You started',
 };
-const processNot: Readonly<Record<ProcessAction, string>> = {
-  crash: 'crashed',
-  freeze: 'frozen',
-  thaw: 'thawed',
-  stop: 'stopped',
-  start: 'started',
-};
 const processIcon: Readonly<Record<ProcessAction, LucideIcon>> = {
   crash: Zap,
   freeze: Snowflake,
@@ -175,12 +168,12 @@ function makeTools({ bridge, feed }: LabHandle): Tools {
     return null;
   };
   const undo = async (): Promise<void> => {
-    const done = await ask('faults.undo', null, 'Nothing was undone.');
+    const done = await ask('faults.undo', null, 'Could not undo the last fault.');
     if (done === null) return;
     showNote({ title: done.value.undone ?? 'Nothing to undo.', icon: Undo2, durationMs: shortNoteMs });
   };
   const healAll = async (): Promise<void> => {
-    const done = await ask('faults.heal', null, 'The faults were not healed.');
+    const done = await ask('faults.heal', null, 'Could not heal the faults.');
     if (done === null) return;
     showNote({ title: `${counted(done.value.healed, 'fault')} healed.`, icon: Undo2, durationMs: shortNoteMs });
   };
@@ -217,18 +210,18 @@ type LabActions = Pick<
 
 function labActions({ ask }: Tools): LabActions {
   const unsubscribe = async (name: string, destination: string): Promise<void> => {
-    const done = await ask('data.unsubscribe', { destination }, `The subscription for ${name} was not dropped.`);
+    const done = await ask('data.unsubscribe', { destination }, `Could not drop the subscription for ${name}.`);
     if (done === null) return;
     const { dropped } = done.value;
     const title =
       dropped === 0
-        ? `InfluxDB has no subscription for ${name} any more.`
+        ? `InfluxDB no longer has a subscription for ${name}.`
         : `${counted(dropped, 'subscription')} for ${name} dropped.`;
     showNote({ title, icon: LogOut, durationMs: shortNoteMs });
   };
   return {
     catchAlerts: async (isOn) => {
-      if ((await ask('inbox.catch', { isOn }, 'The setting was not changed.')) === null) return;
+      if ((await ask('inbox.catch', { isOn }, 'Could not change the setting.')) === null) return;
       showNote(
         isOn
           ? { title: 'Alerts for other computers now go to the inbox.', icon: Inbox, durationMs: shortNoteMs }
@@ -236,26 +229,26 @@ function labActions({ ask }: Tools): LabActions {
       );
     },
     emptyInbox: async () => {
-      if ((await ask('inbox.empty', { isEmpty: true }, 'The inbox was not emptied.')) === null) return;
+      if ((await ask('inbox.empty', { isEmpty: true }, 'Could not empty the inbox.')) === null) return;
       const undo = async (): Promise<void> => {
-        await ask('inbox.empty', { isEmpty: false }, 'The deliveries were not restored.');
+        await ask('inbox.empty', { isEmpty: false }, 'Could not restore the deliveries.');
         readAgain();
       };
       showNote({ title: 'Inbox emptied.', icon: Eraser, actions: [{ label: 'Undo', run: () => void undo() }] });
     },
-    startLab: async () => void (await ask('lab.start', null, 'The lab was not started.')),
+    startLab: async () => void (await ask('lab.start', null, 'Could not start the lab.')),
     planLab: async () => void (await ask('lab.plan', { freshPorts: true }, 'Could not choose other ports.')),
-    cancelStart: async () => void (await ask('lab.cancel', null, 'The start was not cancelled.')),
-    stopLab: async () => void (await ask('lab.stop', null, 'The lab was not stopped.')),
+    cancelStart: async () => void (await ask('lab.cancel', null, 'Could not cancel startup.')),
+    stopLab: async () => void (await ask('lab.stop', null, 'Could not stop the lab.')),
     addMember: async () => {
-      const done = await ask('member.add', null, 'No member was added.');
+      const done = await ask('member.add', null, 'Could not add a member.');
       if (done === null) return;
       const text = 'Topic owners are reassigned. In production, decide the cluster size before you set it up.';
       showNote({ title: `${done.value.name} has joined.`, text, icon: Plus });
     },
     removeMember: (name) => session.setState({ removing: name }),
     confirmRemoval: async (name) => {
-      const done = await ask('member.remove', { name }, `${name} was not removed.`);
+      const done = await ask('member.remove', { name }, `Could not remove ${name}.`);
       if (done === null) return;
       const { selection } = session.getState();
       if (selection.kind === 'member' && selection.name === name) session.setState({ selection: { kind: 'cluster' } });
@@ -271,16 +264,16 @@ function labActions({ ask }: Tools): LabActions {
     shape: async (name, shape, afterSeconds = 0) =>
       void (await ask('data.shape', { host: name, shape, afterSeconds }, `Could not change the data for ${name}.`)),
     pauseData: async (paused) =>
-      void (await ask('data.pause', { paused }, `The sample data was not ${paused ? 'paused' : 'resumed'}.`)),
+      void (await ask('data.pause', { paused }, `Could not ${paused ? 'pause' : 'resume'} the sample data.`)),
     testAlert: async (topic, member) => {
-      if ((await ask('alerts.test', { topic, member }, 'The test alert was not sent.')) === null) return;
+      if ((await ask('alerts.test', { topic, member }, 'Could not send the test alert.')) === null) return;
       showNote({ title: 'Test alert sent.', text: `To ${topic}, from ${member}.`, durationMs: shortNoteMs });
     },
   };
 }
 
 async function saveProfile({ host, ask }: Tools): Promise<void> {
-  const done = await ask('lab.profile', null, 'The profile was not saved.');
+  const done = await ask('lab.profile', null, 'Could not save the profile.');
   if (done === null) return;
   const { text, notes } = done.value;
   const file = `${host().lab.plan.name}.kaplab`;
@@ -300,7 +293,7 @@ function memberActions({ ask, faultNote, undo }: Tools): Pick<Actions, 'process'
   let last: { readonly action: ProcessAction; readonly names: readonly string[]; readonly at: number } | null = null;
   return {
     process: async (action, name) => {
-      const done = await ask(`member.${action}`, { name }, `${name} was not ${processNot[action]}.`);
+      const done = await ask(`member.${action}`, { name }, `Could not ${action} ${name}.`);
       if (done === null) return;
       if (action === 'thaw' || action === 'start') {
         showNote({ title: `${processDone[action]} ${name}.`, icon: processIcon[action], durationMs: shortNoteMs });
@@ -327,12 +320,12 @@ function linkActions({ host, ask, faultNote }: Tools): LinkActions {
   const setLinks = async (links: Directions, fault: LinkSettings | null, failure: string): Promise<boolean> =>
     (await ask('link.fault', { links: [...links], fault }, failure)) !== null;
   const unchanged = (a: string, b: string): string =>
-    `The link between ${numberOf(a)} and ${numberOf(b)} was not changed.`;
+    `Could not change the link between ${numberOf(a)} and ${numberOf(b)}.`;
   return {
     isolate: async (name) => {
       const others = host().members.filter((member) => member.name !== name);
       const links = others.flatMap((other) => bothWays(name, other.name));
-      if (await setLinks(links, cutFault, `${name} was not isolated.`))
+      if (await setLinks(links, cutFault, `Could not isolate ${name}.`))
         faultNote(`You isolated ${name} from all others.`, Unlink);
     },
     faultLink: async (a, b, fault, isOneWay = false) => {
@@ -369,15 +362,15 @@ function bothWays(a: string, b: string): Directions {
 /** Heals a member's links, then thaws or starts its process. */
 async function healMember({ host, ask }: Tools, name: string): Promise<void> {
   const links = host().links.filter(({ from, to }) => from === name || to === name);
-  const failure = `${name} was not healed.`;
+  const failure = `Could not heal ${name}.`;
   if (links.length > 0) {
     const input = { links: links.map(({ from, to }) => ({ from, to })), fault: null };
     if ((await ask('link.fault', input, failure)) === null) return;
   }
   const process = host().members.find((member) => member.name === name)?.process;
-  if (process === 'frozen') await ask('member.thaw', { name }, `${name} was not thawed.`);
+  if (process === 'frozen') await ask('member.thaw', { name }, `Could not thaw ${name}.`);
   else if (process === 'crashed' || process === 'stopped' || process === 'failed') {
-    await ask('member.start', { name }, `${name} was not started.`);
+    await ask('member.start', { name }, `Could not start ${name}.`);
   }
 }
 
@@ -387,7 +380,7 @@ function scenarioActions({ ask }: Tools): ScenarioActions {
   const stuck = 'Could not continue the scenario.';
   return {
     startScenario: async (name) => {
-      if ((await ask('scenario.start', { name }, 'The scenario was not started.')) === null) return;
+      if ((await ask('scenario.start', { name }, 'Could not start the scenario.')) === null) return;
       // The player's card needs the space that the inspector takes up.
       const { panes, isInspectorAside } = session.getState();
       session.setState({
@@ -397,7 +390,7 @@ function scenarioActions({ ask }: Tools): ScenarioActions {
     },
     scenarioStep: async (step) => void (await ask(step, null, stuck)),
     pauseScenario: async (paused) =>
-      void (await ask('scenario.pause', { paused }, paused ? 'The scenario was not paused.' : stuck)),
+      void (await ask('scenario.pause', { paused }, paused ? 'Could not pause the scenario.' : stuck)),
     leaveScenario: async (heal) => {
       if ((await ask('scenario.leave', { heal }, 'Could not leave the scenario.')) === null) return;
       const { panes, isInspectorAside } = session.getState();

@@ -18,7 +18,7 @@ export interface AlertCounts {
   readonly lost: number;
   /** Events that an owner handled but no handler sent. */
   readonly unsent: number;
-  /** Events that their owner dropped, because the topic already had this level or a newer one. */
+  /** Events that their owner dropped, because the topic already had the same level or a newer event. */
   readonly unchanged: number;
   readonly pending: number;
   readonly deliveries: number;
@@ -135,10 +135,12 @@ export function alertSentence(host: HostState, history: History, alert: AlertRec
     case 'lost':
       return ['Not delivered. None of its owners handled it.'];
     case 'unchanged':
-      return ['Not sent again, because its topic already had this level, or a later event.'];
+      return ['Not sent again: its topic already had this level or a later event.'];
     case 'unsent': {
       const handlers = host.topics.find((topic) => topic.topic === alert.topic)?.handlers ?? 0;
-      return [`Not delivered: ${handlers === 0 ? 'this topic has no handlers' : 'no handler of this topic sent it'}.`];
+      return [
+        `Not delivered: ${handlers === 0 ? 'this topic has no handlers' : 'none of this topic’s handlers sent it'}.`,
+      ];
     }
     case 'failed':
       return ['Not delivered: ', alert.steps.find((step) => step.did === 'failed')?.note ?? 'its handler failed', '.'];
@@ -151,11 +153,11 @@ export function alertSentence(host: HostState, history: History, alert: AlertRec
 
 function inlineSentence(host: HostState, alert: AlertRecord): readonly StoryPart[] {
   const senders = alert.deliveries.map(({ member }) => (member === null ? 'a member' : nameOf(host.members, member)));
-  if (senders.length === 0) return ['Not delivered to the inbox. The script itself sends it to its own target.'];
+  if (senders.length === 0) return ['Not delivered to the inbox. The script sends it directly to its own target.'];
   return [
     `Delivered ${timesWord(senders.length)}, by `,
     { strong: listed(senders) },
-    '. The script itself sends it, so each member that runs the task sends it.',
+    '. The script sends it directly, so each member running the task sends its own.',
   ];
 }
 
@@ -364,7 +366,7 @@ function stepWords(
     case 'inline':
       return { did: `Ran the task’s inline handler${aside}`, outcome: 'delivered', tone: 'warning' };
     case 'inhibited':
-      return { did: `Held back by an inhibition${note}`, outcome: 'inhibited', tone: 'plain' };
+      return { did: `Suppressed by an inhibit rule${note}`, outcome: 'inhibited', tone: 'plain' };
   }
 }
 

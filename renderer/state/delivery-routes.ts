@@ -19,7 +19,10 @@ export interface DeliveryRoute {
   readonly word: { readonly text: string; readonly at: Point } | null;
 }
 
-/** Where a line starts outside a ring: beyond the arc of an owner that is waiting or has taken over. */
+/**
+ * How far from a ring's centre its line starts. The line must clear the arc around an owner that is waiting or has
+ * taken over.
+ */
 function outside(owner: Owner, radius: number): number {
   const hasArc = owner.role === 'waits' || owner.tookOver !== null;
   return radius + (hasArc ? 14 : 10) + (radius > 50 ? 3 : 0);
@@ -58,7 +61,8 @@ function restingWord({ role }: Owner): string | null {
 }
 
 /**
- * A straight line for the member opposite the inbox. Otherwise the line goes sideways, then up or down into the card.
+ * The line is straight if the member is level with the inbox. Otherwise it goes sideways, then up or down into the
+ * inbox card.
  */
 function fromRing(
   { spots, radius, inbox, card, areas }: MapPlaces,

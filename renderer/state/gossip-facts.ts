@@ -100,7 +100,9 @@ function take(
     case 'suspected':
       return tell(suspectedText(observer, nameOf(members, readText(observation, 'from') ?? observer)), true);
     case 'suspicion-confirmed':
-      return tell(`${observer}: ${nameOf(members, readText(observation, 'from') ?? '')} confirms, less time is left`);
+      return tell(
+        `${observer}: ${nameOf(members, readText(observation, 'from') ?? '')} confirms, so the timeout is shorter`,
+      );
     case 'refuted':
       draft.refuted[target] = { incarnation: readNumber(observation, 'incarnation') ?? 0, at };
       return tell(`refuted, incarnation ${readNumber(observation, 'incarnation') ?? 0}`, true);
@@ -176,8 +178,8 @@ function aliveAgain(draft: Draft, target: string, observation: ObservationNotice
 
 function indirectText(observer: string, relays: readonly string[]): string {
   return relays.length === 0
-    ? `${observer} probed it, got no reply, and has no other member to ask`
-    : `${observer} probed it, got no reply, and asks ${relays.join(' and ')}`;
+    ? `${observer} probed it, got no reply, and had no other member to ask`
+    : `${observer} probed it, got no reply, and asked ${relays.join(' and ')}`;
 }
 
 function suspectedText(observer: string, from: string): string {

@@ -64,8 +64,9 @@ function recordStatuses(history: History, host: HostState, at: number): History[
 function withStatus(spans: readonly StatusSpan[], status: MapStatus, since: number, at: number): readonly StatusSpan[] {
   const last = spans.at(-1);
   if (last !== undefined && last.to === null && last.status === status) return spans;
-  // A status usually dates from the belief that caused it, shortly before the notice arrives. But if that belief
-  // predates the previous status, other beliefs were masking it, so the new status starts now.
+  // A status usually starts when the members formed the belief behind it, shortly before the notice arrives. If that
+  // belief is older than the previous status, other beliefs were outweighing it until now, so the new status starts
+  // now.
   const from = last !== undefined && since <= last.from ? at : Math.min(at, Math.max(since, last?.to ?? 0));
   return [...closed(spans, from), { status, from, to: null }].slice(-spanLimit);
 }

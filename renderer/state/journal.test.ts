@@ -42,7 +42,7 @@ test('tells a crash in few lines: faults, what members noticed, and what arrived
     journalAround({ film, host, history }, 5_000, hasRoutine).map(({ at, text }) => `${at} ${text}`);
   expect(told(false)).toEqual([
     '2000 Crash kapacitor-2',
-    '3000 No reply from kapacitor-2, asks 3',
+    '3000 No reply from kapacitor-2; asks 3',
     '4000 Suspects kapacitor-2',
     '4200 Suspects kapacitor-2, heard from 1',
     '8000 Declares kapacitor-2 dead',

@@ -49,7 +49,7 @@ const tellers: Readonly<Record<string, Teller>> = {
     isRoutine: true,
   }),
   'probe-indirect': ({ about, names }) => ({
-    text: names('relays') === '' ? `No reply from ${about}` : `No reply from ${about}, asks ${names('relays')}`,
+    text: names('relays') === '' ? `No reply from ${about}` : `No reply from ${about}; asks ${names('relays')}`,
   }),
   'probe-failed': ({ about }) => ({ text: `No reply from ${about} through other members either` }),
   suspected: ({ about, observer, name }) => ({
@@ -132,8 +132,8 @@ export interface JournalSources {
 const linesBefore = 60;
 const linesAfter = 40;
 /**
- * How many observations to search on either side of the selected time for lines to show. Most of them are successful
- * probes.
+ * How many observations before and after the selected time are searched for journal lines. Most observations are
+ * successful probes.
  */
 const noticesBefore = 1_500;
 const noticesAfter = 800;

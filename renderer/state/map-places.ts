@@ -61,7 +61,10 @@ export function placeMap(groups: readonly Group[], room: MapRoom): MapPlaces {
 /** Below this window width, presenter mode uses smaller rings and text. */
 export const smallStageBelow = 1224;
 
-/** The map in presenter mode, to the right of the text: up to three large members or a circle, and the inbox. */
+/**
+ * Lays out the map in presenter mode, to the right of the text. Up to three members are drawn large, and more are
+ * arranged in a circle. The inbox is on the right.
+ */
 export function placeStage(names: readonly string[], { width, height }: MapRoom, isSmall: boolean): MapPlaces {
   const card = isSmall ? { width: 136, height: 66 } : { width: 152, height: 74 };
   const inbox = { x: width - card.width, y: height / 2 };

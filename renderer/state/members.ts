@@ -38,7 +38,7 @@ export interface MemberFacts {
   readonly process: ProcessState;
   readonly badge: Badge | null;
   readonly byFault: boolean;
-  /** The members that report this status. Only members whose view counts are included (see `witnessesOf`). */
+  /** The members that report this status. Only witnesses are included (see `witnessesOf`). */
   readonly believedBy: readonly string[];
   /**
    * When the status began, in wall-clock milliseconds. `suspect` and `dead` begin when the first member believes it,

@@ -20,12 +20,14 @@ export function remoteStory(host: HostState, now: number): RemoteStory {
     return { text: `Connecting to ${counted(members.length, 'member')} of ${name}.`, isWrong: false };
   if (away.length === 0) {
     const all =
-      members.length === 1 ? `${name} has one member, and it answers.` : `${allOf(members.length)} of ${name} answer.`;
+      members.length === 1
+        ? `${name} has one member, which is responding.`
+        : `${allOf(members.length)} of ${name} are responding.`;
     return { text: all, isWrong: false };
   }
   if (up.length === 0) {
     const seen = Math.max(...members.map(({ seenAt }) => seenAt ?? 0));
-    const since = seen === 0 ? 'has not answered yet' : `has not answered for ${age(now - seen)}`;
+    const since = seen === 0 ? 'has not responded yet' : `has not responded for ${age(now - seen)}`;
     return { text: `${name} ${since}.`, isWrong: true };
   }
   const [first] = away;
@@ -36,5 +38,5 @@ export function remoteStory(host: HostState, now: number): RemoteStory {
   );
   const verb = away.length === 1 ? 'has' : 'have';
   const gossip = isAlive ? ` The others still see ${away.length === 1 ? 'it' : 'them'} alive, so alerts continue.` : '';
-  return { text: `The API on ${names} ${verb} not answered since ${since}.${gossip}`, isWrong: true };
+  return { text: `The API on ${names} ${verb} not responded since ${since}.${gossip}`, isWrong: true };
 }

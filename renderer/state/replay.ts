@@ -37,7 +37,7 @@ export interface ReplayOptions {
 }
 
 const frameMs = 40;
-/** The host learns of an alert and writes it to the journal shortly after it happens. */
+/** The longest expected delay between an alert's last step and the host recording it in the journal. */
 const recordedWithinMs = 5_000;
 
 export class Replay {
@@ -212,7 +212,8 @@ export class Replay {
     const isRecorded = this.read.isRecordedAt(at);
     if (this.shown?.past === past && isRecorded === (this.shown.world.host?.lab.status === 'running')) return;
     const { host } = past;
-    // The journal does not record commands, and a scenario can't be resumed in history view.
+    // The journal does not record commands, so they come from the live state. The scenario is cleared, because it can't
+    // be resumed in history view.
     const commands = this.options.live.getState().host?.commands.filter((command) => command.at <= at) ?? [];
     const status = isRecorded ? host.lab.status : 'stopped';
     const world = { ...past, host: { ...host, commands, scenario: null, lab: { ...host.lab, status } } };

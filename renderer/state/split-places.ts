@@ -99,8 +99,8 @@ const tight = { gap: 36, hasNames: true, least: 116, caption } as const;
 const bare = { gap: 28, hasNames: false, least: 116, caption } as const;
 
 /**
- * In order of preference: full text, then shorter captions, then no names. A short map tries one row first; a taller
- * one tries two.
+ * The layouts to try, in order of preference: full text, then shorter captions, then no names. One row is preferred if
+ * the map is short, and two rows otherwise.
  */
 function fitsFor(isLow: boolean): readonly Fit[] {
   const rows = isLow ? [1, 2, 3, 4, 5] : [2, 3, 1, 4, 5];

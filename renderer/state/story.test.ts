@@ -70,7 +70,7 @@ test('before the first snapshot, says what is being read', () => {
 describe('rule 2: the lab is not up', () => {
   test('says who starts, and how many run', () => {
     const members = [aMember(1), aMember(2), aMember(3, { process: 'starting' })];
-    expect(told({ lab: aLab({ status: 'starting' }), members })).toBe(`Starting ${three}, 2 of 3 members are running.`);
+    expect(told({ lab: aLab({ status: 'starting' }), members })).toBe(`Starting ${three}. 2 of 3 members are running.`);
   });
 
   test('says which step failed and why', () => {
@@ -120,7 +120,7 @@ describe('a split', () => {
   test('with all owners on one side', () => {
     expect(told({ members: apart([2, 3], [1]) })).toBe(
       'The cluster has split: 2 and 3 on one side, 1 on the other. ' +
-        'Both carry on. Only 2 and 3 can deliver alerts from cpu-alerts; 1 keeps its alerts until the cut is healed.',
+        'Both carry on. Only 2 and 3 can deliver alerts from cpu-alerts; 1 holds its alerts until the cut is healed.',
     );
   });
 
@@ -128,7 +128,7 @@ describe('a split', () => {
     const members = apart([1, 4], [5], [2], [3]).map((member) =>
       member.name === two || member.name === three ? { ...member, ...crashed } : member,
     );
-    expect(told({ members })).toContain('Both carry on. No owner of cpu-alerts is running, so its alerts wait.');
+    expect(told({ members })).toContain('Both carry on. No owner of cpu-alerts is running, so its alerts are on hold.');
   });
 
   test('into three sides', () => {
@@ -159,7 +159,7 @@ describe('rule 3: an owner waits for a silent one', () => {
 
   test('ignores the normal wait of a few milliseconds', () => {
     const fresh = anAlert({ at: now - 30, steps: [aStep('waiting', three, now - 10, { rank: 1 })] });
-    expect(told({ alerts: [fresh] })).toBe('All three members agree. No alert yet.');
+    expect(told({ alerts: [fresh] })).toBe('All three members agree. No alerts yet.');
   });
 });
 
@@ -201,7 +201,7 @@ describe('rule 4: suspect and dead', () => {
 
   test('reports that a dead member is starting, instead of its death', () => {
     expect(told({ members: believing('dead', { process: 'starting' }) })).toBe(
-      `Starting ${two}, 2 of 3 members are running.`,
+      `Starting ${two}. 2 of 3 members are running.`,
     );
   });
 });
@@ -293,13 +293,13 @@ describe('rule 8: all is well', () => {
     const members = agreeingMembers(3, now - 60_000).map((member) =>
       member.name === two ? { ...member, processSince: now - 300, seenAt: now - 40_000 } : member,
     );
-    expect(told({ members })).toBe(`Waiting for ${two} to answer.`);
+    expect(told({ members })).toBe(`Waiting for ${two} to respond.`);
   });
 
   test('with one or two members', () => {
     expect(told({ members: [aMember(1)], lab: aLab({ plan: aPlan(1) }) })).toBe(
-      'Only one member is running. No alert yet.',
+      'Only one member is running. No alerts yet.',
     );
-    expect(told({ members: agreeingMembers(2) })).toBe('Both members agree. No alert yet.');
+    expect(told({ members: agreeingMembers(2) })).toBe('Both members agree. No alerts yet.');
   });
 });

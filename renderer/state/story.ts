@@ -147,13 +147,13 @@ function labNotUp({ host, members }: Scene): Story | null {
   if (lab.status === 'starting') {
     const next = members.find((member) => member.process === 'starting')?.name ?? lab.plan.members[running]?.name;
     const who = next === undefined ? 'Starting the lab' : `Starting ${next}`;
-    return { tone: 'calm', glyph: 'starting', parts: [`${who}, ${running} of ${total} members are running.`] };
+    return { tone: 'calm', glyph: 'starting', parts: [`${who}. ${running} of ${total} members are running.`] };
   }
   if (lab.status === 'stopping')
     return {
       tone: 'calm',
       glyph: 'starting',
-      parts: [`Stopping the lab, ${running} of ${total} members are still running.`],
+      parts: [`Stopping the lab. ${running} of ${total} members are still running.`],
     };
   return null;
 }
@@ -225,7 +225,7 @@ function splitConsequence(host: HostState, topic: string | null): Consequence {
   const [owning, ...others] = sidesWithOwner(host, topic);
   if (topic === null) return { follows: false, parts: [], short: '' };
   if (owning === undefined) {
-    const text = `No owner of ${topic} is running, so its alerts wait.`;
+    const text = `No owner of ${topic} is running, so its alerts are on hold.`;
     return { follows: false, parts: [text], short: text };
   }
   if (others.length > 0) {
@@ -235,7 +235,7 @@ function splitConsequence(host: HostState, topic: string | null): Consequence {
   const rest = clusterSides(host)
     .sides.filter((side) => side !== owning)
     .flat();
-  const keeps = rest.length === 1 ? 'keeps its alerts' : 'keep their alerts';
+  const keeps = rest.length === 1 ? 'holds its alerts' : 'hold their alerts';
   return {
     follows: false,
     parts: [
@@ -333,7 +333,7 @@ function befallen(members: readonly MemberFacts[], badge: Badge): readonly Story
   return [strong(listed(members.map((member) => member.name))), ` ${befell[badge][members.length === 1 ? 0 : 1]}`];
 }
 
-/** These rules mention only members in one particular state. Other members may be down in a different way. */
+/** Each of these rules mentions only the members in one state, so it may leave out others that are also down. */
 const namesOnlySome: ReadonlySet<(scene: Scene) => Story | null> = new Set([suspicion, unnoticed, gone]);
 
 /** Adds every member that is down and not mentioned yet. */
@@ -377,7 +377,7 @@ function comesBack({ members }: Scene): Story | null {
     parts: [
       'Starting ',
       strong(listed(starting.map((member) => member.name))),
-      `, ${running} of ${members.length} members are running.`,
+      `. ${running} of ${members.length} members are running.`,
     ],
   };
 }
@@ -427,7 +427,7 @@ function linkFaults({ links, members }: Scene): Story | null {
   const hasCut = faulty.some((link) => link.there.state === 'cut' || link.back.state === 'cut');
   const look = hasCut ? ({ tone: 'wrong', glyph: 'cut' } as const) : ({ tone: 'calm', glyph: 'slow' } as const);
   if (faulty.length > 1)
-    return { ...look, parts: [`${counted(faulty.length, 'link')} have a fault. No member is suspected.`] };
+    return { ...look, parts: [`${counted(faulty.length, 'link')} have faults. No member is suspected.`] };
   return { ...look, parts: [...linkSentence(first), ` ${nobodySuspected(first, members)}`] };
 }
 
@@ -485,14 +485,17 @@ function allWell({ host, members }: Scene): Story {
   const silent = host.members.filter((member) => !answers(member)).map((member) => member.name);
   if (members.length === 0) return { tone: 'calm', glyph: 'unknown', parts: ['No member is running.'] };
   if (silent.length > 0)
-    return wrong('unknown', [strong(listed(silent)), silent.length === 1 ? ' does not answer.' : ' do not answer.']);
+    return wrong('unknown', [
+      strong(listed(silent)),
+      silent.length === 1 ? ' is not responding.' : ' are not responding.',
+    ]);
   const awaited = host.members.filter((member) => !hasAnswered(member)).map((member) => member.name);
   if (awaited.length > 0)
-    return { tone: 'calm', glyph: 'starting', parts: ['Waiting for ', strong(listed(awaited)), ' to answer.'] };
+    return { tone: 'calm', glyph: 'starting', parts: ['Waiting for ', strong(listed(awaited)), ' to respond.'] };
   const head = members.length === 1 ? 'Only one member is running.' : allAgree(members.length);
   if (host.connection?.lacks.includes('alerts') === true) return { tone: 'calm', glyph: 'alive', parts: [head] };
   const last = host.alerts.find((alert) => alert.outcome !== 'pending');
-  if (last === undefined) return { tone: 'calm', glyph: 'alive', parts: [`${head} No alert yet.`] };
+  if (last === undefined) return { tone: 'calm', glyph: 'alive', parts: [`${head} No alerts yet.`] };
   return {
     tone: 'calm',
     glyph: 'alive',

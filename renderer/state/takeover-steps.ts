@@ -57,7 +57,7 @@ export function takeoverSteps(
     steps.push({ at: delivery.at, text: `${number} delivers it to the inbox`, look: 'strong' });
   else if (wait !== null) {
     const before = listed(wait.before.map(numberOf));
-    steps.push({ at: wait.until, text: `${number} delivers it, unless ${before} has by then`, look: 'ahead' });
+    steps.push({ at: wait.until, text: `${number} delivers it, unless ${before} gets there first`, look: 'ahead' });
   }
   return steps.map((step) => ({ ...step, text: capital(step.text) }));
 }

@@ -285,7 +285,7 @@ function isYetToRun(status: StatusSpan['status']): boolean {
 }
 
 function memberMarks({ host, history, shown, x, isSeen, frame, laneY, from, now }: Draw): readonly TimelineMark[] {
-  // The remaining members share one lane, which shows them as a group.
+  // The remaining members share one lane, which shows the history of the first of them.
   const other = host.members.find((member) => !shown.includes(member.name))?.name;
   return [...shown, ...(other === undefined ? [] : [other])].flatMap((name): TimelineMark[] => {
     const y = laneY(`member:${name}`);

@@ -6,7 +6,7 @@ const thin = '\u2009';
 
 let isUtc = (): boolean => false;
 
-/** Until this is called, times use the local time zone. */
+/** Sets the function that says whether to show times in UTC. Until it is set, times use the local time zone. */
 export function chooseUtc(read: () => boolean): void {
   isUtc = read;
 }
@@ -43,7 +43,7 @@ export function measured(ms: number): string {
   return ms >= 999.5 && ms < 9_995 ? `${(ms / 1000).toFixed(2)} s` : duration(ms);
 }
 
-/** Like `duration` but without fractions: `2 s`, `4 min 12 s`. For ages and for how long a state lasts. */
+/** Formats how old something is, or how long a state has lasted: `2.0 s`, `4 min 12 s`. */
 export function span(ms: number): string {
   const length = Math.max(0, ms);
   if (length < 10_000) return `${(Math.floor(length / 100) / 10).toFixed(1)} s`;

@@ -57,7 +57,7 @@ const locked = [
   'http.owner-secret',
 ];
 
-/** A cluster that behaves as predicted, using the settings from the files above plus these changes. */
+/** A measurement of a cluster that behaves as predicted. It uses the settings from the files above, plus `changes`. */
 export function aMeasurement(at: number, members: number, changes: readonly TomlChange[]): Measurement {
   const settings: Record<string, string> = {
     'alert.redundancy': '2',

@@ -140,7 +140,7 @@ function Plot(props: LineChartProps & { readonly width: number }): ReactElement 
           strokeDasharray="4 3"
         />
       ))}
-      {/* After all lines, so that none is drawn through a label. */}
+      {/* The labels are drawn after the lines, so that no line covers a label. */}
       {limits.map(({ value, label, tone }, index) => (
         <text
           key={label}

@@ -13,8 +13,8 @@ interface SpokenProps {
 const layouts = { row: 'inline-flex min-w-0 items-center gap-[inherit]', through: 'contents' } as const;
 
 /**
- * A control whose accessible name differs from its visible text. Unlike `aria-label`, this tells assistive technology
- * that the visible text is not the name.
+ * Gives a control an accessible name that differs from its visible text. Unlike `aria-label`, this also hides the
+ * visible text from assistive technology.
  */
 export function Spoken({ name, layout = 'row', children }: SpokenProps): ReactElement {
   return (

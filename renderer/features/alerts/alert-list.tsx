@@ -27,7 +27,8 @@ interface AlertListProps {
 }
 
 /**
- * Lists alerts, newest first. While the list is scrolled down, it doesn't move, and a button reveals the new events.
+ * Lists alerts, newest first. While the user has scrolled down, new events don't shift the list, and a button reveals
+ * them.
  */
 export function AlertList({
   host,

@@ -246,7 +246,7 @@ function SeverityChoice({
   );
 }
 
-/** The list is frozen while the connection is down. This shows how stale it is. */
+/** Shows how stale the list is, because it is not updated while the connection is down. */
 function Staleness(): ReactElement {
   const isLost = useWorld((world) => world.connection === 'lost');
   const since = useWorld((world) => world.connectionSince);

@@ -28,7 +28,9 @@ export function CommandsPane(): ReactElement {
   );
 }
 
-/** React creates a new last element for each command, so this scrolls to the end once per command. */
+/**
+ * Scrolls to the end of the list. React calls this once per command, because the last element gets a new key each time.
+ */
 function bringIntoView(element: HTMLElement | null): void {
   element?.scrollIntoView?.({ block: 'nearest' });
 }

@@ -45,13 +45,14 @@ export function ConfigChanges({
           {progress !== null ? (
             <>
               <StatusGlyph of="starting" size={12} />
-              {progress.name} restarts{progress.count > 1 && `, ${progress.done + 1} of ${progress.count}`}
+              Restarting {progress.name}
+              {progress.count > 1 && `, ${progress.done + 1} of ${progress.count}`}
             </>
           ) : (
             problem !== null && (
               <>
                 <Icon of={CircleX} size={13} className="text-dead" />
-                Correct the error before you apply
+                Fix the error before applying
                 {onShowProblem !== null && (
                   <Button look="ghost" className="h-6 text-xs" onClick={onShowProblem}>
                     Show it

@@ -18,7 +18,7 @@ import { defaultText } from './option-words.ts';
 const language = StreamLanguage.define<unknown>({
   ...toml,
   token(stream, state) {
-    // CodeMirror's TOML mode gives headers and `true` the same colour.
+    // CodeMirror's TOML mode gives section headers the same style as `true`, so give them their own.
     const isHeader = stream.sol() && /^\s*\[/.test(stream.string);
     const style = toml.token(stream, state);
     return style === 'atom' && isHeader ? 'heading' : style;

@@ -112,7 +112,7 @@ function Edit({ member, path, values, onClose }: EditProps): ReactElement {
     const command = postCommand(address, place, json);
     const answer = await api.change(member, { method: 'POST', path: place, json, command });
     if (answer.ok) return onClose();
-    showNote({ title: `${path} was not changed.`, original: answer.error.message, icon: CircleX, tone: 'bad' });
+    showNote({ title: `Could not change ${path}.`, original: answer.error.message, icon: CircleX, tone: 'bad' });
   };
   const key = optionAt(path)?.key ?? '';
   return (

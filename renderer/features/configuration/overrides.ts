@@ -53,7 +53,7 @@ export function useTakeBack(member: string): (override: ShownOverride) => Promis
     }
     const text = 'The member still uses the changed value.';
     showNote({
-      title: `${title} was not reset.`,
+      title: `Could not reset ${title}.`,
       original: answer.error.message,
       text,
       icon: CircleX,

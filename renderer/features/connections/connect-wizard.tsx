@@ -96,7 +96,9 @@ interface TextProblem {
   readonly original: string | null;
 }
 
-/** Suggests a colour that no tab and no other connection has. Labs take theirs from the start of the palette. */
+/**
+ * Suggests a colour that no tab and no other connection uses. Labs take their colours from the start of the palette.
+ */
 function newDraft({ store }: ClusterTabs): Draft {
   const { tabs, list } = store.getState();
   const taken = new Set([
@@ -122,7 +124,7 @@ function useWizard(edited: ConnectionSettings | null, onClose: () => void) {
   const tryIt = async (wanted: Draft): Promise<void> => {
     setBusy(true);
     const answer = await tabs.window.request('connections.probe', {
-      // The user chooses the name in the last step.
+      // Use a placeholder name, because the user doesn't choose one until the last step.
       settings: { ...wanted.settings, name: wanted.settings.name || 'new' },
       secrets: wanted.secrets,
       before: edited?.name ?? null,
@@ -135,7 +137,7 @@ function useWizard(edited: ConnectionSettings | null, onClose: () => void) {
     const report = furthestReport(state);
     const failed = report?.steps.find((one) => one.state === 'failed');
     setProblem({
-      title: state.tunnel?.cause ?? report?.cause ?? 'No member has answered within 10 s.',
+      title: state.tunnel?.cause ?? report?.cause ?? 'No member responded within 10 s.',
       original: state.tunnel?.text ?? failed?.detail ?? null,
     });
     // If the host name, the route or the port is wrong, credentials would not help.
@@ -152,7 +154,7 @@ function useWizard(edited: ConnectionSettings | null, onClose: () => void) {
     }
     if (read.length === 0) return setProblem({ title: 'Enter the address of a member.', original: null });
     const next = withAddresses(draft, read);
-    // The field now shows the addresses without credentials.
+    // Show the addresses without their credentials in the input field.
     setText(next.settings.urls.join(' '));
     setDraft(next);
     await tryIt(next);

@@ -166,13 +166,16 @@ function Members({ host, reach, now }: MembersProps): ReactElement {
   );
 }
 
-/** How the responding members see this member. The original Kapacitor has no member list. */
+/**
+ * Shows this member's status as the other responding members report it. The original Kapacitor has no member list, so
+ * the status is unknown there.
+ */
 function Belief({ host, member }: { readonly host: HostState; readonly member: LabMember }): ReactElement {
   const views = host.members
     .filter(({ name, process }) => name !== member.name && process === 'running')
     .flatMap((other) => other.views.filter((view) => view.member === member.name));
   const status = views[0]?.status;
-  if (status === undefined) return <span className="text-xs text-ink-3">not known</span>;
+  if (status === undefined) return <span className="text-xs text-ink-3">unknown</span>;
   return (
     <span className="flex items-center gap-2">
       <StatusGlyph of={status} /> {views.every((view) => view.status === status) ? status : 'disagree'}
@@ -201,7 +204,7 @@ function Answered({
         {isUp && ms !== null && `, ${measured(ms)}`}
       </span>
       {nextTryAt !== null && nextTryAt > now && (
-        <span className="block text-ink-3">next try in {age(nextTryAt - now)}</span>
+        <span className="block text-ink-3">retrying in {age(nextTryAt - now)}</span>
       )}
     </>
   );
@@ -216,14 +219,14 @@ function Behaviour({ settings }: DetailProps): ReactElement {
     void tabs.window
       .request('connections.save', { settings: { ...settings, ...part }, secrets: {}, before: name })
       .then((saved) => {
-        if (!saved.ok) fail(`${name} was not changed.`, saved.error.message);
+        if (!saved.ok) fail(`Could not change ${name}.`, saved.error.message);
       });
   const remove = async (): Promise<void> => {
     tabs.close(name);
     const removed = await tabs.window.request('connections.remove', { name });
-    if (!removed.ok) fail(`Forgetting ${name} failed.`, removed.error.message);
+    if (!removed.ok) fail(`Could not forget ${name}.`, removed.error.message);
   };
-  const logins = { none: 'No login.', password: `User ${user ?? ''}.`, token: 'With a token.' };
+  const logins = { none: 'No login.', password: `User ${user ?? ''}.`, token: 'Token login.' };
   return (
     <section aria-label="How this connection behaves" className="grid gap-3 px-5 py-4">
       <div className="grid grid-cols-2 gap-3">

@@ -52,7 +52,7 @@ export function CopyDialog({ from, onClose }: { readonly from: string; readonly 
     >
       <div className="grid min-h-0 grid-cols-[1fr_280px] gap-5 overflow-y-auto px-[22px] pb-[18px]">
         <div className="min-w-0">
-          <p className="mb-3 text-ink-2">{from} is only read, never changed.</p>
+          <p className="mb-3 text-ink-2">Copying changes nothing in {from}.</p>
           {error !== null ? (
             <ErrorPanel title="Nothing was copied." original={error} />
           ) : contents === null ? (
@@ -233,7 +233,7 @@ function DoneDialog({ from, lab, result, onClose }: DoneProps): ReactElement {
     >
       <div className="grid gap-3 overflow-y-auto px-[22px] pb-[18px]">
         <p className="text-ink-2">
-          {counted(copied, 'item')} copied in {duration(result.ms)}. Nobody is paged.
+          {counted(copied, 'item')} copied in {duration(result.ms)}. This lab won't page anyone.
         </p>
         <ul aria-label="What was copied" className="rounded-md shadow-line">
           {groups.map(([kind, title]) => {

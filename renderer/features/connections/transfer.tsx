@@ -27,12 +27,12 @@ export function Transfer({ names }: { readonly names: readonly string[] }): Reac
   const [preview, setPreview] = useState<Preview | null>(null);
   const exportAll = async (): Promise<void> => {
     const answer = await link.request('connections.export', { names: [...names] });
-    if (!answer.ok) return fail('The connections were not exported.', answer.error);
+    if (!answer.ok) return fail('Could not export the connections.', answer.error);
     download('kapacitor-connections.json', answer.value.text, 'application/json');
   };
   const read = async (file: File): Promise<void> => {
     const answer = await link.request('connections.read', { text: await file.text() });
-    if (!answer.ok) return fail(`${file.name} was not imported.`, answer.error);
+    if (!answer.ok) return fail(`Could not import ${file.name}.`, answer.error);
     const { connections } = answer.value;
     const taken = new Set(list?.clusters.map(({ name }) => name));
     setPreview({
@@ -86,7 +86,7 @@ function ImportDialog({ added, skipped, onClose }: Preview & { readonly onClose:
             ))}
           </ul>
         )}
-        {skipped.length > 0 && <p>Skipped, because the name is in use: {listed(skipped)}.</p>}
+        {skipped.length > 0 && <p>Skipped because the name is in use: {listed(skipped)}.</p>}
       </div>
     </Dialog>
   );

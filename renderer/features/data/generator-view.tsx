@@ -41,7 +41,7 @@ function NoGenerator(): ReactElement {
           title="The data comes from your InfluxDB"
           action={<Button onClick={() => goTo('data', 'influxdb')}>Show its subscriptions</Button>}
         >
-          Sample data is off, so that it does not mix with yours.
+          Sample data is off so that it does not mix with yours.
         </EmptyPanel>
       )}
     </>
@@ -63,7 +63,7 @@ function FirstShape(): ReactElement {
   };
   return (
     <div className="grid flex-1 place-content-center gap-5 p-6 text-center">
-      <p className="text-md font-semibold">This lab has no data. What should its hosts do?</p>
+      <p className="text-md font-semibold">This lab has no data. Choose what its sample hosts send.</p>
       <div className="grid grid-cols-4 gap-3">
         {shapes.options.map((each) => (
           <button

@@ -67,7 +67,10 @@ export function hostLine({ host, spans }: DataHost, writing: readonly Span[], se
   return { values, gaps };
 }
 
-/** The alerts for this host since the start of its plotted line, oldest first. An event's name includes its host. */
+/**
+ * The alerts for this host within the chart's time range, oldest first. They are found by the host name in the event
+ * ID.
+ */
 export function hostAlerts(alerts: readonly AlertRecord[], host: string, second: number): readonly AlertRecord[] {
   const since = (second - pastSeconds) * 1_000;
   const seen = new Set<string>();
@@ -75,7 +78,7 @@ export function hostAlerts(alerts: readonly AlertRecord[], host: string, second:
     .filter(({ at, event }) => at >= since && event.split(/[^\w-]+/).includes(host))
     .toReversed()
     .filter(({ event, level, at }) => {
-      // If a task has no topic, every member publishes the same alert.
+      // Remove duplicates: if a task has no topic, every member publishes the same alert.
       const key = `${event} ${level} ${at}`;
       return !seen.has(key) && seen.add(key);
     });

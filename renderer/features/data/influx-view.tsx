@@ -57,7 +57,7 @@ export default function InfluxView(): ReactElement {
               </Fact>
               {bad > 0 && (
                 <Fact>
-                  <span className="text-suspect">{bad} to look at</span>
+                  <span className="text-suspect">{bad} to review</span>
                 </Fact>
               )}
             </>

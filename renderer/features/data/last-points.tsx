@@ -27,10 +27,10 @@ export function LastPoints({ second, taken }: { readonly second: number; readonl
     hold(heldAt === null);
   };
   return (
-    <section aria-label="Last points" className="flex min-h-[200px] flex-1 flex-col">
+    <section aria-label="Latest points" className="flex min-h-[200px] flex-1 flex-col">
       <div className="flex h-9 shrink-0 items-center gap-2 border-b border-line-1 pr-1.5 pl-5">
-        <h2 className="font-semibold">Last points</h2>
-        <span className="min-w-0 truncate text-xs text-ink-2">newest first, cpu-total of every host</span>
+        <h2 className="font-semibold">Latest points</h2>
+        <span className="min-w-0 truncate text-xs text-ink-2">newest first, cpu-total for each host</span>
         <span className="ml-auto" />
         <SwitchButton label="Pause list" on={heldAt !== null} onChange={hold}>
           Pause list
@@ -39,7 +39,7 @@ export function LastPoints({ second, taken }: { readonly second: number; readonl
       <div
         ref={box}
         role="table"
-        aria-label="Last points"
+        aria-label="Latest points"
         tabIndex={0}
         onKeyDown={onKey}
         onScroll={(event) => {
@@ -120,10 +120,7 @@ interface RowProps {
   readonly second: number;
   readonly host: string;
   readonly idle: number;
-  /**
-   * The names as one space-separated string. React compares strings by value, so it can tell that a row has not
-   * changed.
-   */
+  /** The member names as one space-separated string. React compares strings by value, so it can skip unchanged rows. */
   readonly members: string;
   readonly arrived: string;
 }

@@ -80,7 +80,7 @@ function Sparkline({
   return (
     <svg
       role="img"
-      aria-label={`Points per second of ${name}`}
+      aria-label={`Points per second on ${name}`}
       width="116"
       height="22"
       className="ml-auto bg-[linear-gradient(var(--kl-hover),var(--kl-hover))] bg-[position:0_6px] bg-no-repeat"

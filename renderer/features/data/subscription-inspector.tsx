@@ -66,7 +66,7 @@ export function SubscriptionInspector({
       </SideSection>
       <SideSection title="If you drop it">
         <p className="text-xs text-ink-1">
-          InfluxDB stops sending at once. Data, databases and other subscriptions are not touched.
+          InfluxDB stops sending immediately. Data, databases and other subscriptions are not affected.
         </p>
         <div className="mt-2 flex items-start rounded-sm bg-sunken py-1 pr-1 pl-2 shadow-line">
           <span className="mono min-w-0 text-xs break-words text-ink-2">{dropStatement}</span>

@@ -155,7 +155,7 @@ function Quiet({ comparison, count }: { readonly comparison: Comparison; readonl
           Addresses and folders
         </th>
         <td colSpan={count} className="text-center text-ink-3">
-          belong to each member
+          are specific to each member
         </td>
       </tr>
       <tr className="h-[33px] border-b border-line-1">
@@ -163,7 +163,7 @@ function Quiet({ comparison, count }: { readonly comparison: Comparison; readonl
           {comparison.equalOptions} other options
         </th>
         <td colSpan={count} className="text-center text-ink-3">
-          are equal
+          match
         </td>
       </tr>
     </>

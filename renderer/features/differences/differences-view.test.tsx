@@ -45,7 +45,7 @@ test('one click brings the member in line, with the restart last, and without th
   await lab.user.click(screen.getByRole('checkbox', { name: 'Define deadman_hosts' }));
   await lab.user.click(screen.getByRole('button', { name: 'Bring kapacitor-3 in line' }));
   await lab.pass(200);
-  expect(screen.getByText('All members are equal')).toBeTruthy();
+  expect(screen.getByText('All members match')).toBeTruthy();
 });
 
 test('a secret that differs is shown only on request', async () => {

@@ -65,7 +65,7 @@ function Body({
   const readable = members.filter((member) => comparison.unread.every((unread) => unread.member !== member));
   const [chosen, setChosen] = useState<Choice | null>(null);
   const choice = choiceFor(rows, readable);
-  // Once the chosen member is in line, the next one that differs is offered.
+  // Once the chosen member has no differences left, offer the next member that does.
   const isChosenOpen = chosen !== null && stepsFor(rows, chosen, isLab).length > 0;
   const target = choice !== null && isChosenOpen ? chosen : choice;
   const steps = useMemo(() => (target === null ? [] : stepsFor(rows, target, isLab)), [rows, target, isLab]);
@@ -132,7 +132,7 @@ function Body({
           {different.length === 0 && (
             <EmptyPanel
               icon={Equal}
-              title={comparison.unread.length === 0 ? 'All members are equal' : 'Some members could not be compared'}
+              title={comparison.unread.length === 0 ? 'All members match' : 'Some members could not be compared'}
             >
               {`No differences in ${rows.length + comparison.equalOptions} items on ${counted(readable.length, 'member')}.`}
             </EmptyPanel>
@@ -143,7 +143,9 @@ function Body({
   );
 }
 
-/** If it is unclear which member is right, the user decides. */
+/**
+ * The button that makes one member match another. If it is unclear which member is right, a menu lets the user choose.
+ */
 function AlignButton({
   choice,
   isBusy,

@@ -29,7 +29,7 @@ export function isDifference(cell: Cell | undefined): boolean {
 }
 
 export interface Choice {
-  /** The member to bring in line, and the one to copy from. */
+  /** `member` is the member to change, and `like` is the member to copy from. */
   readonly member: string;
   readonly like: string;
   /** False if it is unclear which member is right, because there are only two or there is a tie. */

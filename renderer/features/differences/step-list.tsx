@@ -7,7 +7,7 @@ import { CopyButton } from '../../ui/copy-button.tsx';
 import { itemCommand, type Choice, type Step } from './rows.ts';
 import type { Align } from './use-align.ts';
 
-/** The steps that bring a member in line, in order. The user can leave steps out. */
+/** The steps that make one member match another, in order. The user can skip individual steps. */
 export function StepList({
   choice,
   steps,

@@ -87,7 +87,7 @@ export function useAlign(compareAgain: () => Promise<void>): Align {
       }
       const title =
         wanted.length === steps.length
-          ? `${member} is in line with ${like}.`
+          ? `${member} now matches ${like}.`
           : `Applied ${wanted.length} of ${steps.length} changes to ${member}.`;
       if (failed === null) showNote({ title, icon: Equal, durationMs: 4_000 });
       readAgain();

@@ -52,7 +52,7 @@ test('when a member does not start, shows the failed step, the cause, the last l
   await pass(4_000);
   expect(screen.getByRole('heading', { name: 'The lab did not start' })).toBeTruthy();
   expect(screen.getByText('Port 19098 is taken by java (pid 2114)')).toBeTruthy();
-  expect(screen.getByRole('region', { name: 'Last lines of kapacitor-3' }).textContent).toContain(
+  expect(screen.getByRole('region', { name: 'Last log lines from kapacitor-3' }).textContent).toContain(
     'address already in use',
   );
   await user.click(screen.getByRole('button', { name: 'Choose other ports' }));

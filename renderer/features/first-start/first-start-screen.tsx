@@ -38,7 +38,7 @@ export function FirstStartScreen(): ReactElement {
           'mx-auto flex w-full max-w-[1560px] flex-1 justify-between gap-12',
           isNarrow ? 'px-14' : 'pr-24 pl-34',
           isLow ? 'pt-14' : 'pt-[124px]',
-          // There is no room for the map next to the text.
+          // In a slim window the map doesn't fit next to the text, so stack them.
           isSlim && 'flex-col',
         )}
       >
@@ -177,7 +177,7 @@ function Progress(): ReactElement {
         </ol>
       )}
       {isFailed && lab.error !== null && lab.error.log.length > 0 && (
-        <StepLog title={`Last lines of ${lab.error.step}`} lines={lab.error.log} />
+        <StepLog title={`Last log lines from ${lab.error.step}`} lines={lab.error.log} />
       )}
       {shownLog !== null && <StepLog title={`Log of ${shownLog}`} member={shownLog} />}
       <div className="mt-5 flex flex-wrap gap-2">

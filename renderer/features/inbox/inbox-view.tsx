@@ -56,7 +56,7 @@ export default function InboxView(): ReactElement {
   );
 }
 
-/** An event has several deliveries if several handlers or members send it. */
+/** Shows the number of deliveries and of events. They differ if several handlers or members send the same event. */
 function DeliveryFact({
   count,
   deliveries,
@@ -81,7 +81,7 @@ function InboxActions({ isEmpty }: { readonly isEmpty: boolean }): ReactElement 
   const why = !isBundled
     ? 'This lab runs a custom kapacitord, which always sends to the real targets.'
     : keepsAlerts
-      ? 'This lab holds copied tasks, so none of its alerts may reach the real targets.'
+      ? 'This lab contains copied tasks, so its alerts must not reach the real targets.'
       : 'Applies only to alerts that would leave this computer. Programs on this computer still get their alerts.';
   return (
     <>

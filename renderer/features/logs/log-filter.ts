@@ -29,7 +29,7 @@ function matcher({ member, level, task, text }: LogFilter): (line: LogLine) => b
     (wanted === '' || line.text.toLowerCase().includes(wanted));
 }
 
-/** Filters a growing list. Each line is checked only once, so 100,000 old lines cost nothing. */
+/** Filters a growing list. Each line is checked only once, so updates stay fast even with 100,000 old lines. */
 export class FilteredLines {
   private key = '';
   private source: readonly LogLine[] = [];

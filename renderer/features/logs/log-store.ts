@@ -5,8 +5,8 @@ import type { LogLine } from '../../../electron/contract/notices.ts';
 
 const lineLimit = 100_000;
 /**
- * How many lines are dropped at once when the limit is reached. Each drop copies the list, so one at a time would be
- * slow.
+ * How many lines are dropped at once when the limit is reached. Dropping lines copies the list, so dropping them one at
+ * a time would be slow.
  */
 const dropAtOnce = 5_000;
 const flushMs = 100;

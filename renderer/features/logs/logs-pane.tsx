@@ -189,7 +189,7 @@ function Lines({ lines }: { readonly lines: readonly LogLine[] }): ReactElement 
     if (element === null) return;
     const isAtEnd = element.scrollHeight - element.scrollTop - element.clientHeight < rowPx;
     if (isFollowing && !isAtEnd) pause();
-    // Keep a focused line in view.
+    // Don't resume auto-scroll while a line has focus, or that line would scroll out of view.
     else if (isAtEnd && document.activeElement?.parentElement?.closest('[role="log"]') !== element) setFollowing(true);
   };
   const onKey = (event: KeyboardEvent): void => {

@@ -133,7 +133,7 @@ test('a task can begin with an empty script', async () => {
   expect(lab.host.cluster.state.commands.at(-1)?.line).toContain('define mine -tick mine.tick -dbrp telegraf.autogen');
 });
 
-// The form reads no other parts of a task.
+// A partial task is enough, because the form reads only these properties.
 const fromTemplate = {
   id: 'idle',
   vars: {},

@@ -28,7 +28,7 @@ export function RuleChart({ rule, fired, from, to, step, onAmount }: RuleChartPr
   const minutes = Math.round((to - from) / 60_000);
   return (
     <LineChart
-      label={`What the rule compares, last ${minutes} minutes, and where it would have fired`}
+      label={`The rule’s values over the last ${minutes} minutes, and where it would have fired`}
       from={from}
       to={to}
       height={172}

@@ -166,7 +166,7 @@ interface Option {
   readonly name: string;
 }
 
-/** The current value can always be chosen, even if the data does not contain it. */
+/** Adds the current value to the options if the data does not contain it, so that it can always be selected. */
 function withValue(options: readonly Option[], value: string, name: string): readonly Option[] {
   return options.some((option) => option.value === value) ? options : [...options, { value, name }];
 }

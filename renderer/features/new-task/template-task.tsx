@@ -173,7 +173,7 @@ function missingSentence(rows: readonly TemplateRow[], hasName: boolean): readon
     return [`${others.length + 1} values are missing. The first is `, { strong: first.name }, about];
   }
   if (wrong !== undefined) return ['The value of ', { strong: wrong.name }, ' can’t be used.'];
-  return [hasName ? 'Nothing is missing. The task can be defined.' : 'The task needs a name.'];
+  return [hasName ? 'The task is ready to define.' : 'The task needs a name.'];
 }
 
 interface VariablesProps {
@@ -206,7 +206,7 @@ function Variables({ rows, values }: VariablesProps): ReactElement {
   );
 }
 
-/** Clicking *changed* restores the default. */
+/** The field for one variable. If its value has been changed, clicking the *changed* label restores the default. */
 function VariableRow({
   row,
   onChange,
@@ -267,7 +267,7 @@ function OnTheCommandLine({ content }: { readonly content: TaskContent }): React
     <div className="shrink-0 border-t border-line-2 px-5 pt-3.5 pb-4">
       <div className="mb-2.5 flex items-center gap-2">
         <h2 className="font-[550]">On the command line</h2>
-        <span className="text-xs text-ink-3">the values as a file, to keep beside your scripts</span>
+        <span className="text-xs text-ink-3">the values as a file, to keep with your scripts</span>
         <CopyButton label="Copy the values" text={`${JSON.stringify(content.vars ?? {}, null, 2)}\n`} />
       </div>
       <CommandLine line={kapacitorCommand(member, ...defineWords({ ...content, id: content.id || 'NAME' }))} />

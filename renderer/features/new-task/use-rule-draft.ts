@@ -12,7 +12,8 @@ import { measurementsIn, type KnownMeasurement } from './measurements.ts';
 import { placeOf } from './rule-form.tsx';
 
 /**
- * All the data that the lab retains. Relative rules need older data too, so the script always runs on the full period.
+ * Covers all the data that the lab retains. Relative rules compare against older values, so the script always runs on
+ * the full period.
  */
 const recent = { kind: 'recent', seconds: 900 } as const;
 
@@ -62,7 +63,7 @@ export function useRuleDraft(task: NewTask): RuleDraft {
     changeNewTask({ rule: next, script: scriptOf(next), ...(isLost ? { replaced: script } : {}) });
   };
   const setScript = (next: string): void => {
-    // The editor also reports text that the form has just written. That is not a change by the user.
+    // The editor also calls this when the form updates the text. Ignore that call, because it is not a user edit.
     if (next === script) return;
     setBefore(null);
     changeNewTask({ script: next, rule: ruleOf(next, rule) ?? rule });

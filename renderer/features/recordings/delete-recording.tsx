@@ -11,7 +11,7 @@ import { recordedData, titleOf, type Recorded } from './recorded.ts';
 /** A deleted stream recording can be restored for ten seconds, if it has at most this many points. */
 const restorable = 50_000;
 
-/** Deletes a recording and offers Undo. If the recording could not be restored, it asks first. */
+/** Deletes a recording and offers Undo. If the deletion can't be undone, asks for confirmation first. */
 export function DeleteRecording({ recorded }: { readonly recorded: Recorded }): ReactElement {
   const { member, id, type, status } = recorded;
   const api = useMemberApi();
@@ -26,7 +26,7 @@ export function DeleteRecording({ recorded }: { readonly recorded: Recorded }): 
       json: { id, writes },
       command,
     });
-    if (!restored.ok) showNote({ title: `${title} was not restored.`, original: restored.error.message, tone: 'bad' });
+    if (!restored.ok) showNote({ title: `Could not restore ${title}.`, original: restored.error.message, tone: 'bad' });
   };
   const remove = async (): Promise<void> => {
     if (type !== 'stream' || status !== 'finished') return setAsking(true);
@@ -36,7 +36,7 @@ export function DeleteRecording({ recorded }: { readonly recorded: Recorded }): 
     const command = kapacitorCommand(target, 'delete', 'recordings', id);
     const removed = await api.change(member, { method: 'DELETE', path, command });
     if (!removed.ok)
-      return showNote({ title: `${title} was not deleted.`, original: removed.error.message, tone: 'bad' });
+      return showNote({ title: `Could not delete ${title}.`, original: removed.error.message, tone: 'bad' });
     const undo = { label: 'Undo', run: () => void restore(data.value.writes) };
     showNote({ title: `${title} was deleted.`, icon: Trash2, actions: data.value.points === 0 ? [] : [undo] });
   };

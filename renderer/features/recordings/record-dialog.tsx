@@ -102,7 +102,7 @@ export function RecordDialog(props: RecordDialogProps): ReactElement {
       width={560}
       foot={
         <>
-          <span className="text-xs text-ink-2">Recordings are local to their member.</span>
+          <span className="text-xs text-ink-2">A recording stays on the member that made it.</span>
           <Button look="ghost" className="ml-auto" onClick={onClose}>
             Cancel
           </Button>

@@ -183,7 +183,7 @@ function ReplayBar({ recorded, tasks, task, onTask, speed, onSpeed, playhead }: 
 }
 
 /**
- * Starts a replay on the member. Unlike the window's own replays, it is listed by `kapacitor list replays`, and it
+ * Starts a replay on the member. Unlike a replay in the window, this one appears in `kapacitor list replays` and really
  * sends its alerts.
  */
 function SendToo({
@@ -203,7 +203,7 @@ function SendToo({
     const json = { recording: id, task, 'recording-time': true, clock: isReal ? 'real' : 'fast' };
     const begun = await api.change(member, { method: 'POST', path: '/replays', json, command });
     if (begun.ok) showNote({ title: `${member} is replaying ${titleOf(id)} and sending the alerts.`, icon: Send });
-    else showNote({ title: 'Nothing was replayed.', original: begun.error.message, tone: 'bad' });
+    else showNote({ title: 'Could not start the replay.', original: begun.error.message, tone: 'bad' });
   };
   return (
     <ButtonMenu

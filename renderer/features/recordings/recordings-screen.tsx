@@ -125,7 +125,7 @@ function useLastMinutesAsRecording(onRecord: (member: string, id: string) => voi
           ? 'No member is running.'
           : null;
     if (problem !== null || !recent.ok || member === undefined)
-      return showNote({ title: 'Nothing was recorded.', original: problem ?? undefined, tone: 'bad' });
+      return showNote({ title: 'Could not create the recording.', original: problem ?? undefined, tone: 'bad' });
     const id = 'last_5_minutes';
     const made = await api.change(member.name, {
       method: 'POST',
@@ -134,7 +134,7 @@ function useLastMinutesAsRecording(onRecord: (member: string, id: string) => voi
       command: `curl --data-binary @${id}.json ${withoutSecret(member.api)}/kapacitor/v1/recordings/points`,
     });
     if (made.ok) onRecord(member.name, id);
-    else showNote({ title: 'Nothing was recorded.', original: made.error.message, tone: 'bad' });
+    else showNote({ title: 'Could not create the recording.', original: made.error.message, tone: 'bad' });
   };
 }
 

@@ -1,5 +1,6 @@
 /**
- * The recorded values. Below them are the alerts of both versions, one lane each, with lines between matching alerts.
+ * Charts the recorded values. Below the chart, each script version has a lane for its alerts, and lines connect
+ * matching alerts.
  */
 import type { ReactElement } from 'react';
 import type { PreviewAlert, PreviewShown } from '../../../member/pipeline/preview/outcome.ts';

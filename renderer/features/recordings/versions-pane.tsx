@@ -157,7 +157,7 @@ function useSaveTest({ member, id }: Recorded, task: ListedTask, script: string)
   const { bridge } = useLab();
   const api = useMemberApi();
   return async () => {
-    const refuse = (original: string): void => showNote({ title: 'No test was saved.', original, tone: 'bad' });
+    const refuse = (original: string): void => showNote({ title: 'Could not save the test.', original, tone: 'bad' });
     const data = await api.read(member, `/recordings/${encodeURIComponent(id)}/data?limit=${mostPoints}`, recordedData);
     if (!data.ok) return refuse(data.error.message);
     const { id: name, dbrps, vars } = task;

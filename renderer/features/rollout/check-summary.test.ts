@@ -19,13 +19,13 @@ test('has a tick only if every change passed', () => {
   expect(checkSummary([change('cpu', 'good', 'good'), change('mem', 'good', 'unknown')], null)).toEqual([
     { isGood: true, text: 'All scripts compile' },
     { isGood: false, text: 'The database for mem may not exist' },
-    { isGood: true, text: 'All members answer' },
+    { isGood: true, text: 'All members are responding' },
   ]);
 });
 
 test('claims nothing about scripts if only handlers changed', () => {
   expect(checkSummary([change('ops')], 'kapacitor-3')).toEqual([
-    { isGood: false, text: 'kapacitor-3 does not answer' },
+    { isGood: false, text: 'kapacitor-3 is not responding' },
   ]);
 });
 

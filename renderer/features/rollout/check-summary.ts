@@ -30,7 +30,9 @@ export function checkSummary(changes: readonly RolloutChange[], away: string | n
   return [
     ...linesOf('script'),
     ...linesOf('database'),
-    away === null ? { isGood: true, text: 'All members answer' } : { isGood: false, text: `${away} does not answer` },
+    away === null
+      ? { isGood: true, text: 'All members are responding' }
+      : { isGood: false, text: `${away} is not responding` },
     ...changes
       .filter(({ checks }) => checks.some(({ of, result }) => of === 'merge' && result === 'error'))
       .map(({ id, isAlsoChangedThere }) => ({

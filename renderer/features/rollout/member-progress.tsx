@@ -63,7 +63,7 @@ export function MemberProgress({ member, isRunning, now, isInLine, action }: Mem
         {leftMs !== null && leftMs > 0 && <b className="num font-[550] text-ink-1">{countdown(leftMs)}</b>}
       </span>
       <Figures name={name} {...figures} isBack={!isRunning && state !== 'done'} />
-      {/* The place stays, so that the members do not move when the button disappears. */}
+      {/* Reserve the button's space, so that the members don't shift when it disappears. */}
       {isRunning && <span className="mt-2 h-7">{leftMs !== null && leftMs > 0 && action}</span>}
     </li>
   );

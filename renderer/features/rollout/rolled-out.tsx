@@ -39,7 +39,7 @@ export function RolledOut({
 }: {
   readonly state: RolloutState;
 }): ReactElement | null {
-  // Members running the original Kapacitor don't share their handlers.
+  // The original Kapacitor does not replicate handlers between members.
   const areOriginals = useLacks('members');
   // With more members, the columns would be too narrow.
   if (members.length > 5) return null;

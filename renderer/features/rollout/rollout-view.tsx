@@ -97,7 +97,7 @@ function Changes({ lab, rollout }: { readonly lab: string; readonly rollout: Rol
   if (change === undefined)
     return (
       <EmptyPanel icon={GitCompare} title="Nothing to roll out">
-        The lab has no changes that the cluster lacks.
+        The lab has no changes to roll out.
       </EmptyPanel>
     );
   return (

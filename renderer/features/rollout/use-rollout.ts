@@ -78,7 +78,7 @@ export function useRollout(lab: string | null): Rollout {
       const items = chosen.map(({ kind, id, topic, fingerprint }) => ({ kind, id, topic, fingerprint }));
       const answer = await bridge.request('rollout.start', { lab: lab ?? '', items, watchMs, ...confirmed });
       if (!answer.ok)
-        showNote({ title: 'Nothing was rolled out.', original: answer.error.message, icon: CircleX, tone: 'bad' });
+        showNote({ title: 'Could not start the rollout.', original: answer.error.message, icon: CircleX, tone: 'bad' });
     },
   };
 }

@@ -22,7 +22,7 @@ export function WhatHappens({ changes }: { readonly changes: readonly RolloutCha
     >
       <Checks of={changes} />
       <section>
-        <h2 className="mb-2 text-ink-3">One member after another</h2>
+        <h2 className="mb-2 text-ink-3">One member at a time</h2>
         <ol className="grid gap-2">
           {names.map((name, index) => (
             <li key={name} className="flex items-center gap-2">
@@ -42,9 +42,9 @@ export function WhatHappens({ changes }: { readonly changes: readonly RolloutCha
 export function WhenRolledBack(): ReactElement {
   return (
     <section>
-      <h2 className="mb-2 text-ink-3">All changes are rolled back if a changed member</h2>
+      <h2 className="mb-2 text-ink-3">All changes are rolled back if an updated member</h2>
       <ul className="grid list-disc gap-1 pl-4 text-ink-2">
-        <li>does not answer for 10 s</li>
+        <li>does not respond for 10 s</li>
         <li>reports an error in a task that had none</li>
         <li>raises more than 20 alerts within a minute</li>
       </ul>

@@ -23,7 +23,7 @@ export function ScenariosScreen(): ReactElement {
       <div data-region="canvas" className="min-h-0 flex-1 overflow-y-auto p-5">
         {scenarios.length === 0 ? (
           <EmptyPanel icon={Clapperboard} title="No scenarios">
-            Run a scenario file of your own with: kapacitor-lab scenario FILE
+            To run your own scenario file, use: kapacitor-lab scenario FILE
           </EmptyPanel>
         ) : (
           <ul className="flex max-w-[860px] flex-col gap-3">

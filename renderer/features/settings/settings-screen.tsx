@@ -161,7 +161,7 @@ function Appearance(): ReactElement {
           ))}
         </span>
       </Line>
-      <Line title="Gossip on links" text="Shows probes and their answers as they happen.">
+      <Line title="Gossip on links" text="Shows probes and their replies as they happen.">
         <SwitchButton
           label="Gossip on links"
           on={isGossipShown}
@@ -189,7 +189,7 @@ function Times(): ReactElement {
           ]}
         />
       </Line>
-      <Line title="Times in lists" text="Hold Alt to see the other one.">
+      <Line title="Times in lists" text="Hold Alt to see the other format.">
         <Segmented<TimeStyle>
           label="Times in lists"
           value={timeStyle}

@@ -49,7 +49,7 @@ export function ScriptEditor(props: ScriptEditorProps): ReactElement {
       }}
     >
       <div className="flex h-11 shrink-0 items-center gap-2 border-b border-line-1 pr-3.5 pl-5">
-        {/* The databases stand below the name if there is too little room beside it. */}
+        {/* In a narrow pane, the databases appear below the name instead of beside it. */}
         <span className="flex min-w-0 items-center gap-2 @max-[700px]:flex-col @max-[700px]:items-start @max-[700px]:gap-0">
           <span
             title={id}

@@ -12,7 +12,7 @@ interface TaskListProps {
   readonly members: readonly string[];
   /** How many alert events each task has published, by task ID. */
   readonly events: ReadonlyMap<string, number>;
-  /** A task's ID, or the key of a template. */
+  /** The selected task's ID, or the selected template's key (see `templateKey`). */
   readonly chosen: string | null;
   readonly onChoose: (key: string) => void;
 }

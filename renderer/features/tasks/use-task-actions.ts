@@ -26,14 +26,15 @@ export function useTaskActions(): TaskActions {
   const api = useMemberApi();
   const changes = useTaskChanges();
   const enableOn = (id: string, members: readonly string[]): Promise<readonly string[]> =>
-    onEach(members, `${id} was not enabled everywhere.`, (member) => changes.setStatus(member, id, 'enabled'));
+    onEach(members, `Could not enable ${id} on every member.`, (member) => changes.setStatus(member, id, 'enabled'));
   return {
     async enable({ id, holders }) {
       const done = await enableOn(id, holders);
-      if (done.length > 0) showNote({ title: `${id} runs on ${placeOf(done)}.`, icon: Play, durationMs: shortNoteMs });
+      if (done.length > 0)
+        showNote({ title: `${id} is running on ${placeOf(done)}.`, icon: Play, durationMs: shortNoteMs });
     },
     async disable({ id, holders, enabledOn }) {
-      const done = await onEach(holders, `${id} was not disabled everywhere.`, (member) =>
+      const done = await onEach(holders, `Could not disable ${id} on every member.`, (member) =>
         changes.setStatus(member, id, 'disabled'),
       );
       if (done.length === 0) return;
@@ -45,7 +46,7 @@ export function useTaskActions(): TaskActions {
       });
     },
     async reload({ id, enabledOn }) {
-      const done = await onEach(enabledOn, `${id} was not reloaded everywhere.`, (member) =>
+      const done = await onEach(enabledOn, `Could not reload ${id} on every member.`, (member) =>
         changes.reload(member, id),
       );
       if (done.length > 0)
@@ -63,13 +64,13 @@ async function remove({ id, holders }: TaskRow, api: MemberApi, changes: TaskCha
       holders.map(async (member) => [member, await api.read(member, taskPath(id), taskDetail)] as const),
     ),
   );
-  const done = await onEach(holders, `${id} was not deleted everywhere.`, async (member) => {
+  const done = await onEach(holders, `Could not delete ${id} from every member.`, async (member) => {
     const known = kept.get(member);
     return known?.ok === false ? known : changes.remove(member, id);
   });
   if (done.length === 0) return;
   const restore = (): Promise<readonly string[]> =>
-    onEach(done, `${id} was not restored everywhere.`, async (member) => {
+    onEach(done, `Could not restore ${id} on every member.`, async (member) => {
       const known = kept.get(member);
       if (known?.ok !== true) throw new Error(`${member} deleted ${id}, but its version was not kept`);
       return changes.define(member, contentOf(known.value), known.value.status);
@@ -82,13 +83,13 @@ async function remove({ id, holders }: TaskRow, api: MemberApi, changes: TaskCha
 }
 
 async function removeTemplate({ id, model, holders }: TemplateRow, changes: TaskChanges): Promise<void> {
-  const done = await onEach(holders, `${id} was not deleted everywhere.`, (member) =>
+  const done = await onEach(holders, `Could not delete ${id} from every member.`, (member) =>
     changes.removeTemplate(member, id),
   );
   if (done.length === 0) return;
   const content = { id, isTemplate: true, script: model.script, templateId: '', dbrps: [], vars: {} };
   const restore = (): Promise<readonly string[]> =>
-    onEach(done, `${id} was not restored everywhere.`, (member) => changes.define(member, content, 'disabled'));
+    onEach(done, `Could not restore ${id} on every member.`, (member) => changes.define(member, content, 'disabled'));
   showNote({
     title: `The template ${id} was deleted from ${placeOf(done)}.`,
     text: 'Its tasks keep running, but can no longer be changed.',

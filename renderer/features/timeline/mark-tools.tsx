@@ -1,4 +1,4 @@
-/** Lets the user name the moment on screen, and return to a named moment. */
+/** Lets the user add a named mark at the time being shown, and jump back to a mark later. */
 import { Flag, List } from 'lucide-react';
 import { useState, type FormEvent, type ReactElement } from 'react';
 import { filmMs } from '../../../electron/contract/film.ts';
@@ -15,7 +15,7 @@ import { ButtonMenu } from '../../ui/menu.tsx';
 
 export function AddMark(): ReactElement {
   const { replay } = useLab().feed;
-  // The click decides the moment, however long the user then types.
+  // The mark's time is captured when the button is clicked, however long the user takes to type a name.
   const [at, setAt] = useState<number | null>(null);
   return (
     <>
@@ -41,7 +41,7 @@ function MarkDialog({ at, onClose }: { readonly at: number; readonly onClose: ()
   const save = async (): Promise<void> => {
     const answer = await bridge.request('lab.mark', { at, name });
     if (answer.ok) onClose();
-    else setError(`The mark was not added: ${answer.error.message}`);
+    else setError(`Could not add the mark: ${answer.error.message}`);
   };
   const submit = (event: FormEvent): void => {
     event.preventDefault();

@@ -31,7 +31,7 @@ export function RefusalPanel({
   return (
     <ErrorPanel
       className="mx-5 mt-3.5 rounded-md bg-dead-soft [&_.text-ink-3]:text-ink-2"
-      title={`The handler was not ${refusal.did}.`}
+      title={`The handler could not be ${refusal.did}.`}
       original={refusal.message}
       next={member === null ? 'Your changes have been kept.' : nextStep(host, member, topic, now)}
       actions={
@@ -59,7 +59,7 @@ function nextStep(host: HostState, member: HostState['members'][number], topic: 
   if (process === 'running' && status === 'alive')
     return `${name} owns ${topic} and is alive again. Try again. ${stays}`;
   if (process === 'running' || process === 'starting')
-    return `${name} owns ${topic} and the others don't see it as alive yet. ${stays}`;
+    return `${name} owns ${topic}, but the others don't see it as alive yet. ${stays}`;
   const since = age(now - processSince);
   const verb = process === 'frozen' ? 'Thaw' : 'Start';
   return `${name} owns ${topic} and has been ${process === 'frozen' ? 'frozen' : 'down'} for ${since}. ${verb} it, then try again. ${stays}`;

@@ -126,8 +126,8 @@ function useTest(handler: HandlerSpec): {
 const notOurs = 'This member cannot test a single handler. The original Kapacitor lacks this.';
 
 /**
- * Only our implementation has this route, and it reports a missing handler as `unknown handler`. Any other `not-found`
- * error comes from a different implementation.
+ * Only our implementation has the test route, and it reports a missing handler as `unknown handler`. Any other
+ * `not-found` error means that the member runs a different implementation.
  */
 function refusalOf({ code, message }: HostError): string {
   return code === 'not-found' && !message.includes('unknown handler') ? notOurs : message;

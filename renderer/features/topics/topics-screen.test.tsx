@@ -93,7 +93,7 @@ test('given a dead owner, when a handler is created, then the error names the me
   await lab.user.click(screen.getByRole('button', { name: 'Create handler' }));
   await lab.pass(100);
   const refusal = screen.getByRole('alert');
-  expect(refusal.textContent).toContain('The handler was not created.');
+  expect(refusal.textContent).toContain('The handler could not be created.');
   expect(refusal.textContent).toContain('could not verify liveness of topic owners');
   expect(screen.getByRole('textbox', { name: 'Channel' })).toHaveProperty('value', '#lead');
   await lab.user.click(within(refusal).getByRole('button', { name: 'Start kapacitor-2' }));

@@ -72,7 +72,7 @@ function TopicFacts({ data }: { readonly data: TopicData }): ReactElement | null
   if (isNarrow || data.rows.length === 0) return null;
   return (
     <>
-      {areOriginals && <Fact>handlers of {data.member}; each original Kapacitor has its own</Fact>}
+      {areOriginals && <Fact>handlers on {data.member}; each original Kapacitor has its own</Fact>}
       <Fact>
         <b className="num">{figure(data.rows.length)}</b> {data.rows.length === 1 ? 'topic' : 'topics'}
       </Fact>

@@ -170,7 +170,7 @@ interface Target extends Pick<Editing, 'address'> {
 
 function define({ api, member, address }: Target, saved: HandlerSpec | null, handler: HandlerSpec) {
   const { topic, id, kind, options, match } = handler;
-  // The command line can't rename a handler, so it deletes the old one.
+  // The command line can't rename a handler, so the equivalent command also deletes the old handler.
   const cleanUp =
     saved === null || saved.id === id ? [] : [kapacitorCommand(address, 'delete', 'topic-handlers', topic, saved.id)];
   return api.change(member, {
@@ -190,7 +190,7 @@ async function remove(target: Target, handler: HandlerSpec): Promise<string | nu
   if (!done.ok) return done.error.message;
   const undo = async (): Promise<void> => {
     const back = await define(target, null, handler);
-    if (!back.ok) showNote({ title: `${id} was not restored.`, original: back.error.message, tone: 'bad' });
+    if (!back.ok) showNote({ title: `Could not restore ${id}.`, original: back.error.message, tone: 'bad' });
   };
   showNote({ title: `${id} deleted.`, icon: Trash2, actions: [{ label: 'Undo', run: () => void undo() }] });
   return null;

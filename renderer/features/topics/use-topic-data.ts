@@ -30,7 +30,7 @@ export interface TopicData {
   readonly handlers: ReadonlyMap<string, readonly HandlerSpec[]>;
   /** The member that the data is read from. Null if no member responds. */
   readonly member: string | null;
-  /** A task whose script names a topic. Null if there is none. */
+  /** Any one task whose script publishes to a topic. Null if there is none. */
   readonly publisher: string | null;
 }
 

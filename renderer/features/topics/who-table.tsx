@@ -52,7 +52,7 @@ export function WhoTable({ rows, events, chosen, onNew, ...rest }: WhoTableProps
         <div role="row" style={columns} className="sticky top-0 z-10 grid border-b border-line-1 bg-canvas pr-3.5 pl-5">
           <div role="columnheader" className="flex min-h-[52px] flex-col justify-center text-xs text-ink-3">
             <span>Handlers for this topic</span>
-            {events.length > 0 && <span>and which of the last events each one gets</span>}
+            {events.length > 0 && <span>and which recent events each one gets</span>}
           </div>
           {events.map(({ key, name, level, at }) => (
             <div

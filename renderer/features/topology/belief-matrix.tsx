@@ -27,7 +27,7 @@ export function BeliefSection(): ReactElement | null {
 function Agreement({ matrix: { verdict, since } }: { readonly matrix: Matrix }): ReactElement | null {
   const now = useNow(verdict === 'differs' ? 100 : 1000);
   if (since === null || verdict === null) return null;
-  if (verdict === 'differs') return <span className="text-suspect">has differed for {span(now - since)}</span>;
+  if (verdict === 'differs') return <span className="text-suspect">disagreed for {span(now - since)}</span>;
   const lasts = age(now - since);
   return verdict === 'split' ? (
     <span className="text-ink-2">for {lasts}</span>

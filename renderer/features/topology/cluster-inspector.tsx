@@ -123,7 +123,7 @@ function OwnerDuty({ owner, delayMs }: { readonly owner: Owner; readonly delayMs
   const wait = duration(rank * delayMs);
   if (role === 'idle') return <>no handlers</>;
   if (role === 'silent') return <span className="text-suspect">silent</span>;
-  if (tookOver !== null) return <b className="font-[550] text-ink-1">delivers now</b>;
+  if (tookOver !== null) return <b className="font-[550] text-ink-1">delivering now</b>;
   if (role === 'waits') return <>waits {wait}, then steps in</>;
   return <>{rank === 0 ? 'handles at once' : `steps in after ${wait}`}</>;
 }

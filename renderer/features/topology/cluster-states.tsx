@@ -93,7 +93,7 @@ export function SplitFoot(): ReactElement | null {
   );
 }
 
-/** Shown while no member is running. Explains what is preserved and what data is being missed. */
+/** Shown while no member is running. Explains what is safe on disk and how many points the tasks have missed. */
 export function DownSections(): ReactElement {
   const since = useHost((host) => Math.max(0, ...host.members.map((member) => member.processSince)));
   const open = useHost(openEvents);
@@ -116,13 +116,13 @@ export function DownSections(): ReactElement {
           {open !== '' && (
             <Point icon="safe">
               <b className="font-[550]">{open}</b> {open.includes(' ') ? 'were' : 'was'} raised but not delivered. The
-              owners will deliver when they start again.
+              owners will resume delivery when they restart.
             </Point>
           )}
         </ul>
       </Section>
       {missed >= 1 && (
-        <Section title="What is missed" className="flex-1">
+        <Section title="What is being missed" className="flex-1">
           <ul className="text-xs">
             <Point icon="missed">
               About {figure(missed)} points so far.{' '}

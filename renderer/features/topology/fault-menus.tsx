@@ -173,7 +173,7 @@ export function LinkFaultMenu({ link, at, returnFocus, onClose }: LinkMenuProps)
   const groups = linkItems(link, actions);
   return (
     <PointMenu
-      label={`Faults for the link ${link.a} to ${link.b}`}
+      label={`Faults for the link between ${link.a} and ${link.b}`}
       at={at}
       returnFocus={returnFocus}
       onClose={onClose}
@@ -194,7 +194,7 @@ export function LinkFaultMenu({ link, at, returnFocus, onClose }: LinkMenuProps)
 
 function linkLine(link: LinkFacts): string {
   if (link.hasFault) return `${link.words}, UDP and TCP`;
-  return `${link.label ?? 'no answer yet'}, no loss, UDP and TCP`;
+  return `${link.label ?? 'no reply yet'}, no loss, UDP and TCP`;
 }
 
 function linkItems(link: LinkFacts, actions: Actions): readonly (readonly MenuItem[])[] {

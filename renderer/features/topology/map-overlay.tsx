@@ -62,7 +62,10 @@ function AsOf(): ReactElement | null {
   );
 }
 
-/** Returns the age of a member's own views if it is unreachable or has not reported for a long time. */
+/**
+ * Returns a function that says how old a member's views of the others are, if the member is unreachable or has not
+ * reported for a long time.
+ */
 function useStaleness(): (name: string) => number | null {
   const host = useWorld((world) => world.host);
   const lanes = useWorld((world) => world.facts.lanes);

@@ -132,7 +132,7 @@ function OwnerSection({ name }: { readonly name: string }): ReactElement | null 
   return (
     <Section title="Owner of">
       {owned.length === 0 ? (
-        <p className="text-xs text-ink-3">No topics. It sends its alerts to their owners.</p>
+        <p className="text-xs text-ink-3">No topics. It sends its alerts to each topic’s owners.</p>
       ) : (
         <ul className="flex flex-col gap-1.5">
           {owned.map(({ topic, rank, duty }) => {

@@ -104,7 +104,7 @@ describe('links', () => {
     const { pass, user } = await renderLab('topology');
     fireEvent.contextMenu(ring('Link kapacitor-1 to kapacitor-3, healthy'));
     await user.click(
-      within(screen.getByRole('menu', { name: 'Faults for the link kapacitor-1 to kapacitor-3' })).getByRole(
+      within(screen.getByRole('menu', { name: 'Faults for the link between kapacitor-1 and kapacitor-3' })).getByRole(
         'menuitem',
         { name: 'Cut both ways' },
       ),
@@ -186,7 +186,7 @@ describe("the cluster's size", () => {
 
   test('explains what a single member lacks', async () => {
     await renderLab('one');
-    expect(story()).toBe('Only one member is running. No alert yet.');
+    expect(story()).toBe('Only one member is running. No alerts yet.');
     expect(screen.getByText('No other member can take over.')).toBeTruthy();
   });
 });
@@ -243,7 +243,7 @@ test("shows the host's original text when it refuses a request", async () => {
   await pass(200);
   const note = screen.getByRole('alert');
   expect(note.textContent).toBe(
-    "kapacitor-2 was not crashed. See the member's log for the cause.kill ESRCH: no such process 49950",
+    "Could not crash kapacitor-2. See the member's log for the cause.kill ESRCH: no such process 49950",
   );
 });
 

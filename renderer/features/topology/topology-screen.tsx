@@ -17,7 +17,7 @@ import { TopicChoice } from './topic-choice.tsx';
 import { PlayerCard } from '../../shared/player/player-card.tsx';
 import { RunScenario } from '../../shared/player/run-scenario.tsx';
 
-/** Below this height the map needs the full width, so the inspector closes. */
+/** If the map is shorter than this, it needs the full width, so the inspector closes. */
 const lowBelow = 300;
 
 export function TopologyScreen(): ReactElement {

@@ -29,7 +29,7 @@ export function UnreachableSections(): ReactElement {
           </div>
         </Section>
       )}
-      <Section title="Connection checks" note={nextTryAt < Infinity && `next try in ${age(nextTryAt - now)}`}>
+      <Section title="Connection checks" note={nextTryAt < Infinity && `retrying in ${age(nextTryAt - now)}`}>
         <ul className="flex flex-col gap-2">
           {reach.map(({ member, report }) => (
             <li key={member}>

@@ -37,7 +37,7 @@ export function ReportDialog({ onClose }: { readonly onClose: () => void }): Rea
         <>
           <span role="status" aria-label="Saved report" className="flex min-w-0 items-center gap-1 text-xs text-ink-2">
             {file === null ? (
-              "It is saved in the lab's folder and not sent anywhere."
+              "Reports are saved in the lab's folder and never sent anywhere."
             ) : (
               <>
                 <span className="mono truncate">{file}</span>
@@ -54,7 +54,7 @@ export function ReportDialog({ onClose }: { readonly onClose: () => void }): Rea
         </>
       }
     >
-      {error !== null && <ErrorPanel title="The report was not written." original={error.message} />}
+      {error !== null && <ErrorPanel title="Could not write the report." original={error.message} />}
       {text === null && error === null && <LoadingPanel what="Collecting information and removing secrets" />}
       {text !== null && (
         <pre

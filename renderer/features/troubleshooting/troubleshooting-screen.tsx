@@ -185,7 +185,7 @@ function Checks({
 }): ReactElement {
   const { isNarrow } = useFrame();
   const bad = facts.checks.filter(({ isFine }) => !isFine).length;
-  const note = `${facts.checks.length - bad} passed${bad === 0 ? '' : `, ${bad} to look at`}, ${duration(facts.tookMs)}`;
+  const note = `${facts.checks.length - bad} passed${bad === 0 ? '' : `, ${bad} to review`}, ${duration(facts.tookMs)}`;
   return (
     <Part
       title="Checks"
@@ -202,7 +202,7 @@ function Checks({
             <Icon of={isFine ? Check : TriangleAlert} size={14} className={isFine ? 'text-alive' : 'text-suspect'} />
             <span className="w-32 shrink-0 font-[550]">
               {name}
-              <span className="sr-only">{isFine ? ', passed' : ', to look at'}</span>
+              <span className="sr-only">{isFine ? ', passed' : ', to review'}</span>
             </span>
             <span title={text} className="min-w-0 truncate text-ink-2">
               {text}

@@ -80,7 +80,7 @@ export const groupOrder: readonly PaletteGroup[] = [
   'Scenarios',
   'Labs',
   'Settings',
-  // Tasks arrive after the palette has opened. At the end, they move no other row.
+  // Tasks load after the palette has opened. They are listed last so that they don't shift the other rows.
   'Tasks',
 ];
 

@@ -12,7 +12,7 @@ import { kapacitorCommand } from '../../state/commands.ts';
 import { counted } from '../../state/words.ts';
 import type { PaletteEntry } from './palette-entries.ts';
 
-/** Rows must not change under the pointer, so the tasks are in effect read only once. */
+/** The interval is so long that tasks are fetched just once. Otherwise rows could move under the pointer. */
 const everyMs = 3_600_000;
 
 const newTask: PaletteEntry = {
@@ -38,7 +38,7 @@ export function useTaskEntries(): readonly PaletteEntry[] {
   };
   const hasDraft = useNewTask() !== null;
   const show = (id: string): void => {
-    // The form for a new task would cover this one. Its draft is kept.
+    // The new-task form would hide the selected task, so close the form. Its draft is kept.
     if (hasDraft) changeNewTask({ isShown: false });
     openTask(id);
   };
@@ -52,7 +52,7 @@ export function useTaskEntries(): readonly PaletteEntry[] {
     run: () => show(row.id),
   }));
   if (!hasTasks || !canChange) return shown;
-  // Until all members have answered, an action would miss some that have the task.
+  // Offer no actions until all members have responded. Otherwise an action could skip a member that has the task.
   const known = lives.size < answering.length ? [] : rows;
   return [newTask, ...shown, ...known.flatMap((row) => actionEntries(row, actions, commandFor(row)))];
 }

@@ -18,7 +18,7 @@ export interface MemberApi {
   read<T>(member: string, path: string, schema: z.ZodType<T>): Promise<Result<T, HostError>>;
   /**
    * Sends the changes in order until one fails. In production, the user confirms all of them before the first is sent.
-   * Returns the last answer's JSON, or null if it has no body.
+   * Returns the JSON from the last response, or null if that response has no body.
    */
   change(member: string, ...changes: readonly ApiChange[]): Promise<Result<unknown, HostError>>;
 }
@@ -65,7 +65,7 @@ export function checkedAnswer<T>(answer: ApiAnswer, path: string, schema: z.ZodT
   if (parsed.success) return ok(parsed.data);
   const [issue] = parsed.error.issues;
   const details = issue === undefined ? null : `${issue.path.map(String).join('.')}: ${issue.message}`;
-  return err({ code: 'unknown', message: `GET ${path} returned an unexpected answer`, details });
+  return err({ code: 'unknown', message: `GET ${path} returned an unexpected response`, details });
 }
 
 /** If the member rejected the request, the error contains the member's own message. */

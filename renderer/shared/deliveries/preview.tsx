@@ -110,7 +110,7 @@ function Mail({ mail, at }: { readonly mail: Extract<Message, { kind: 'mail' }>;
           <span className="num text-ink-3">{hourMinute(at)}</span>
         </div>
       </div>
-      {/* An empty `sandbox` allows neither scripts nor forms, and the page's own policy forbids the network. */}
+      {/* An empty `sandbox` blocks scripts and forms. The content security policy blocks network access. */}
       <iframe title="Email body" sandbox="" srcDoc={page} className="block h-40 w-full rounded-b-md" />
     </div>
   );

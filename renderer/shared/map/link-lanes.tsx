@@ -127,7 +127,7 @@ function lookOf(state: Exclude<Lane['state'], 'cut'>): LaneLook {
   return { stroke: 'var(--kl-fault)', dash: state === 'loss' ? '2 5' : '14 4' };
 }
 
-/** A lane with a gap in the middle and a bar at each end. */
+/** Draws a cut lane: a line with a gap in the middle and a short bar on each side of the gap. */
 function CutLane({ ends: { from, to } }: { readonly ends: Ends }): ReactElement {
   const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
   const [ux, uy] = [(to.x - from.x) / length, (to.y - from.y) / length];

@@ -125,7 +125,8 @@ function State(props: MapLabelProps): ReactElement | null {
     return <TookOver event={owner.tookOver} isShort={isShort} type={type} />;
   if (props.belief !== undefined && props.belief !== null)
     return <span className={classes(type.state, 'text-suspect')}>{props.belief}</span>;
-  // The other members' verdict is current, so it matters more than the age.
+  // If the others consider this member suspect or dead, show that instead of the age of its data. Their verdict is up
+  // to date.
   const hasVerdict = facts.status === 'suspect' || facts.status === 'dead';
   if (staleMs !== null && !hasVerdict) return <span className="text-xs text-ink-3">as of {age(staleMs)} ago</span>;
   return <Word facts={facts} type={type} isLoud={scale !== 'map'} isShort={isShort} />;

@@ -1,7 +1,8 @@
 /**
  * Draws probes and acks as dots moving along their lanes, and rumours about a member as rings, on one canvas without
- * React. Above twelve per second, or with reduced motion, the lane glows briefly instead. No frames are drawn while
- * nothing is moving. Members report these events even if nobody is watching, so drawing puts no extra load on them.
+ * React. Above twelve pulses per second, or with reduced motion, the lane glows briefly instead. No frames are drawn
+ * while nothing is moving. Members report these events even if nobody is watching, so drawing puts no extra load on
+ * them.
  */
 import { useEffect, useRef, type ReactElement } from 'react';
 import type { ObservationNotice } from '../../../electron/contract/notices.ts';

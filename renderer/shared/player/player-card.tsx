@@ -199,7 +199,10 @@ export interface Player {
   readonly stay: () => void;
 }
 
-/** The keys that presentation remotes send. On the lab's map, these keys move between members. */
+/**
+ * The keys that presentation remotes send. They apply only in presenter mode, because the regular map uses the arrow
+ * keys to move between members.
+ */
 const remoteKeys: Readonly<Record<string, 'next' | 'repeat'>> = {
   ArrowRight: 'next',
   PageDown: 'next',

@@ -79,14 +79,14 @@ export function openVariables({ id, vars, dbrps }: ListedTask, template: string)
   replaceDraft({ from: 'template', name: id, changes: id, template, values: Object.fromEntries(values), dbrps });
 }
 
-/** A cluster has only one draft, so the user can get the previous one back. */
+/** Each cluster has only one draft, so this replaces any existing one. A toast offers Undo. */
 function replaceDraft(part: Partial<NewTask>): void {
   const { cluster } = session.getState();
   const before = drafts.getState()[cluster];
   openNewTask({ ...freshTask, ...part });
   if (before === undefined) return;
   const undo = (): void => drafts.setState({ [cluster]: { ...before, isShown: true } });
-  showNote({ title: 'This task has replaced your unfinished one.', actions: [{ label: 'Undo', run: undo }] });
+  showNote({ title: 'This task replaced your unfinished draft.', actions: [{ label: 'Undo', run: undo }] });
 }
 
 export function changeNewTask(part: Partial<NewTask>): void {

@@ -130,7 +130,7 @@ function sending({ onlyChanges, topic }: Rule): string {
   return `${onlyChanges ? '        .stateChangesOnly()\n' : ''}${topic === '' ? '' : `        .topic(${quoted(topic)})\n`}`;
 }
 
-/** A backslash before a quote would escape the quote, except in a triple-quoted string. */
+/** Text with a backslash is triple-quoted. In an ordinary string, the backslash could escape a quote. */
 function quoted(text: string): string {
   return text.includes('\\') ? `'''${text}'''` : `'${text.replaceAll("'", "\\'")}'`;
 }

@@ -38,8 +38,8 @@ export function templateRows(
 }
 
 /**
- * The variables that differ from their defaults. The API ignores an empty list, so an existing task would keep its old
- * values. In that case, one default is sent to replace them.
+ * The variables that differ from their defaults. If there are none, an existing task is sent one default value instead.
+ * The API ignores an empty list, so the task would otherwise keep its old values.
  */
 export function varsToSend(rows: readonly TemplateRow[], isExisting: boolean): Record<string, ScriptVar> {
   const changed = rows.flatMap(({ name, value }) => (value === null ? [] : [[name, value] as const]));

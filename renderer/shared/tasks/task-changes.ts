@@ -59,7 +59,7 @@ export function useTaskChanges(): TaskChanges {
 /** Builds a `kapacitor` command for one member. */
 type Command = (...words: readonly string[]) => string;
 
-/** The requests that define something on one member, and what they achieve, in words. */
+/** The requests that define a task or template on one member, and a description of the result. */
 type Plan = Result<{ readonly changes: readonly ApiChange[]; readonly outcome: string }, HostError>;
 
 function taskChanges(api: MemberApi, feed: LabHandle['feed']): TaskChanges {

@@ -211,7 +211,7 @@ function MemberRow({ member, outcome, isChosen, onChoose }: MemberRowProps): Rea
               <span className="block text-xs text-ink-2">
                 {name} {process === 'crashed' || process === 'failed' ? 'has' : 'is'} {process}.{' '}
                 {process === 'starting'
-                  ? 'Repeat when it runs.'
+                  ? 'Repeat once it is running.'
                   : `${process === 'frozen' ? 'Thaw' : 'Start'} it, then repeat.`}
               </span>
             )}

@@ -27,7 +27,7 @@ export function TickEditor({ vars, isTemplate = false, ...props }: TickEditorPro
   return (
     <>
       <CodeEditor onCursor={onCursor} {...props} extensions={extensions} />
-      {/* Screen readers take no notice of messages inside the text. */}
+      {/* Screen readers don't announce errors shown inside the editor, so the first one is repeated here. */}
       <span role="alert" className="sr-only">
         {found[0]?.message}
       </span>

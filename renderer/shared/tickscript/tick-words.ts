@@ -113,7 +113,7 @@ function tagWords(text: string, names: DataNames): readonly Word[] {
   return measurementsOf(text, names).flatMap(({ name, tags }) => tags.map((tag) => plain(tag.name, `tag of ${name}`)));
 }
 
-/** The known measurements that the script reads so far, or all known measurements if there are none. */
+/** The known measurements that the script selects in `text`. If it selects none of them, returns them all. */
 function measurementsOf(text: string, { measurements }: DataNames): DataNames['measurements'] {
   const read = new Set([...text.matchAll(/\.measurement\('([^']*)'\)/g)].map(([, name]) => name));
   const found = measurements.filter(({ name }) => read.has(name));

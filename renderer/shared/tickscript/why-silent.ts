@@ -23,9 +23,7 @@ export interface SilentTask {
 export interface Silence {
   /** For example `from1`. */
   readonly node: string;
-  /**
-   * The node's name in the script. It starts a sentence, which the `text` field completes by saying what the node does.
-   */
+  /** The node's name in the script. The explanation is this name followed by `text`, which says what the node does. */
   readonly title: string;
   readonly text: string;
   /** Nothing is wrong: there was just no reason for an alert. */
@@ -81,7 +79,7 @@ class Reasons {
     if (kind === 'window') return this.window();
     if (kind === 'alert') return this.alert();
     if (kind === 'join') return 'finds no points with the same time and tags in all its inputs.';
-    return this.failure() ?? this.condition(this.script.lambdas(name, null)) ?? 'lets nothing pass.';
+    return this.failure() ?? this.condition(this.script.lambdas(name, null)) ?? 'lets nothing through.';
   }
 
   private source(): string {
@@ -105,7 +103,7 @@ class Reasons {
     const missing = wanted.find((name) => !known.includes(name));
     return missing === undefined
       ? null
-      : `lets nothing pass: no data has the measurement ${missing}. ${hint(missing, known)}`;
+      : `lets nothing through: no data has the measurement ${missing}. ${hint(missing, known)}`;
   }
 
   private from(): string {
@@ -113,12 +111,12 @@ class Reasons {
     const { databases, retentionPolicies } = this.names;
     const [database] = this.script.texts(name, 'database');
     if (database !== undefined && !databases.includes(database))
-      return `lets nothing pass: it selects the database ${database}, but the data is in ${databases.join(', ')}.`;
+      return `lets nothing through: it selects the database ${database}, but the data is in ${databases.join(', ')}.`;
     const [policy] = this.script.texts(name, 'retentionPolicy');
     if (policy !== undefined && !retentionPolicies.includes(policy))
-      return `lets nothing pass: it selects the retention policy ${policy}, but the data is in ${retentionPolicies.join(', ')}.`;
+      return `lets nothing through: it selects the retention policy ${policy}, but the data is in ${retentionPolicies.join(', ')}.`;
     const conditions = this.script.lambdas(name, 'where');
-    return this.measurement() ?? this.failure() ?? this.condition(conditions) ?? 'lets nothing pass.';
+    return this.measurement() ?? this.failure() ?? this.condition(conditions) ?? 'lets nothing through.';
   }
 
   private window(): string {
@@ -175,9 +173,9 @@ class Reasons {
     const [text] = quoted;
     const remedy = `For the field or tag, write "${text ?? ''}".`;
     if (text !== undefined && names.length === 0)
-      return `${this.node.kind === 'alert' ? 'never fires' : 'lets nothing pass'}: '${text}' in single quotes is a string. ${remedy}`;
+      return `${this.node.kind === 'alert' ? 'never fires' : 'lets nothing through'}: '${text}' in single quotes is a string. ${remedy}`;
     const seen = [...new Set(names)].flatMap((name) => this.seen(name) ?? []);
-    const verb = this.node.kind === 'alert' ? quiet : 'lets nothing pass';
+    const verb = this.node.kind === 'alert' ? quiet : 'lets nothing through';
     return `${verb}: ${formatExpression(lambda)} was never true. ${seen.join(' ')}`.trim();
   }
 

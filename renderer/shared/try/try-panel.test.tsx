@@ -83,7 +83,7 @@ test('tries pasted lines, and says what is wrong with them', async () => {
   paste('mem,host=a free=15');
   await pass(400);
   expect(outcome()).toBe('No event would fire.');
-  expect(screen.getByText(/^stream lets nothing pass: no data has the measurement cpu\./)).toBeTruthy();
+  expect(screen.getByText(/^stream lets nothing through: no data has the measurement cpu\./)).toBeTruthy();
   paste('cpu');
   await pass(400);
   expect(outcome()).toMatch(/^The data can't be read: /);

@@ -195,7 +195,7 @@ function Remark({
   const unheard = useUnheardTopic(outcome);
   const usual =
     unheard === null
-      ? 'Nothing is sent. The task on the members stays as it is.'
+      ? 'Nothing is sent. The task on the members is not changed.'
       : `The topic ${unheard} has no handlers. Add one in Topics and handlers.`;
   return (
     <span className={classes('min-w-0 flex-1', (silence?.isFine === false || unheard !== null) && 'text-suspect')}>
@@ -205,7 +205,10 @@ function Remark({
   );
 }
 
-/** A topic that would get events but has no handlers, or null. Original Kapacitors don't report their topics. */
+/**
+ * A topic that would get events but has no handlers, or null. Always null for the original Kapacitor, which does not
+ * report its topics.
+ */
 function useUnheardTopic(outcome: PreviewOutcome | null): string | null {
   const topics = useHost((host) => host.topics);
   const isUnknown = useLacks('alerts');

@@ -65,7 +65,7 @@ function NodePoints({ of: node }: { readonly of: PreviewNode }): ReactElement {
   const head = 'sticky top-0 bg-canvas px-2.5 py-1 text-start font-medium whitespace-nowrap text-ink-3';
   if (rows.length === 0)
     return (
-      <p className="m-auto px-5 text-ink-2">{`${node.name} has passed on nothing${node.lastError === null ? '.' : `: ${node.lastError}`}`}</p>
+      <p className="m-auto px-5 text-ink-2">{`${node.name} did not pass on any points${node.lastError === null ? '.' : `: ${node.lastError}`}`}</p>
     );
   return (
     // A scrollable area must be focusable, so that it can be scrolled with the keyboard.

@@ -4,7 +4,7 @@
  */
 import type { Tried, TryInput } from './run-try.ts';
 
-/** Runs have their own, shorter time limit. They hit this timeout only if a node never returns. */
+/** A run normally stops at its own, shorter time limit. This timeout is reached only if a node never returns. */
 const longestMs = 5_000;
 
 interface Asked {
@@ -24,7 +24,10 @@ export function prepareTry(): Worker {
   return worker;
 }
 
-/** If the worker fails between two runs, the next script starts a new one. If that fails too, its result says why. */
+/**
+ * If the worker fails between runs, the next run starts a new worker. If that one also fails, the run reports the
+ * error.
+ */
 function forget(): void {
   worker = null;
 }

@@ -58,7 +58,7 @@ function troubleOf(nodes: readonly PreviewNode[]): string | null {
   const failing = nodes.find(({ errors }) => errors > 0);
   if (failing === undefined) return null;
   const { name, errors, lastError } = failing;
-  return `${name} failed ${errors === 1 ? 'once' : `${figure(errors)} times`}: ${lastError ?? 'no reason is known'}.`;
+  return `${name} failed ${errors === 1 ? 'once' : `${figure(errors)} times`}: ${lastError ?? 'reason unknown'}.`;
 }
 
 function upperFirst(text: string): string {

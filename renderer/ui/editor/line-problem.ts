@@ -1,4 +1,4 @@
-/** A message under one line of the editor. The line is marked, and its last part is underlined. */
+/** A message under one line of the editor. The line is marked, and the faulty text is underlined. */
 import { StateEffect, StateField } from '@codemirror/state';
 import { Decoration, type DecorationSet, EditorView, WidgetType } from '@codemirror/view';
 

@@ -15,7 +15,7 @@ interface EffectsProps {
   readonly running: ClusterSettings;
   readonly settings: ClusterSettings;
   readonly members: number;
-  /** Measurements with the current settings, and with those chosen on the sliders. */
+  /** `now` was measured with the current settings, and `then` with the settings chosen on the sliders. */
   readonly now: Measurement | null;
   readonly then: Measurement | null;
 }
@@ -32,8 +32,8 @@ const rows: readonly EffectRow[] = [
   { key: 'deadAfterMs', name: 'A dead member is detected after', text: duration },
   { key: 'secondDeliversAfterMs', name: 'The second owner delivers after', text: duration },
   { key: 'newsWithinMs', name: 'Updates reach every member within', text: duration, isLimit: true },
-  { key: 'packetsPerSecond', name: 'Packets that each member sends', text: (value) => `${value.toFixed(1)} /s` },
-  { key: 'bytesPerSecond', name: 'Gossip bytes that each member sends', text: (value) => `${value.toFixed(0)} /s` },
+  { key: 'packetsPerSecond', name: 'Packets sent per member', text: (value) => `${value.toFixed(1)} /s` },
+  { key: 'bytesPerSecond', name: 'Gossip bytes sent per member', text: (value) => `${value.toFixed(0)} /s` },
 ];
 
 /** Shows the three most important predictions, each with its value under the current settings. */
@@ -111,7 +111,7 @@ export function Effects({ running, settings, members, now, then }: EffectsProps)
         })}
         <tr className="h-[31px] border-t border-line-1 [&>td]:text-right">
           <th scope="row" className="pl-5">
-            Copies sent for one event
+            Copies sent per event
           </th>
           <td className="text-ink-3">{predictions[0].copiesPerEvent}</td>
           <td />

@@ -21,7 +21,7 @@ test('three members with two owners: a dead member after 5.9 s, the alert after 
   });
 });
 
-test('nobody waits longer than until the first owner is known to be dead', () => {
+test('the second owner stops waiting when the first one is declared dead', () => {
   expect(predict({ ...now, redundancy: 0, delayMs: 10_000 }, 3)).toMatchObject({
     owners: 3,
     secondDeliversAfterMs: 5_900,

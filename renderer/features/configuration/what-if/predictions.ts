@@ -64,7 +64,7 @@ export interface Prediction {
   readonly copiesPerEvent: number;
 }
 
-/** The time until the crashed member is probed again, including that probe. */
+/** The time from a crash until the member is suspected: the wait for the next probe, plus the probe itself. */
 const suspectedAfterMs = 1_800;
 const suspicionMs = 4_000;
 /** One probe and one reply per second. */
@@ -78,9 +78,10 @@ export function ownersOf({ redundancy }: ClusterSettings, members: number): numb
 }
 
 /**
- * The latest time at which the owner with this rank delivers, if all owners ahead of it crash. It waits `delayMs` for
- * each of them, or until that owner is declared dead. If several owners crash at once, fewer members are left to
- * confirm the deaths. That can take longer than the delays, so in that case only the delays count.
+ * The latest time at which the owner with this rank delivers, if all owners ahead of it crash. The second owner waits
+ * for `delayMs`, or until the first is declared dead. For later owners, only the delays count: `delayMs` for each owner
+ * ahead. When several owners crash at once, fewer members are left to confirm the deaths, so that can take longer than
+ * the delays.
  */
 export function turnAfterMs(rank: number, delayMs: number, deadAfterMs: number): number {
   return rank === 1 ? Math.min(delayMs, deadAfterMs) : rank * delayMs;

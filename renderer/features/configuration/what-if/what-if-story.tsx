@@ -27,8 +27,8 @@ export function WhatIfStory({
     changing === null
       ? 'Measuring. This takes about a minute.'
       : changing.process === 'crashed'
-        ? `${changing.name} has been crashed on purpose. Waiting for the others to notice and deliver its alert.`
-        : `${changing.name} restarts.`;
+        ? `The lab crashed ${changing.name} on purpose. Waiting for the others to notice and deliver its alert.`
+        : `${changing.name} is restarting.`;
   return (
     <div
       role="status"
