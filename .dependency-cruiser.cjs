@@ -12,7 +12,7 @@ const arrows = {
   api: [],
   handlers: ['alerts', 'api'],
 };
-/** The page: the frame may import the screens, and the screens may import what they share. */
+/** The page's layers. The app shell may import the screens, and the screens may import the shared layers below them. */
 const pageFloors = {
   ui: [],
   state: [],
@@ -134,7 +134,7 @@ module.exports = {
       'renderer-imports',
       '^renderer/',
       '^(renderer|electron/contract|member/(api|base|tick|pipeline|influx|alerts|tasks|handlers))/|^member/config/(schema|print|value|environment)\\.ts$',
-      // The host reads configurations, because the TOML parser needs eval. The page only explains their options.
+      // The host parses configuration files, because the TOML parser needs eval. The page only describes their options.
       'the page sees the contract, and pure cores that run a script while it is typed, and describe handlers',
     ),
     {

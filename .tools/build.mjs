@@ -15,7 +15,8 @@ const root = join(dirname(fileURLToPath(import.meta.url)), '..');
 const commit =
   spawnSync('git', ['rev-parse', '--short', 'HEAD'], { cwd: root, encoding: 'utf8' }).stdout?.trim() || 'unknown';
 /**
- * These are not bundled. gRPC loads definitions at run time only for its own diagnostics, which members don't expose.
+ * Packages that are not bundled. gRPC needs `@grpc/proto-loader` only for its own diagnostics, which members don't
+ * expose.
  */
 const external = ['electron', 'lmdb', '@lydell/node-pty', 'bufferutil', 'utf-8-validate', '@grpc/proto-loader'];
 

@@ -65,8 +65,8 @@ export async function makeBytecode(program, bytecode) {
 }
 
 /**
- * Defines tasks, writes points one at a time and in batches, reads the results and deletes the tasks. This process
- * receives their alerts.
+ * Defines tasks, writes points one at a time and in batches, reads the results and deletes the tasks. The tasks post
+ * their alerts to a server in this process.
  */
 async function liveADay(ask) {
   const sink = createServer((request, response) => {

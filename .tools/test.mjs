@@ -79,7 +79,7 @@ async function check(name, ...commands) {
   pass();
 }
 
-/** If no files were read, every rule would pass, so that counts as a failure. */
+/** Checks the import rules. Fails if no files were read, because every rule would then pass trivially. */
 async function layers() {
   const { code, output } = await run([
     bin('depcruise'),

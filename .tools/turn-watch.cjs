@@ -1,6 +1,6 @@
-// Loaded into a member before its program. Writes to TURN_WATCH_FILE the longest turn of the event loop (ms) and the
-// largest resident memory (MB) since the last read. A turn counts for at most the CPU time that the process used in it,
-// because on a busy machine the member may just have waited for a processor.
+// Preloaded into a member. Writes the longest event loop delay (ms) and the peak resident memory (MB) to
+// TURN_WATCH_FILE. Emptying the file resets both. Each delay is capped at the CPU time that the process used during it,
+// because on a busy machine the member may just have been waiting for a processor.
 const { readFileSync, writeFileSync } = require('node:fs');
 
 const file = process.env.TURN_WATCH_FILE;

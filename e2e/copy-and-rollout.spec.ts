@@ -55,7 +55,8 @@ test('copies a cluster into a new lab, and rolls a change out to each of its mem
     expect(rolledOut.stdout).toMatch(/The script compiles\.\s+The cluster already reads telegraf\.autogen\./);
     for (const api of apis) expect(await scriptOf(api)).toBe(changed);
 
-    // The second rollout undoes the first edit, and gives the template a variable that its old task lacks.
+    // The second rollout undoes the first edit. It also adds a template variable that the cluster's existing task does
+    // not set.
     const original = changed.replace('crit = 5.0', 'crit = 10.0');
     await send(member?.api, 'PATCH', '/tasks/cpu_high', { script: original });
     await send(member?.api, 'PATCH', '/tasks/mem', { status: 'disabled' });

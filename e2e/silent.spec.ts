@@ -1,4 +1,6 @@
-/** M22: every screen works with the network blocked, and nothing is sent to non-loopback addresses. */
+/**
+ * Every screen works with the network blocked, and nothing is sent to non-loopback addresses (M22 in acceptance.md).
+ */
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';

@@ -37,7 +37,7 @@ export class Past {
     await expect.poll(() => this.at().then((now) => Math.abs(now - at))).toBeLessThanOrEqual(600);
   }
 
-  /** Names the moment on screen, using only the keyboard. */
+  /** Marks the displayed moment with this name, using only the keyboard. */
   async mark(name: string): Promise<void> {
     await this.page.getByRole('button', { name: 'Mark this moment' }).press('Enter');
     const field = this.page.getByRole('dialog').getByRole('textbox', { name: 'Name' });

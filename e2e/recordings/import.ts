@@ -11,8 +11,8 @@ import { usualTask } from './play/handler-recording.ts';
 import { groupNames, readGroup, writeGroup, type Group } from './packs.ts';
 
 /**
- * This recording uses a file that came with the original, so it is skipped. Our own file with the same values replaces
- * it.
+ * This recording is skipped, because it uses a file that shipped with the original Kapacitor. We use our own file with
+ * the same values instead.
  */
 const notOurs = 'config/stock-file.json';
 

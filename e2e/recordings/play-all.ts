@@ -47,7 +47,10 @@ export function playerOf(group: string): Player<unknown> {
   return kind.player;
 }
 
-/** Plays the recordings one after another against the given servers, or starts its own members for them. */
+/**
+ * If servers are given, plays the recordings against them one at a time. Otherwise starts members and plays the
+ * recordings in parallel.
+ */
 export async function playAll(groups: ReadonlyMap<string, Group>, given: Servers | null): Promise<readonly Result[]> {
   const jobs = [...groups].flatMap(([group, recordings]) =>
     Object.entries(recordings).map(([name, recording]) => ({ group, name, recording })),

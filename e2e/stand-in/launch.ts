@@ -130,7 +130,7 @@ async function bundledHook(): Promise<string> {
     platform: 'node',
     format: 'cjs',
     target: 'node20',
-    // Playwright is not bundled, so it is loaded from the repository, wherever this file is.
+    // Playwright is not bundled. It is loaded from the repository by absolute path, so the bundle works in any folder.
     plugins: [
       {
         name: 'playwright',

@@ -220,7 +220,7 @@ export class ClusterWatch {
     this.options.store.change(...changed.map((value) => ({ part: 'alert' as const, value })));
   }
 
-  /** An alert changes several times, so listeners are notified only every two seconds. */
+  /** Each alert changes several times in quick succession, so listeners are notified only every two seconds. */
   private tellAlerts(): void {
     if (this.untold.size > 0) this.options.onAlerts([...this.untold.values()]);
     this.untold.clear();

@@ -157,7 +157,7 @@ export function parseCommand(
   return name === 'import' ? importCommand(own, environment['KAPACITOR_UNSAFE_SSL']) : clientCommand(name, own);
 }
 
-/** `--lab NAME`, and the name after `up`, select a folder inside the user's lab home. */
+/** Resolves a lab name, given as `--lab NAME` or `up NAME`, to a folder inside the user's lab home. */
 function labNamed(
   command: CommandName,
   values: Flags['values'],

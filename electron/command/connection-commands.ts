@@ -61,7 +61,7 @@ async function openConnection(name: string, home: string): Promise<Result<Opened
   return ok({ book, settings });
 }
 
-/** Returns the exit code: 0 if the lab has everything that can be copied. */
+/** Returns the exit code: 0 if every definition that can be copied is now in the lab. */
 export async function runCopy({ connection, lab }: CopyCommand, surroundings: Surroundings): Promise<number> {
   const { home, output } = surroundings;
   const opened = await openConnection(connection, home);

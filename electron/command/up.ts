@@ -132,7 +132,8 @@ function tellEvents({ lab }: OpenedHost, output: Output): void {
 const graceSeconds = 3;
 
 /**
- * Resolves once the lab has stopped and all pages of this process are closed. An open page could start the lab again.
+ * Resolves once the lab has stopped and all pages served by this process are closed. It waits for the pages because the
+ * user could restart the lab from one of them.
  */
 function abandoned({ lab }: OpenedHost, page: BrowserServer | null): Promise<void> {
   let left = graceSeconds;

@@ -132,7 +132,9 @@ export const rolloutChange = z.object({
   state: z.enum(['changed', 'new', 'removed']),
   /** The definition now and after the rollout, without secrets. Members with the same texts share an entry. */
   diffs: z.array(z.object({ members: z.array(z.string()), before: z.string(), after: z.string() })),
-  /** Identifies exactly what would happen on each member. A rollout only starts if it still matches. */
+  /**
+   * Identifies exactly what would happen on each member. A rollout starts only if this fingerprint is still the same.
+   */
   fingerprint: z.string(),
   /** The other changes that must be rolled out together with this one. */
   needs: z.array(definitionName),
@@ -166,7 +168,10 @@ export const rolloutState = z.object({
   members: z.array(
     z.object({
       name: z.string(),
-      /** `changed`: it only got shared handlers, so it was not watched. `skipped`: no change applies to it. */
+      /**
+       * `changed`: the member only received shared handlers, so its health was not monitored. `skipped`: none of the
+       * changes apply to this member.
+       */
       state: z.enum(['waiting', 'changing', 'watched', 'done', 'changed', 'skipped', 'restored', 'failed']),
       /** When the member's health check period ends. Null unless the member is being watched. */
       healthyAt: z.number().nullable(),

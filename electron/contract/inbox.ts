@@ -26,7 +26,7 @@ export const inboxDelivery = z.object({
   kind: z.string(),
   /** The original destination of the request. Null if it was addressed to the inbox itself. */
   to: z.string().nullable(),
-  /** The service is not configured, so the address and keys are examples. */
+  /** True if the service is not configured, in which case the address and keys are only examples. */
   isExample: z.boolean(),
   line: z.string(),
   url: z.string().nullable(),

@@ -13,7 +13,7 @@ const statistics = z.object({
   ),
 });
 
-/** Reads the answer of `/debug/vars`. Null if it has an unexpected format. */
+/** Parses the response from `/debug/vars`. Null if it has an unexpected format. */
 export function countsIn(answer: unknown): { readonly points: number; readonly alerts: number } | null {
   const read = statistics.safeParse(answer);
   if (!read.success) return null;

@@ -35,7 +35,8 @@ export const change = z.discriminatedUnion('part', [
   z.object({ part: z.literal('links'), value: z.array(linkFault) }),
   z.object({ part: z.literal('faults'), value: z.array(activeFault) }),
   /**
-   * Inserts or replaces an alert by key. Alerts are sorted newest first by event time. The host keeps the last 1,000.
+   * Inserts or replaces an alert by key. Alerts are sorted by publication time, newest first. The host keeps the last
+   * 1,000.
    */
   z.object({ part: z.literal('alert'), value: alertRecord }),
   /** Replaces the whole list, newest first. Sent when a lab starts, with the alerts from its earlier runs. */

@@ -299,7 +299,7 @@ export const requests = {
   'measure.past': call(nothing, z.array(measurement), false),
   /** The deliveries in the lab's inbox after this sequence number, oldest first. */
   'inbox.read': call(z.object({ after: z.number().int().min(0) }), inboxPage, false),
-  /** Whether alerts that would leave this computer go to the inbox instead. Takes effect immediately. */
+  /** Sets whether alerts that would leave this computer go to the inbox instead. Takes effect immediately. */
   'inbox.catch': call(z.object({ isOn: z.boolean() }), nothing, true),
   /** Hides all deliveries so far. If `isEmpty` is false, shows them again. */
   'inbox.empty': call(z.object({ isEmpty: z.boolean() }), nothing, true),

@@ -206,7 +206,10 @@ export const scenarioRun = z.object({
   title: z.string(),
   steps: z.array(scenarioStep),
   current: z.number(),
-  /** Describes what the current step is waiting for. A running action has no `waitingSince` and no `limitMs`. */
+  /**
+   * Describes what the current step is waiting for. While the step is running an action, `waitingSince` and `limitMs`
+   * are null.
+   */
   waitingFor: z.string().nullable(),
   waitingSince: z.number().nullable(),
   limitMs: z.number().nullable(),
@@ -256,8 +259,8 @@ export const connectionState = z.object({
     z.object({ member: z.string(), url: z.string(), report: probeReport.nullable(), nextTryAt: z.number().nullable() }),
   ),
   /**
-   * What the responding members can't report, for example because they are original Kapacitors. `members`: which
-   * members they believe to be alive. `alerts`: what happened to an alert.
+   * Information that the responding members can't provide, for example because they run the original Kapacitor.
+   * `members` means which members they believe to be alive. `alerts` means what happened to each alert.
    */
   lacks: z.array(z.enum(['members', 'alerts'])),
   /** The latest rollout since this window was opened. */

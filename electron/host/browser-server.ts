@@ -62,10 +62,13 @@ export function fileInside(folder: string, path: string): string | null {
 
 const firstPort = 19_070;
 const portsTried = 10;
-/** A page that stops reading is disconnected. It gets a new snapshot when it reconnects. */
+/**
+ * A page is disconnected if more than this many bytes are waiting to be sent to it. It gets a new snapshot when it
+ * reconnects.
+ */
 const unsentLimit = 16 * 1024 * 1024;
 
-/** How many browsers can reconnect after a restart. */
+/** How many browser sessions are saved, so that their pages can reconnect after the host restarts. */
 const keptSessions = 10;
 
 export interface BrowserServerOptions {

@@ -27,7 +27,7 @@ interface ConnectionCallOptions {
 }
 
 export interface StartedLab extends LabFolder {
-  /** The lab contains only samples, which a copy may replace. */
+  /** True if the lab contains only the samples, which copied definitions may overwrite. */
   readonly isNew: boolean;
 }
 

@@ -78,7 +78,7 @@ export class ConnectionDoor implements WireServer {
     this.wire = wireServer(served);
   }
 
-  /** True once every member has responded or failed. Only watched connections know their members. */
+  /** True once every member has responded or failed. Always false while the cluster is not being watched. */
   get isKnown(): boolean {
     return this.cluster?.isKnown === true;
   }

@@ -105,7 +105,7 @@ export class PageHost implements WireServer {
     this.film = file;
   }
 
-  /** Stops the labs that this process runs, rolls back unfinished rollouts, and disconnects from all connections. */
+  /** Stops the labs that this process runs, rolls back unfinished rollouts, and closes all connections. */
   async close(): Promise<void> {
     await Promise.all([...this.connections.values(), ...this.doors].map((door) => door.close()));
   }

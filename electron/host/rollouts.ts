@@ -32,7 +32,10 @@ interface RolloutsOptions {
 export class Rollouts {
   private readonly options: RolloutsOptions;
   private current: Rollout | null = null;
-  /** Settles when the rollout has ended. It is set from the first check on, so that no second rollout can start. */
+  /**
+   * Settles when the rollout has ended. It is set before the initial checks finish, so that a second rollout can't
+   * start during them.
+   */
   private work: Promise<void> | null = null;
   private isClosed = false;
   /**
@@ -62,7 +65,7 @@ export class Rollouts {
     this.work = created
       .then(
         (rollout) => rollout.run(),
-        // The caller gets this error below.
+        // Ignored here, because `await created` below throws the same error to the caller.
         () => undefined,
       )
       .finally(() => {
@@ -73,7 +76,10 @@ export class Rollouts {
     await created;
   }
 
-  /** Rolls back an unfinished rollout, because nobody would watch it. Returns what is still changed, or null. */
+  /**
+   * Rolls back an unfinished rollout, because nobody would monitor it any more. Returns a description of what could not
+   * be restored, or null.
+   */
   async close(): Promise<string | null> {
     const { current } = this;
     this.isClosed = true;

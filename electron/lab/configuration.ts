@@ -36,7 +36,7 @@ export async function readConfig(
   });
 }
 
-/** The overrides are unknown if the member is down or does not allow any. */
+/** Reads the member's configuration overrides. Empty if the member is down or does not allow overrides. */
 async function overridesOf(plan: Plan, member: PlannedMember): Promise<Parameters<typeof withOverrides>[1]> {
   const answer = await clientOf(plan, member).request('/config', { timeoutMs: 2_000 });
   const json = answer.ok ? jsonOf(answer.value) : answer;
@@ -121,7 +121,10 @@ function observersOf(context: LabContext, name: string): readonly string[] {
     .map((member) => member.name);
 }
 
-/** The other members' views may predate the restart, so the restarted member must also consider them alive. */
+/**
+ * Whether the restarted member and each running observer see each other as alive. Both directions are checked, because
+ * an observer's view may date from before the restart.
+ */
 function isSeen(context: LabContext, name: string, observers: readonly string[], from: number): boolean {
   const member = memberState(context, name);
   return observers.every((observer) => {

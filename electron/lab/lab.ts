@@ -140,7 +140,7 @@ export class Lab {
     return this.planAfter(before, { ...this.options, ...options });
   }
 
-  /** Resolves once the lab is running, or with the step that failed. */
+  /** Resolves once the lab is running. If startup fails, the error says which step failed. */
   async start(): Promise<Result<void, LabError>> {
     if (this.running !== null || this.starting !== null) {
       return failure(

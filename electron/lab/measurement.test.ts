@@ -8,7 +8,7 @@ vi.mock('./configuration.ts');
 
 test('after a failure, restores every member that it can and names the others', async () => {
   const members = ['a', 'b', 'c'].map((name) => ({ name, process: 'running' }));
-  // Until the settings are applied, only the members of the lab are read.
+  // This stub is enough, because `measure` reads only the lab's member list before it applies the settings.
   const running = { context: { plan: { members }, store: { state: { members } } } } as never;
   vi.mocked(readConfig).mockResolvedValue(ok({ file: '', running: '', values: {}, locked: [] }));
   vi.mocked(applyConfig).mockImplementation(async (_lab, name, text) =>

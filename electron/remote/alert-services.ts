@@ -20,7 +20,7 @@ export interface AlertService {
   /** The option that names the element, and its value. The key is null if the section does not repeat. */
   readonly element: { readonly key: string | null; readonly name: string };
   readonly isUsed: boolean;
-  /** Contains no secrets, no file paths, and not the element's name. */
+  /** Excludes secrets, file paths and the element's name. */
   readonly options: Readonly<Record<string, WireValue>>;
   /** The options that contained a secret. */
   readonly secrets: readonly string[];
@@ -46,9 +46,11 @@ function servicesIn(shown: ShownSections): readonly AlertService[] {
         section,
         Object.entries(given).filter(([option]) => option !== key),
       );
-      // A sole element is the default without saying so. In the lab, it stands next to the built-in one.
+      // If a section has only one element, that element is implicitly the default. The lab also has a built-in element,
+      // so the copy must be marked as the default explicitly.
       if (elements.length === 1 && 'default' in options) options['default'] = true;
-      // Endpoints can't be disabled, and every Kapacitor comes with an example.
+      // HTTP POST endpoints can't be disabled, so the example endpoint that every Kapacitor has must be excluded by
+      // name.
       const isUsed = given['enabled'] !== false && !(name === 'example' && given['url'] === 'http://example.com');
       return {
         id: name === '' ? section : `${section}/${name}`,
@@ -59,7 +61,7 @@ function servicesIn(shown: ShownSections): readonly AlertService[] {
         secrets,
       };
     });
-    // The default comes first, because a member refuses several MQTT brokers without one.
+    // The default element comes first, because a member refuses to have several MQTT brokers unless one is the default.
     return services.toSorted((a, b) => Number(b.options['default'] === true) - Number(a.options['default'] === true));
   });
 }
@@ -90,7 +92,7 @@ function cleanValue(value: WireValue): WireValue {
   return cleanText(value).replaceAll('[REDACTED]', placeholder);
 }
 
-/** Sets the service up on each member. A service that a member already uses is kept. */
+/** Configures the service on each member. If a member already uses the service, its settings are not overwritten. */
 export async function copyService(service: AlertService, targets: readonly Target[]): Promise<Copied> {
   return together(
     await Promise.all(targets.map(async ({ name, api }) => ({ ...(await copyTo(api, service)), target: name }))),

@@ -13,7 +13,7 @@ import { TunnelKeeper } from './ssh/tunnel-keeper.ts';
 const limitMs = 60_000;
 
 export interface ClusterSetup extends Definitions {
-  /** The services in use. A member may refuse to show them, and its definitions can still be copied. */
+  /** The alert services in use. If the member refuses to list them, its definitions can still be copied. */
   readonly services: Result<readonly AlertService[], string>;
 }
 

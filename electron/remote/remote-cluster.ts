@@ -53,9 +53,9 @@ interface Reached {
   isForeign: boolean | null;
   /** False once the vendor's `kapacitorctl` has also failed to return a member list for this member. */
   hasVendorList: boolean;
-  /** Its latest member list. Null while it does not respond. */
+  /** The latest member list that this member returned. Null while the member is not responding. */
   view: ClusterView | null;
-  /** The ID of the cluster whose other members have listed it. Null if none has. */
+  /** The ID of the cluster in which another member has listed this member. Null if no other member has listed it. */
   listedIn: string | null;
   failures: number;
   nextTryAt: number | null;
@@ -87,7 +87,7 @@ export class RemoteCluster {
       onAlerts: () => undefined,
       onView: (name, view) => this.viewed(name, view),
     });
-    // Members from an earlier visit would count as known, and never be watched again.
+    // Remove members left over from an earlier connection. Otherwise they would count as known and never be watched.
     for (const { name } of store.state.members) store.change({ part: 'member-gone', name });
     for (const url of settings.urls) this.add(url);
   }
@@ -187,7 +187,7 @@ export class RemoteCluster {
     const report = await probe({ url, settings, secrets, detour, network });
     if (this.isClosed || this.members.get(member.name) !== member) return;
     member.report = report;
-    // A reopened tunnel has new entrances, so the member must be watched through those.
+    // A reopened tunnel has new local endpoints. In that case `access` was reset above, so the watch is reopened below.
     const wasUp = member.access !== null && memberState({ store }, member.name)?.process === 'running';
     this.showProcess(member, report.cause === null ? 'running' : 'unreachable', report.cause);
     if (report.cause !== null) return this.retry(member);
@@ -200,7 +200,7 @@ export class RemoteCluster {
     this.options.logs?.open(member.name, new MemberClient(url, member.access));
   }
 
-  /** The probe succeeds but the member list can't be read, so this member probably doesn't have one. */
+  /** Called when the probe succeeds but the member list can't be read. Such a member probably has no cluster routes. */
   private async readForeign(member: Reached): Promise<void> {
     const client = new MemberClient(member.url, member.access ?? {});
     if (member.isForeign === null) {

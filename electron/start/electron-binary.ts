@@ -48,7 +48,7 @@ function isInstalled(folder: string): boolean {
 async function install(folder: string, runner: string, output: NodeJS.WriteStream): Promise<string | null> {
   let copy: string | null = null;
   try {
-    // The copy is beside the package, so that it finds the same dependencies and can be moved without copying.
+    // The copy is next to the package, so that it finds the same dependencies and can be moved with a simple rename.
     copy = mkdtempSync(join(dirname(folder), '.electron-'));
     cpSync(folder, copy, { recursive: true, filter: (path) => path !== join(folder, 'dist') });
     const problem = await runInstaller(join(copy, 'install.js'), runner, output);

@@ -73,7 +73,7 @@ function withCause(error: unknown): unknown {
 
 const [, here = '', installer = ''] = process.argv;
 globalThis.fetch = watchedFetch;
-// Ctrl C reaches this process too, but it waits for the parent to exit, then cleans up and exits.
+// Ctrl C reaches this process too. Ignore the signal, and clean up and exit only once the parent has exited.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => undefined);
 process.on('disconnect', () => {
   rmSync(dirname(installer), { recursive: true, force: true, maxRetries: 3 });

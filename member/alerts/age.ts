@@ -22,12 +22,14 @@ export function ageMs({ wallMs, leaps }: AlertsState, sinceWallMs: number): Mill
   return Math.max(0, age);
 }
 
-/** Call this when the wall clock has just moved forward by `byMs` more than the monotonic clock. */
+/**
+ * Call this when the wall clock has just jumped by `byMs` relative to the monotonic clock. A negative value means that
+ * it was set back.
+ */
 export function noteLeap(state: AlertsState, out: Outgoing, byMs: Millis): void {
   if (Math.abs(byMs) < smallestLeapMs) return;
   const { wallMs, leaps } = state;
-  // If the clock has been set back, it passes through the skipped periods after all, so they no longer count as
-  // skipped.
+  // If the clock has been set back, skipped periods that are now in the future no longer count as skipped.
   const passed = leaps
     .filter(({ fromWallMs }) => fromWallMs < wallMs)
     .map(({ fromWallMs, toWallMs }) => ({ fromWallMs, toWallMs: Math.min(toWallMs, wallMs) }));

@@ -21,8 +21,8 @@ export interface AlertsOptions {
   /** `[alert] handler-retry-for` (rule D18). With 0, failed attempts are never retried, as in 1.5.4. */
   readonly handlerRetryForMs: Millis;
   /**
-   * Limits for events that are waiting to be sent (rule D17): their age, their number and their total size. Default: 1
-   * h, 100,000 and 256 MB.
+   * Limits for events that are waiting to be sent (rule D17): their age, their number and their total size. The
+   * defaults are one hour, 100,000 events and 256 MB.
    */
   readonly retentionMs?: Millis;
   readonly outboxLimit?: number;

@@ -2,12 +2,12 @@
  * The alerts core of one member. It keeps topics and the state of their events, and decides which member of the cluster
  * handles an event.
  *
- * The core guarantees, as described in resources/docs/cluster.md:
+ * The core makes these guarantees (see resources/docs/cluster.md):
  * - An uninitialized member handles every event itself and at once, as in 1.5.4. In a cluster, the same applies to
  *   topics that belong to tasks.
- * - In a cluster, one of the owners handles each event in a shared topic. Without faults this is the owner of rank 0,
- *   exactly once and without waiting for a disk. With faults the event is handled at least once unless all owners fail,
- *   and the cause of every duplicate is recorded.
+ * - In a cluster, one of the owners handles each event in a shared topic. Without faults, the first owner handles it
+ *   exactly once, and does not wait for a disk write. With faults, the event is handled at least once unless all owners
+ *   fail, and the cause of every duplicate is recorded.
  * - Whatever it has acknowledged survives a crash: acknowledgements and completions are sent only once the data is on
  *   disk.
  *

@@ -48,7 +48,8 @@ export function handle(context: HandlingContext, pending: Pending, cause: Handli
   const before = registerOfGroup(topic, publication.event, group);
   const isRepeated = before?.key === key;
   const previousLevel = isRepeated ? before.previousLevel : (newest?.level ?? 'OK');
-  // If this event arrived late or is processed again, other owners may have sent newer events.
+  // If this event arrived late or is being processed again, other owners may have sent newer events. In that case it
+  // does not confirm the current level.
   const isFresh = pending.askFirst === null || pending.askFirst === 'same-level';
   const confirmedMs = isFresh ? state.nowMs : null;
   const facts = { member: state.options.self, key, previousLevel, updatedWallMs: state.wallMs, group, confirmedMs };

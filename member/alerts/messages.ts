@@ -96,7 +96,7 @@ export type SyncRequest = {
   readonly kind: 'sync';
   /** The range begins after this topic. If null, it begins with the first topic. */
   readonly after: string | null;
-  /** The range ends with this topic. Null means the last topic. */
+  /** The range ends with this topic. If null, it ends with the last topic. */
   readonly upTo: string | null;
   readonly topics: readonly TopicDigest[];
   /** Hash of all topic deletions. */

@@ -181,7 +181,7 @@ function sendCompletions(state: AlertsState, out: Outgoing, peer: Peer): void {
   );
 }
 
-/** The state that the event left in its topic. Null if a later event has replaced that state. */
+/** The register that the completed event wrote to its topic. Null if a later event has replaced it. */
 function registerOfCompleted(state: AlertsState, completion: Completion | undefined): Register | null {
   const topic = completion === undefined ? undefined : state.topics.get(completion.topic);
   if (topic === undefined || completion === undefined) return null;
@@ -237,8 +237,8 @@ export function noteSilence(state: AlertsState, peer: Peer): void {
 export function isReachable({ view, nowMs }: AlertsState, { silence, goneMs }: Peer): boolean {
   const { delayPerMemberMs } = view;
   const hasFailedForLong = silence !== null && silence.untilMs - silence.sinceMs >= delayPerMemberMs / 4;
-  // While there is something to send, failed calls are retried within this interval. An older failure means nothing has
-  // been sent since, so the peer may be reachable again.
+  // As long as there is something to send, a failed call is retried within three times `delayPerMemberMs`. If the last
+  // failure is older, nothing has been sent since, so the peer may be reachable again.
   if (hasFailedForLong && nowMs - silence.untilMs < 3 * delayPerMemberMs) return false;
   return goneMs === null;
 }

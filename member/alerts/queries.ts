@@ -104,7 +104,7 @@ export interface Waiting {
   readonly unsent: number;
   /** Events queued for this member's handlers. */
   readonly queued: number;
-  /** The age of the oldest event that this member keeps as an owner. 0 if there is none. */
+  /** The age of the oldest event that this member keeps as an owner, or 0 if there is none. */
   readonly oldestMs: number;
 }
 

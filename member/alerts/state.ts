@@ -78,7 +78,7 @@ export interface AlertsState {
    * owners are asked before such a copy is handled.
    */
   doubtUntilMs: Millis;
-  /** The deadline for the next input. If it arrives much later, the event loop was blocked. */
+  /** When the next input is due. If the input arrives much later, the event loop was blocked. */
   expectedByMs: Millis;
   /** When a request or response last arrived from any other member. */
   heardMs: Millis;
@@ -116,8 +116,8 @@ export interface Register {
   /** The event's measurement and group. Null if an earlier version wrote the register. */
   readonly group: string | null;
   /**
-   * When this member itself sent or confirmed a new event's level. Null if another member did, or if it happened before
-   * this member started.
+   * When this member itself sent or confirmed this level for a fresh event. Null if another member did so, or if it
+   * happened before this member started.
    */
   readonly confirmedMs: Millis | null;
 }

@@ -28,7 +28,7 @@ export interface Field<T> {
   readonly secret: boolean;
   /** The option is required when its element is enabled, and must not be empty. */
   readonly needed: boolean;
-  /** In the file's list elements, a zero or empty value is replaced with the option's default, as in 1.5.4. */
+  /** In a `[[list]]` element in the file, a zero or empty value is replaced with the option's default, as in 1.5.4. */
   readonly zeroIsDefault: boolean;
   /** The allowed keys, if the option is a table with a fixed set of keys. */
   readonly keys: readonly string[];

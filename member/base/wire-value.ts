@@ -15,7 +15,10 @@ export function isWireList(value: WireValue | undefined): value is readonly Wire
   return Array.isArray(value);
 }
 
-/** Converts to plain JSON. Integers beyond 2^53 lose precision, which doesn't matter for durations that long. */
+/**
+ * Converts to plain JSON. Integers beyond 2^53 lose precision. Such values are very long durations, so the loss doesn't
+ * matter.
+ */
 export function plainObject(value: WireObject): { readonly [key: string]: JsonValue } {
   return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, plainJson(member)]));
 }

@@ -22,8 +22,8 @@ const lookEvery = 1_000_000;
  */
 const slowestUnitNs = 2;
 /**
- * The time limit applies only once this fraction of the work budget has been spent. If less has been spent in that
- * time, the machine is slow, not the script.
+ * The time limit applies only once this fraction of the work budget has been spent. If time runs out earlier, the cause
+ * is a slow machine, not the script.
  */
 const suspiciousPart = 0.1;
 
@@ -32,8 +32,8 @@ export const stoppedForMemory = 'stopped, because the memory of this member is n
 
 let current: Allowance | undefined;
 /**
- * The work left until the next check. It is stored in an array, because changing a variable would allocate a number
- * each time.
+ * The work left until the next check. It is stored in a typed array, because V8 would allocate a new number on every
+ * update of a plain variable.
  */
 const left = new Float64Array([Number.POSITIVE_INFINITY]);
 

@@ -28,7 +28,8 @@ export interface GossipPeerFlags {
 type FlagKind = 'text' | 'duration' | 'count' | 'boolean';
 
 /**
- * Name, example value and purpose of each flag. The defaults are the LAN values unless the help text says otherwise.
+ * The name, type and help text of each flag. The defaults are memberlist's LAN settings unless the help text says
+ * otherwise.
  */
 const flagTable: readonly (readonly [name: string, kind: FlagKind, help: string])[] = [
   ['name', 'text', 'member name (required)'],

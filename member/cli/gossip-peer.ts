@@ -188,7 +188,8 @@ class GossipPeer {
         return;
       case 'status':
       case 'forgotten':
-        // memberlist has no `status` or `forgotten` events, so they are not printed here. `-watch` prints them.
+        // memberlist has no `status` or `forgotten` events, so they are not printed here. Use `-watch` to see status
+        // changes.
         return;
     }
   }

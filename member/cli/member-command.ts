@@ -41,8 +41,8 @@ async function remove(context: CommandContext, id: string): Promise<void> {
 }
 
 /**
- * `undelivered` is the number of alerts that were still in the member's queue when its time limit for sending them
- * expired. `wasTold` means that the member responded and deleted the cluster's keys.
+ * `undelivered` is the number of alerts that the removed member did not manage to send in time. `wasTold` means that
+ * the member responded and deleted the cluster's keys.
  */
 export function removedText(id: string, undelivered: number, wasTold: boolean): string {
   const keys = wasTold
@@ -69,8 +69,8 @@ const columns = [
 ] as const;
 
 /**
- * The column width is the larger of heading + 1 and widest value + gap. The last column is not padded
- * (command-lines.md#kapacitorctl).
+ * Each column is wide enough for its heading plus one space, and for its widest value plus `gap`. The last column is
+ * not padded (command-lines.md#kapacitorctl).
  */
 export function memberList(view: JsonObject): string {
   const members = objectsOf(view['members']);

@@ -1,7 +1,8 @@
 /**
  * Runs a bundled program from bytecode. A member has two megabytes of source, and parsing it took a quarter of the
- * startup time, so the build stores V8's compiled form (`.tools/bytecode.mjs`). V8 rejects bytecode created by another
- * V8 version, with different settings, or for source of a different length. It then falls back to compiling the source.
+ * startup time, so the build stores V8's compiled form (`.tools/bytecode.mjs`). V8 rejects bytecode that was created by
+ * another V8 version, with different settings, or from source of a different length. In that case V8 compiles the
+ * source instead.
  */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';

@@ -16,7 +16,7 @@ import type { ClusterResponse, HelloReply, InviteReply, InviteRefusal } from './
 import type { RpcFailure } from './rpc-port.ts';
 import { describeVersionMismatch, findVersionMismatch } from './versions.ts';
 
-/** A `member add` in progress. Further requests for the same address share it. */
+/** A `member add` in progress. Further requests for the same address wait for this operation's result. */
 export interface Adding {
   readonly address: string;
   readonly requests: number[];
@@ -36,8 +36,8 @@ export interface Adding {
 const answerWithinMs = 9_000;
 const helloTimeoutMs = 4_000;
 /**
- * The longest that `member add` waits for the new member to appear in gossip before responding. It usually appears
- * immediately.
+ * How long `member add` waits for the new member to appear in gossip before responding anyway. The new member usually
+ * appears immediately.
  */
 const greetMs = 2_000;
 const helloLimit = 5;
@@ -108,7 +108,7 @@ export class Adder {
     return earliest(...[...this.#addings].map((adding) => Math.min(adding.resumeAtMs, adding.deadlineMs)));
   }
 
-  /** Call this after every input. Resumes operations that were waiting to retry, or for the new member to join. */
+  /** Call this after every input. Resumes operations that are waiting for a retry or for the new member to join. */
   progress(): void {
     const { nowMs } = this.#context;
     for (const adding of this.#addings) {

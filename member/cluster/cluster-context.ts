@@ -157,7 +157,7 @@ export class ClusterContext {
     this.write(departedWrite(clusterId, { epoch, proof }));
   }
 
-  /** Proof that this key was replaced. Members that still use the key can verify it. */
+  /** Creates a proof that the given key was replaced. Members that still use that key can verify the proof. */
   replacementProof({ secret }: ClusterKey): string {
     return this.options.mac(secret, `a key of ${this.identity.clusterId} was replaced`);
   }
@@ -240,8 +240,8 @@ export class ClusterContext {
   }
 
   /**
-   * When this member leaves its cluster, the alerts core must empty its tables before the change is stored. If the
-   * process crashes in between, the member is still in the cluster and leaves it after the restart.
+   * When this member leaves its cluster, the alerts core must empty its tables before the departure is stored. If the
+   * process crashes in between, the member is still in the cluster, and leaves after it restarts.
    */
   membersLeftEarly(): void {
     this.#early.push({ kind: 'members-changed' }, { kind: 'handlers-changed' });

@@ -107,7 +107,7 @@ export type ClusterEvent =
       readonly request: ClusterRequest;
     }
   | { readonly kind: 'called'; readonly call: number; readonly result: Result<ClusterResponse, RpcFailure> }
-  /** A member refused a call made by another core in this process. */
+  /** Another member refused a call that one of this member's other cores made. */
   | { readonly kind: 'refused'; readonly member: MemberId; readonly refusal: Refusal }
   | { readonly kind: 'gossip-event'; readonly event: GossipEvent }
   /** The result of `join-gossip`. */

@@ -13,7 +13,7 @@ export interface ClusterKey {
   readonly secret: string;
 }
 
-/** Earlier versions had a single key without an ID. All members use this ID for it. */
+/** The ID that all members give to a key created by an earlier version, which had only one key and no key IDs. */
 export const originalKeyId = 'original';
 
 /**

@@ -333,7 +333,10 @@ export class Cluster implements Core<ClusterEvent, ClusterOutput> {
     }
   }
 
-  /** The received data may have ended this member's own membership, or the caller's. */
+  /**
+   * Checks the credentials again, because the data just received may have removed this member or the caller from the
+   * cluster.
+   */
   #answerSync(token: number, credentials: Credentials | null): void {
     const refusal = this.admit(credentials, null);
     if (refusal !== null) return this.#context.refuse(token, refusal);

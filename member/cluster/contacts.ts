@@ -35,7 +35,7 @@ interface Contact {
   syncedGeneration: number;
 }
 
-/** Every pair of members compares its data this often, or at the full-sync interval if that is shorter. */
+/** Any two members compare their data this often, or at the full-sync interval if that is shorter. */
 const longestSyncIntervalMs = 30_000;
 const syncTimeoutMs = 5_000;
 const firstBackoffMs = 250;
@@ -69,7 +69,7 @@ export class Contacts {
     this.#isInviting = parts.isInviting;
   }
 
-  /** The member seems to be alive, so the next attempt can start immediately. */
+  /** Call this when the member seems to be alive. The next attempt to contact it then starts without delay. */
   hurry(member: MemberId): void {
     const contact = this.#contacts.get(member);
     if (contact === undefined) return;

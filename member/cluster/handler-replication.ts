@@ -63,8 +63,8 @@ export class HandlerReplication {
     const own = this.#ownMembership();
     const collected = summary
       .filter((item) => item.isDeleted && item.acks.includes(own) && handlers.get(item.key) === undefined)
-      // After a restore from backup, this member may lack tombstones that it never dropped. It then lacks all newer
-      // tombstones too, so the `droppable` filter excludes the missing ones.
+      // A missing tombstone normally means that this member dropped it, but after a restore from backup it may simply
+      // be lost. In that case all newer tombstones are lost too, so `droppable` filters it out.
       .filter(handlers.droppable())
       .map(({ key }) => key);
     for (const item of summary) if (item.isDeleted) this.#acknowledgeSame(item.key, item);

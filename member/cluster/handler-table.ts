@@ -56,8 +56,8 @@ export class HandlerTable {
   }
 
   /**
-   * Stores a peer's entry if it is newer than the known one. Returns true if it was stored. A far-future timestamp is
-   * accepted, because every subsequent stamp is even later, so a bad clock never blocks later changes.
+   * Stores a peer's entry if it is newer than the known one. Returns true if it was stored. Even a stamp far in the
+   * future is accepted. All subsequent changes get an even later stamp, so a wrong clock never blocks them.
    */
   apply(entry: HandlerEntry): boolean {
     this.#clock.observe(entry.stamp);
@@ -96,7 +96,10 @@ export class HandlerTable {
     return ({ stamp }) => oldestKept !== undefined && compareStamps(stamp, oldestKept) < 0;
   }
 
-  /** Adds these acknowledgements and returns the entry. Undefined if none is new or the entry has changed. */
+  /**
+   * Adds acknowledgements to a tombstone and returns the updated entry. Returns undefined if none of them is new, or if
+   * that tombstone has since been replaced or dropped.
+   */
   acknowledge(acks: TombstoneAcks): HandlerEntry | undefined {
     const held = this.#entries.get(acks.key);
     if (held === undefined || held.definition !== null || compareStamps(held.stamp, acks.stamp) !== 0) return undefined;

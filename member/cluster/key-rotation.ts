@@ -24,7 +24,8 @@ interface Request {
 }
 
 /**
- * If the key has been replaced more than this many times since a backup, members no longer recognize the backup's key.
+ * How many proofs of replaced keys are kept. If the key has been rotated more times than this since a backup was made,
+ * members no longer recognize the key in that backup.
  */
 const proofLimit = 64;
 /** If the rotation takes longer than this, the response to the user lists the members that are not done yet. */
@@ -87,7 +88,8 @@ export class KeyRotation {
   }
 
   /**
-   * Earlier versions sent the original key unencrypted. Once all members support key rotation, one of them replaces it.
+   * Earlier versions sent the original key unencrypted, so one member replaces that key once all members support key
+   * rotation.
    */
   #replaceOriginal(): void {
     const { identity, isInitialized, self, membership } = this.#context;

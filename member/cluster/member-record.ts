@@ -26,7 +26,9 @@ export interface MemberRecord extends MemberProfile {
   readonly addedBy: MemberId;
 }
 
-/** Records the end of a membership and of all that member's earlier ones. Kept forever (rule D10). */
+/**
+ * Records that a membership has ended, along with any earlier memberships of the same member. Kept forever (rule D10).
+ */
 export interface RemovedRecord {
   readonly id: MemberId;
   readonly epoch: number;

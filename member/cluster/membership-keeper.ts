@@ -118,9 +118,10 @@ export class MembershipKeeper {
   }
 
   /**
-   * A peer does not know this cluster's current key. Either the peer has left the cluster, this member was removed
-   * while down and the key has since been rotated, or this member's data is from an old backup. Asks the peer which is
-   * the case. Any response can be trusted, because only members can create the proof it contains.
+   * Call this when a peer does not know the key that this member uses. There are three possible causes: the peer has
+   * left the cluster; this member was removed while it was down, and the key has since been rotated; or this member's
+   * data is from an old backup. Asks the peer which one applies. The response can be trusted, because it contains a
+   * proof that only members can create.
    */
   askWhetherOver(member: MemberId, rpc: string): void {
     const context = this.#context;
@@ -141,9 +142,9 @@ export class MembershipKeeper {
   }
 
   /**
-   * Takes this member out of the cluster (rules D10, D11). It is then alone in a cluster with a new ID, and its copies
-   * of the replicated handlers are saved for the operator. The alerts core saves its own data before this change is
-   * stored.
+   * Takes this member out of the cluster (rules D10, D11). The member is then alone in a cluster with a new ID, and its
+   * copies of the replicated handlers are saved for the operator. The alerts core saves its own data before the
+   * departure is stored.
    */
   leave(removal: RemovedRecord, record: MemberRecord | undefined): void {
     const context = this.#context;

@@ -18,7 +18,7 @@ export interface MembershipChange {
   readonly told: readonly RemovedRecord[];
 }
 
-/** How much each epoch adds to `ownersVersion`. A revision always adds less than an epoch. */
+/** How much each epoch adds to `ownersVersion`. All revisions within an epoch together add less than this. */
 const epochWeight = 65_536;
 
 export class Membership {

@@ -97,8 +97,7 @@ export interface SyncMembersRequest {
   /** Digest of the member's handlers. If it differs from the caller's, the caller continues with `sync-handlers`. */
   readonly handlersDigest: string;
   /**
-   * Only the caller sends keys, never the called member. So keys are sent only to an address that is known to belong to
-   * a member.
+   * Keys are sent in requests, never in responses, so they only go to an address that is known to belong to a member.
    */
   readonly keys: readonly ClusterKey[];
   readonly sendingKey: string;

@@ -44,8 +44,8 @@ export class Namesake {
   }
 
   /**
-   * This member's own record contains a different address. Either this member has moved, or another member has the same
-   * ID.
+   * Checks who responds at `rpc`, an address found in this member's own record. If that is not the current address,
+   * either this member has moved or another member has the same ID.
    */
   ask(rpc: string): void {
     if (rpc === this.#context.options.addresses.rpc) return;

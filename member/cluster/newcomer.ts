@@ -12,10 +12,10 @@ import type { HelloReply, HelloRequest, InviteReply, InviteRefusal, InviteReques
 import { deletion, handlerJson, handlerRowKey, handlerWrite, memberWrite, removedWrite } from './stored-state.ts';
 import { describeVersionMismatch, findVersionMismatch } from './versions.ts';
 
-/** If an invitation's epoch is this much higher than the member's last one, the invitation can't be genuine. */
+/** An invitation is rejected as implausible if its epoch exceeds the member's last epoch by more than this. */
 const epochStep = 1_000;
 
-/** For this long after startup, anyone can add a member that has no join secret. */
+/** A member that has no join secret and nothing to protect can be added by anyone for this long after it starts. */
 const openForMs = 3_600_000;
 
 const secretAdvice = 'Set [rpc] join-secret to the same text on both members and restart them';

@@ -79,8 +79,8 @@ export class PeerHealth {
   }
 
   /**
-   * If the address was wrong, opens a new connection. An existing one would still go to the old host after the host
-   * name is fixed.
+   * If the address previously led to the wrong member, uses a new connection. An existing connection would still go to
+   * the wrong host even after the host name has been corrected.
    */
   #checkAddress(member: MemberId, rpc: string, wasWrong: boolean): void {
     const hello = this.#context.hello();
@@ -88,8 +88,8 @@ export class PeerHealth {
   }
 
   /**
-   * Calls to the member failed because it was down. That says nothing about whether its port can be reached once it is
-   * back.
+   * Forgets earlier failed calls to the member. They failed because it was down, so they don't show whether its port
+   * will be reachable once it is back.
    */
   died(member: MemberId): void {
     const peer = this.#peers.get(member);

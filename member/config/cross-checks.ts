@@ -16,8 +16,8 @@ export const elementProblem = firstOf(neededOptions, httppost, unnamedWorkspace,
 /** Checks all elements of a section together. On failure, the API rejects the change with status 500. */
 export const listProblem = firstOf(influxdb, uniqueEndpoints, mqtt);
 /**
- * Runs only when the file is read. For example, the file must not contain a named element next to an unnamed one, but
- * such an element may be added through the API.
+ * These checks run only when the file is read. For example, a section in the file must not mix named and unnamed
+ * elements, but changes made through the API may mix them.
  */
 export const fileProblem = firstOf(license, auth, load, deadman, udf, namedElements, workspaces);
 
@@ -58,7 +58,7 @@ function httppost({ httppost }: MemberConfig): string | null {
   return null;
 }
 
-/** Checks every section whose elements are workspaces. */
+/** Checks all workspaces, in every section that has them. */
 function workspaces(config: MemberConfig): string | null {
   return workspaceProblem(config, () => true);
 }

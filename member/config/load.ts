@@ -39,7 +39,7 @@ export interface LoadedConfig {
 export function loadConfig(sources: ConfigSources): Result<LoadedConfig, string> {
   const parsed = parseToml(sources.file ?? '');
   if (!parsed.ok) return parsed;
-  // A file without any settings counts as missing.
+  // A file with no settings is treated as if there were no file.
   const hasSettings = !isEmpty(parsed.value);
   const raw = withBuiltInElements(hasSettings ? inKnownCase(parsed.value) : withoutFile(sources.dataDirWithoutFile));
   const problems = applyEnvironment(raw, licenseVariables(sources.environment));
@@ -109,8 +109,8 @@ function withKnownKeys(table: RawConfig, known: readonly string[]): RawConfig {
 }
 
 /**
- * Adds the elements that 1.5.4 has by default. A single element in the file overrides only the options it sets, and
- * inherits the rest from the default element.
+ * Adds the elements that 1.5.4 has by default. If the file has exactly one element in such a section, that element may
+ * inherit the options it does not set from the default element (`soleIsBuiltIn`).
  */
 function withBuiltInElements(file: RawConfig): RawConfig {
   const raw: RawConfig = { ...file };

@@ -55,7 +55,7 @@ describe.skipIf(!hasInfluxd)('with a real influxd (skipped when none is on PATH)
       },
       (count) => count > before,
     );
-  /** Points from 50 hosts, one per second each. */
+  /** Generates points for 50 hosts, with one point per host per second. */
   const batch = (from: number, count: number): string => {
     let lines = '';
     for (let i = from; i < from + count; i++)
@@ -68,7 +68,7 @@ describe.skipIf(!hasInfluxd)('with a real influxd (skipped when none is on PATH)
     for (let i = 0; i < 20; i++) {
       const started = Date.now();
       expect(await influxd.write('telegraf', batch(i * 5_000, 5_000))).toBe(204);
-      // 20,000 points per second.
+      // Limits the rate to 20,000 points per second.
       await delay(Math.max(0, 250 - (Date.now() - started)));
     }
     await until(collected, (count) => count === before + 100_000);

@@ -128,7 +128,7 @@ class Life {
     process.on('SIGTERM', () => this.onSignal('SIGTERM'));
     process.on('SIGHUP', () => this.reload());
     process.on('SIGQUIT', () => this.quit());
-    // Without a listener, Node would open its debugger to every user of this machine.
+    // Without a listener, SIGUSR1 would start Node's debugger, which any user of this machine could connect to.
     process.on('SIGUSR1', () => log.info('signal ignored', ['signal', 'SIGUSR1']));
     process.on('uncaughtException', (error) => this.fail(`uncaught: ${error.stack ?? error.message}`));
     process.on('unhandledRejection', (reason) => this.fail(`unhandled: ${errorStack(reason)}`));

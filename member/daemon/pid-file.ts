@@ -25,7 +25,7 @@ export function keepPidFile(path: string): Result<void, string> {
   }
 }
 
-/** By now the file may belong to another member that was started with the same path. */
+/** Removes the pid file, unless another member that was started with the same path has overwritten it. */
 function removeOwn(path: string): void {
   try {
     if (existsSync(path) && ['', `${process.pid}`].includes(readFileSync(path, 'utf8'))) rmSync(path);

@@ -417,8 +417,9 @@ function deleteInlineTopics(member: Member, task: Task, language: TaskLanguage):
 }
 
 /**
- * An earlier member's subscription may still be sending points to this member's address. This member then gets every
- * point twice, and in a cluster it would send each alert twice, so it drops that subscription before joining.
+ * An InfluxDB subscription left by an earlier member may still be sending points to this member's address. This member
+ * would then get every point twice, and in a cluster it would send each alert twice. So the member drops that
+ * subscription before it joins a cluster.
  */
 function followCluster(member: Member, keepers: InfluxKeepers): void {
   member.beforeJoining(() => Promise.race([keepers.sync(), delay(subscriptionsLimitMs, undefined, { ref: false })]));

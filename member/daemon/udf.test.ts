@@ -90,8 +90,8 @@ test('a failing function stops only its own task, which says why', async () => {
   expect(error).toMatch(/^hanging2: keepalive timedout, last keepalive received was: /);
   await api.write('cpu value=6 2');
   await meanBecomes(api, 'average', 336);
-  // The member kills the UDF after twice the UDF's timeout. The timeout is ten seconds, so that a UDF can start in time
-  // even on a very busy machine.
+  // The member kills an unresponsive UDF after twice the configured timeout. The test sets that timeout to ten seconds,
+  // so that a UDF can start in time even on a very busy machine.
   await until(() => member.log().includes('msg="killing process" service=udf udf=hanging'), Boolean, 40_000);
   expect(await member.end('SIGTERM')).toBe(0);
 }, 120_000);

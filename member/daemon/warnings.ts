@@ -46,7 +46,10 @@ function sharedSubscription(isInCluster: boolean, config: MemberConfig): readonl
   ];
 }
 
-/** A member with a join secret is meant for a cluster, even if nobody has added it yet. */
+/**
+ * Finds mistakes in the cluster setup. A member with a join secret is assumed to be intended for a cluster, so it is
+ * checked even before it has joined one.
+ */
 export function setUpMistakes({ config, addresses, gossip }: SetUp, isInCluster: boolean): readonly string[] {
   const secret = config.rpc['join-secret'];
   const mistakes: string[] = [];

@@ -158,15 +158,15 @@ function start(state: GossipState): void {
 }
 
 /**
- * Ticks fire at whole multiples of their interval after startup. Missed ticks are skipped. An interval of 0 disables
- * them.
+ * Ticks fire at whole multiples of their interval after startup. Missed ticks are skipped. If the interval is 0, no
+ * ticks fire.
  */
 function nextTick(state: GossipState, intervalMs: number): Millis {
   if (intervalMs <= 0) return never;
   return state.startedMs + intervalMs * (Math.floor((state.nowMs - state.startedMs) / intervalMs) + 1);
 }
 
-/** A member that knows no others skips these ticks. The schedule keeps its phase. */
+/** A member that knows no other members skips its probe and gossip ticks. Later ticks stay on the original schedule. */
 function skipIdleTicks(state: GossipState): void {
   if (!isAlone(state)) return;
   const { settings, nowMs } = state;

@@ -1,6 +1,6 @@
 /**
- * Merge test vectors from the real memberlist library: the state changes, events and broadcasts that each received
- * message causes.
+ * Test vectors for merging state, taken from the real memberlist library. They list the state changes, events and
+ * broadcasts that each received message causes.
  */
 import { describe, expect, test, vi } from 'vitest';
 import { present } from '../base/assert.ts';

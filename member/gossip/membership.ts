@@ -192,8 +192,8 @@ function mayMove(state: GossipState, known: MemberRecord): boolean {
 }
 
 /**
- * Ignores an echo of our own message. If the message comes from another process, or from an earlier run of this one,
- * refutes it with a higher incarnation.
+ * Handles an alive message about ourselves. An echo of our own message is ignored. A message from another process, or
+ * from an earlier run of this member, is refuted with a higher incarnation.
  */
 function handleAliveAboutUs(state: GossipState, ours: MemberRecord, alive: Alive): void {
   if (alive.incarnation < ours.incarnation) return;

@@ -90,7 +90,10 @@ export function handleProbeNack(state: GossipState, seqNo: number): void {
   if (state.probe?.ping.seqNo === seqNo) state.probe.nacksReceived++;
 }
 
-/** A response over the stream counts only at the deadline, because a packet may still arrive before that. */
+/**
+ * Records an ack that arrived over the stream. The probe still waits until its deadline, because a UDP ack may yet
+ * arrive.
+ */
 export function handleStreamAck(state: GossipState, seqNo: number): void {
   if (state.probe?.ping.seqNo === seqNo) state.probe.hasStreamAnswered = true;
 }

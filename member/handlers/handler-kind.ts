@@ -61,7 +61,7 @@ export interface Verdict {
   readonly judge: (answer: Answer) => string | null;
   /** The error message if there was no response. It includes the reason. */
   readonly failed: (reason: string) => string;
-  /** These values must not appear in messages. */
+  /** Values that must be masked in error messages. */
   readonly secrets: readonly string[];
 }
 

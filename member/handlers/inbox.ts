@@ -14,8 +14,8 @@ import type { OutgoingRequest } from './ports.ts';
 import { alertServices } from './registry.ts';
 
 /**
- * The value `both` is used for log files: the lines are written as usual, and the inbox gets a copy, because the lab
- * doesn't show them anywhere else.
+ * Where a request is sent. `both` is used for log files: each line is written as usual, and the inbox gets a copy,
+ * because the lab doesn't show these lines anywhere else.
  */
 export type Way = 'target' | 'inbox' | 'both';
 

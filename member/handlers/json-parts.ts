@@ -16,7 +16,7 @@ export function textOf(value: JsonValue | undefined): string {
   return typeof value === 'string' ? value : '';
 }
 
-/** The API prints an empty list in the configuration as null. */
+/** Returns null for an empty list, because that is how the API prints empty lists in the configuration. */
 export function listed(values: readonly string[]): JsonValue {
   return values.length === 0 ? null : values;
 }

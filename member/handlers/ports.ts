@@ -68,7 +68,7 @@ export interface ExecRequest {
   readonly input: string;
 }
 
-/** The result of running a program. Null if it could not be started. */
+/** The result of running a program. If the program could not be started, the port returns an error instead. */
 export interface ExecAnswer {
   /** What went wrong, such as `exit status 3` or `signal: killed`. Empty on success. */
   readonly failure: string;

@@ -23,7 +23,7 @@ export interface ScriptHandler {
 
 export type ScriptProperty = ScriptField | ScriptCall;
 
-/** A property that sets one option and whose value a script can read. */
+/** A property that sets one option. A script can also read its value. */
 export interface ScriptField {
   readonly kind: 'field';
   readonly type: ScriptType;

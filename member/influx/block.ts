@@ -43,8 +43,9 @@ export interface Block {
 }
 
 /**
- * The content of one write request. A block keeps its rows in order. `runs` gives the order across blocks, as pairs of
- * block index and number of rows. Each pair starts where the previous pair for the same block ended.
+ * The content of one write request. Within a block, rows are in their original order. `runs` gives the order across
+ * blocks, as pairs of block index and row count. Each run starts at the row where the previous run in the same block
+ * ended.
  */
 export interface WriteBody {
   readonly blocks: readonly Block[];

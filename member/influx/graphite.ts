@@ -86,7 +86,10 @@ export class GraphiteReader {
     });
   }
 
-  /** For each part of the metric name, the most specific filter wins. A name may have more parts than its filter. */
+  /**
+   * Walks the filter tree one name part at a time, preferring an exact match over `*`. A name may have more parts than
+   * the filter that it matches.
+   */
   #templateOf(name: string): Template {
     let node = this.#root;
     for (const part of name.split('.')) {

@@ -1,8 +1,8 @@
 /** InfluxQL results as the original prints them. `httpOut`, `httpPost` and alert data share this format. */
 
 /**
- * A value in a result row. Bigints already represent integers, so a timestamp is an object holding nanoseconds since
- * 1970.
+ * A value in a result row. A bigint always means an integer, so a timestamp (nanoseconds since 1970) is wrapped in an
+ * object.
  */
 export type ResultValue = number | bigint | string | boolean | null | ResultTime;
 

@@ -48,7 +48,10 @@ export class TagTable {
   #hashes = new Int32Array(64);
   /** Tag set IDs, or -1 for a free slot. The size is a power of two, and at most half of the slots are used. */
   #slots = new Int32Array(128).fill(-1);
-  /** For each key requested so far, caches its value in every set that existed when it was last requested. */
+  /**
+   * The cache for `valuesBySet`: for each tag key, its value in each set. Sets created since the key was last requested
+   * are not included yet.
+   */
   readonly #byKey = new Map<string, (string | undefined)[]>();
 
   get size(): number {
@@ -156,7 +159,10 @@ export class TagTable {
   }
 }
 
-/** Series in the same measurement usually have the same keys. */
+/**
+ * Up to this many key lists are searched linearly. That is usually enough, because series in the same measurement tend
+ * to have the same keys.
+ */
 const fewShapes = 16;
 
 function noSet(id: number): never {

@@ -107,7 +107,10 @@ class Run implements PipelineRun {
     }
   }
 
-  /** Two outputs with the same name would have the same path. As in 1.5.4, this is detected only when the task runs. */
+  /**
+   * Fails the task if two `httpOut` nodes have the same name, because they would share a URL path. As in 1.5.4, this is
+   * detected only when the task runs.
+   */
   private refuseSharedOutputs(): void {
     const names = new Set<string>();
     for (const machine of this.machines) {

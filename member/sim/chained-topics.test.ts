@@ -1,4 +1,4 @@
-/** Owners must still deliver events that they forward to another topic, or that they have no room for at first. */
+/** Events must still be delivered if an owner forwards them to another topic, or if its queue is full at first. */
 import { expect, test } from 'vitest';
 import type { HandlerSpec } from '../alerts/event.ts';
 import { present } from '../base/assert.ts';

@@ -37,8 +37,9 @@ export function checkNothingLost(ledger: Ledger, handlersOf: (topic: string) => 
 }
 
 /**
- * Invariant 7: every duplicate delivery has a recorded cause from rule D25. The cause is recorded with the event. Where
- * that is impossible, membership must have changed or an owner must have restarted between the deliveries.
+ * Invariant 7: every duplicate delivery has one of the causes in rule D25. The cause is normally recorded with the
+ * event. If it can't be recorded, the membership must have changed or an owner must have restarted between the
+ * deliveries.
  */
 export function checkSecondDeliveries(
   ledger: Ledger,
@@ -76,7 +77,7 @@ function hasMembershipChange(
 
 /**
  * Whether a member delivered the event after being removed, because it was cut off from every member that knew about
- * the removal. Until it finds out, both sides own topics and publish events.
+ * the removal. Until the removed member finds out, both it and the remaining cluster own topics and publish events.
  */
 function isByDoomedMember({ operations, departures }: Ledger, { deliveries }: LoggedEvent): boolean {
   return deliveries.some(({ member, atMs }) => {
@@ -102,8 +103,8 @@ function isAcrossRestart({ starts }: Ledger, { deliveries }: LoggedEvent): boole
 }
 
 /**
- * Invariant 3 and the second half of 4: members of one cluster have the same data, and only one set of members has a
- * given cluster ID.
+ * Invariant 3 and the second half of invariant 4: members of one cluster have the same data, and no two separate groups
+ * of members share a cluster ID.
  */
 export function checkConvergence(world: SimWorld, ledger: Ledger): void {
   const groups = new Map<string, SimMember[]>();
@@ -124,7 +125,7 @@ function checkGroup(ledger: Ledger, group: readonly SimMember[]): void {
     const ids = [...(view?.members ?? [])].map(({ id }) => id).sort();
     if (ids.join(' ') !== expectedIds.join(' '))
       ledger.violate(4, `${name} lists ${ids.length} members, its cluster ID is held by ${names}`);
-    // If a member has no incarnation, gossip has never seen it, whatever its status says.
+    // An incarnation number of 0 means that gossip has never seen the member, even if its status is `alive`.
     const unwell = (view?.members ?? []).filter(({ status, incarnation }) => status !== 'alive' || incarnation === 0);
     for (const { rpc, status, incarnation } of unwell)
       ledger.violate(3, `${name} still sees ${rpc} ${status}, incarnation ${incarnation}`);

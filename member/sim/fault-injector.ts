@@ -132,7 +132,7 @@ export class FaultInjector {
 
   #stop(target: SimMember): void {
     const fault = this.#ledger.fault('stop', target.name, this.#world.between(100, 15_000));
-    // By the time this member has stopped, the run may be over and all other members may have been restarted.
+    // If the run ends while this member is still stopping, `heal` can't restart it, so restart it here immediately.
     this.#world.stop(target, () => (this.#isOver ? void this.#world.start(target) : this.#startAfter(target, fault)));
   }
 

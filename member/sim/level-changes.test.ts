@@ -10,7 +10,7 @@ import { DeliveryLab } from './testing/delivery-lab.ts';
 
 const kinds: readonly FaultKind[] = ['crash', 'stop', 'freeze', 'cut', 'one-way-cut', 'hanging-rpc', 'slow-disk'];
 const seeds = Array.from({ length: 40 }, (_, i) => i + 1);
-/** Seeds that used to lose a level change, each with the incorrect assumption the owner made. */
+/** Seeds for which a level change used to be lost, each listed with the owner's incorrect assumption. */
 const regressions = [
   [49, 'it had synced with the living members, and so knew what the dead one had sent'],
   [116, 'it had synced with the living members, and so knew what the stopped one had sent'],

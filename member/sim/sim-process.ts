@@ -8,7 +8,10 @@ import type { Scheduler } from './scheduler.ts';
 /** 2026-10-01, so that simulated wall-clock times look realistic. */
 const epochWallMs = 1_790_812_800_000;
 
-/** The minimum delay. No real system has more precise timers, and with zero delays, time would never advance. */
+/**
+ * The minimum timer delay. Real timers are no more precise than this, and with zero delays, virtual time would never
+ * advance.
+ */
 const resolutionMs = 0.01;
 
 export interface ClockSkew {

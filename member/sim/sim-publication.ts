@@ -1,6 +1,6 @@
 import type { Publication } from '../alerts/publication.ts';
 
-/** The event properties that simulated tasks set. All others are the same in every publication. */
+/** The event properties that simulated tasks set. All other properties are the same in every publication. */
 type SimEvent = Pick<Publication, 'topic' | 'event' | 'level' | 'timeNs'>;
 
 export function simPublication(said: SimEvent): Publication {

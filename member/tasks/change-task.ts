@@ -150,7 +150,7 @@ function patchedRuns(original: Task, newId: string, status: Task['status']): rea
   ];
 }
 
-/** Undefined if there is no such task. The request still succeeds and changes nothing. */
+/** Returns undefined if there is no such task. In that case the request succeeds and changes nothing. */
 export function deleteTask(catalog: Catalog, id: string): CatalogChange | undefined {
   const task = catalog.tasks.get(id);
   if (task === undefined) return undefined;

@@ -87,7 +87,7 @@ export class TaskRunner {
     return this.routes.get(routeKey(db, rp)) ?? [];
   }
 
-  /** Passes a body to one task. Does nothing if the task is no longer running. */
+  /** Passes the points from a write request to one task. Does nothing if the task is no longer running. */
   deliver(id: string, body: WriteBody): void {
     this.ask(id, (run) => run.write(body), body.rowCount);
   }

@@ -24,7 +24,7 @@ export type VarValue =
 export type TaskVar = VarValue & { readonly description: string };
 export type TaskVars = ReadonlyMap<string, TaskVar>;
 
-/** Reads the map from a request body. If it is missing or null, it counts as empty. */
+/** Reads the `vars` object from a request body. If it is missing or null, there are no variables. */
 export function readVars(wire: WireValue | undefined): Result<TaskVars, string> {
   if (wire === undefined || wire === null) return ok(new Map());
   if (!isWireObject(wire)) return err('vars must be an object');

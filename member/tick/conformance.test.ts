@@ -13,7 +13,7 @@ interface Case {
   readonly name: string;
   readonly script: string;
   readonly recorded: Recorded;
-  /** True if another script replaced the first one before the end of the recording. */
+  /** True if the script was replaced by a second one while this test case was being recorded. */
   readonly isReplaced: boolean;
 }
 

@@ -73,8 +73,8 @@ function withoutRaces(step: ApiStep, json: unknown): unknown {
   const kindOf = (value: unknown): string =>
     typeof value === 'number' ? '@NUM@' : typeof value === 'string' ? '@STR@' : '@ANY@';
   const loose = (step.loose ?? []).filter((name) => name in json).map((name) => [name, kindOf(json[name])]);
-  // Right after a task starts, its node statistics are still incomplete. During a replay, points are still being
-  // processed.
+  // Statistics are not compared exactly in two cases. Right after a task starts, its node statistics are incomplete.
+  // During a replay, points are still being processed.
   const isStarting = step.method !== 'GET' && json['executing'] === true && 'dot' in json;
   const isReplay = step.path?.includes('/replays/') === true && isObject(json['stats']);
   return {

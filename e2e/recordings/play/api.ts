@@ -163,7 +163,7 @@ async function listen(stage: Stage, step: ApiStep, session: LogSession): Promise
     response.on('error', () => request.destroy());
     return request;
   });
-  // The original sends no headers until its first log line, so the wait for them needs a timeout.
+  // The original sends no response headers until its first log line, so this waits at most a second for them.
   await Promise.race([opening, delay(1000)]);
   const seen: Seen[] = [];
   for (const each of during) seen.push(await playStep(stage, each));

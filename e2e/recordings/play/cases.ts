@@ -286,8 +286,8 @@ function write(stage: Stage, { db, rp }: Dbrp, lines: string): Promise<Answer> {
 }
 
 /**
- * Waits until nothing more arrives. The wait is short when the post count alone shows that the case has finished. That
- * doesn't work if the case also writes files, or if the count depends on real time.
+ * Waits until nothing more arrives. Normally the wait ends soon after the expected number of posts has arrived. That
+ * shortcut is not used if the case also writes files, depends on real time, or sets `settleMs`.
  */
 async function settleLast({ recording, posts, streams }: Stage): Promise<void> {
   const { expected, settleMs, wallClock = false, files } = recording;

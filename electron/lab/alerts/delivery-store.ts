@@ -37,7 +37,7 @@ export class DeliveryStore {
       else this.first = value.first;
     }
     this.firstBefore = this.first;
-    // If the file can't be written, deliveries are lost only at the next restart.
+    // Write errors are ignored. The deliveries are still in memory, so they are not lost until the next restart.
     this.file = new BoundedFile(path, fileBytes, () => undefined);
   }
 

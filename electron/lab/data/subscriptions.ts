@@ -67,8 +67,8 @@ export interface SentCount {
 }
 
 /**
- * What each subscription has sent since InfluxDB started, by `sentKey`. Empty if the user has no permission to read
- * this.
+ * What each subscription has sent since InfluxDB started, keyed by `sentKey`. Empty if the user has no permission to
+ * read InfluxDB's statistics.
  */
 export async function sentCounts(influx: string): Promise<ReadonlyMap<string, SentCount>> {
   const stats = await askInflux(influx, "SHOW STATS FOR 'subscriber'");

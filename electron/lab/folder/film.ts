@@ -72,8 +72,8 @@ function filmPart(journalLine: string): string | null {
 }
 
 /**
- * Passes the files' current contents to `onText`. To get later lines, start following the journal at the time of this
- * call.
+ * Passes the files' current contents to `onText`. To get later lines without a gap, the caller must start following the
+ * journal at the same time as it calls this function.
  */
 export async function readFilm(sources: FilmSources, since: number, onText: (text: string) => void): Promise<void> {
   // Open all files before the first `await`, so that no line is read twice or missed.

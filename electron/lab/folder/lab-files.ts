@@ -119,7 +119,7 @@ function isBelow(home: string, dir: string): boolean {
   return dir !== '' && resolve(dir).startsWith(resolve(home) + sep);
 }
 
-/** Names a lab after its member count (as a shape) and the weekday, such as `triangle-mon`. */
+/** Builds a lab name from a shape and the weekday. For example, three members on a Monday give `triangle-mon`. */
 export function labName(members: number, weekday: number): string {
   const shapes = ['', 'dot', 'pair', 'triangle', 'square', 'pentagon', 'hexagon'];
   const days = ['sun', 'mon', 'tue', 'wed', 'thu', 'fri', 'sat'];

@@ -1,6 +1,6 @@
 /**
- * Chooses a lab's folder if the user doesn't specify one: the last one used, or a new one named after the member count
- * (as a shape) and the weekday.
+ * Chooses a lab's folder if the user doesn't specify one: the last one used, or a new one with a generated name such as
+ * `triangle-mon`.
  */
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';

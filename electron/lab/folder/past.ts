@@ -62,7 +62,7 @@ export async function readPast(journal: string): Promise<Past> {
   };
 }
 
-/** The changes that give a starting lab the alerts, scenario results and marks from its earlier runs. */
+/** The state changes that restore the alerts, scenario results and marks from earlier runs when a lab starts. */
 export function restoring({ alerts, scenarios, marks }: Past, state: HostState): readonly Change[] {
   return [
     { part: 'alerts', value: [...alerts] },

@@ -22,9 +22,9 @@ export interface CopyOptions {
   readonly targets: readonly [Target, ...Target[]];
   readonly replaces: boolean;
   /**
-   * Whether the targets belong to a lab. A lab sends all alerts to its own inbox, so copied tasks run there if they run
-   * at the source. On other targets, tasks start disabled, and topics that are in use get no additional handler, so
-   * that nobody receives an alert twice.
+   * Whether the targets belong to a lab. A lab sends all alerts to its own inbox, so a task that is enabled at the
+   * source is enabled in the lab too. On other targets, tasks start disabled, and topics that are in use get no
+   * additional handler, so that nobody receives an alert twice.
    */
   readonly isLab: boolean;
   readonly signal: AbortSignal;

@@ -13,7 +13,7 @@ export interface ApiAnswer {
   readonly body: Result<unknown, string>;
 }
 
-/** A request other than GET, and why it failed. `error` is null if it succeeded. */
+/** The outcome of a request other than GET. `error` says why it failed, or is null if it succeeded. */
 export interface SentChange {
   readonly method: string;
   readonly path: string;

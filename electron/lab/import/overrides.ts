@@ -21,7 +21,7 @@ export function readSections(answer: unknown): ShownSections | null {
   );
 }
 
-/** Whether this option of an alert service is the path of a file, which other computers don't have. */
+/** Whether this alert service option holds a file path. Such a file won't exist on other computers. */
 export const namesFile = (option: string): boolean => /^ssl-(ca|cert|key)$|-file$/.test(option);
 
 /** Overrides an option, or restores the value from the file. Returns the reason for a failure, or null. */

@@ -30,7 +30,7 @@ test.each([
   ],
 ])('removes the secret from a script: %s', (script, clean) => {
   expect(cleanScript(script)).toBe(clean);
-  // Whatever is removed here must also keep the script from being rolled out.
+  // A script whose secret has been removed must also be blocked from a rollout.
   const had = { id: 't', type: 'stream', script };
   expect(missingSecret(null, { ...had, script: clean }, hostsWithLogin([had]))).not.toBeNull();
 });

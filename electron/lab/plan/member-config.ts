@@ -91,7 +91,7 @@ const lockedPaths = [
   'replay.dir',
   'task.dir',
   'load.dir',
-  // Controlled by the switch in the inbox.
+  // The user sets these two options with the switch in the inbox.
   'alert.redirect-to',
   'alert.redirect-only-outside',
 ];

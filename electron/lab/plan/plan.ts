@@ -56,8 +56,8 @@ export const planSchema = z.object({
    */
   catchesAlerts: z.boolean().default(false),
   /**
-   * Gives access to the members' API if the system can't identify the caller. Missing from plans saved by earlier
-   * versions.
+   * The password for the members' API. It is needed if the operating system can't identify the calling user. Missing
+   * from plans saved by earlier versions.
    */
   secret: z.string().default(''),
   portNotes: z.array(z.object({ port, holder: z.string(), instead: port })),

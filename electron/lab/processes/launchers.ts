@@ -10,7 +10,10 @@ export interface Launcher {
 
 type Command = 'kapacitord' | 'kapacitor' | 'kapacitorctl' | 'kapacitor-lab';
 
-/** `image` is the AppImage that contains the programs, if the launchers must work after the app has exited. */
+/**
+ * `image` is the path of the AppImage that contains the programs, or null. Pass it if the launchers must still work
+ * after the app has exited.
+ */
 export function launchersFor(commands: readonly Command[], programs: Programs, image: string | null): Launcher[] {
   const scripts: Readonly<Record<Command, string>> = { ...programs, 'kapacitor-lab': programs.lab };
   return commands.map((command) => {
@@ -49,7 +52,7 @@ function shellText(words: readonly string[]): string {
  */
 function imageText(image: string, script: string): string {
   const place = JSON.stringify(relative(dirname(process.execPath), script));
-  // Unless it finds --no-sandbox among the arguments, the AppImage may insert it first, where Node rejects it.
+  // If --no-sandbox is missing, the AppImage may add it as the first argument, which Node rejects. So pass it last.
   return shellText([
     image,
     '-e',

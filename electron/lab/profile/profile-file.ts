@@ -11,7 +11,7 @@ import { planSchema } from '../plan/plan.ts';
 const { redundancy, delayPerMemberMs } = planSchema.shape;
 const name = z.string().regex(/^kapacitor-\d{1,4}$/, 'must be a name such as kapacitor-1');
 
-/** The members that have a task or template. */
+/** Lists the members on which a task or template is defined. */
 const holders = { members: z.array(name) };
 
 const member = z.strictObject({

@@ -17,7 +17,7 @@ export interface Scene {
   readonly incidents: readonly { readonly host: string; readonly kind: Incident }[];
   /** Running members that were cut off: they and all the others considered each other dead. */
   readonly splitOff: readonly string[];
-  /** Tasks that the scenario has enabled or disabled, and whether they were enabled at that time. */
+  /** The tasks that the scenario has enabled or disabled, with each task's status when the scene was recorded. */
   readonly tasks: Tasks;
   /** Each event's newest alert: its key, and how many times it had been delivered. */
   readonly alerts: readonly EventScene[];

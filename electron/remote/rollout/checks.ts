@@ -15,7 +15,9 @@ interface ScriptToCheck {
   readonly isTemplate: boolean;
 }
 
-/** Null if the change has no script. An error may quote the script, so its secrets are replaced first. */
+/**
+ * Null if the change has no script. Secrets in the script are replaced, because a compile error may quote the script.
+ */
 export function scriptOf({ kind, wanted }: Pick<Change & Step, 'kind' | 'wanted'>): ScriptToCheck | null {
   if (wanted === null || !('script' in wanted)) return null;
   const { script } = wanted;

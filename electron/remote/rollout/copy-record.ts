@@ -1,6 +1,6 @@
 /**
- * The definitions that a lab has received from a cluster, or has rolled out to it. Comparing the lab with this record
- * later shows its own changes. Contains no secrets.
+ * Records the definitions that were copied from a cluster into a lab, or rolled out from the lab to the cluster.
+ * Comparing the lab with this record shows what the user has changed since. Contains no secrets.
  */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -26,16 +26,16 @@ const recordSchema = z.object({
   templates: z.array(templateSchema),
   tasks: z.array(taskSchema),
   handlers: z.array(handler),
-  // Files from earlier versions don't have these two.
+  // Files saved by earlier versions don't have the next two fields.
   unrelated: z.array(z.union([taskSchema, templateSchema, handler])).default([]),
   logins: z.array(z.string()).default([]),
 });
 
 export interface CopyRecord {
   readonly copied: readonly Definition[];
-  /** The lab's own definitions that only share their name with one in the cluster. */
+  /** Definitions that were not copied from the cluster, but happen to have the same name as one there. */
   readonly unrelated: readonly Definition[];
-  /** The hosts whose URLs had a login. */
+  /** The hosts whose URLs contained `user:password@` before they were copied. */
   readonly logins: readonly string[];
 }
 
@@ -64,7 +64,8 @@ export async function recordCopy(
   for (const one of offered) {
     const has = named(inLab, nameOf(one));
     if (has === null) continue;
-    // A task that the lab already had keeps its status. That only counts as a change if it was one before this copy.
+    // Copying does not change the status of a task that the lab already has. If that status differs from the cluster's,
+    // it counts as the user's change only if it already did before this copy.
     const isCopy = isSame(has, cleaned(isTask(has) ? { ...one, status: has.status } : one));
     const before = named(old.copied, nameOf(one));
     if (isCopy) copied.push(isTask(before) && isTask(one) && one.status === before.status ? one : has);

@@ -43,7 +43,7 @@ export function itemOf(one: Definition): Item {
   return isTask(one) ? taskItem(one, true) : templateItem(one);
 }
 
-/** Ignores what a task gets from its template, because that changes with the template. */
+/** Ignores the parts of a task that come from its template, because they change whenever the template does. */
 export function isSame(a: Definition | null, b: Definition | null): boolean {
   return isDeepStrictEqual(a && itemOf(a).body, b && itemOf(b).body);
 }

@@ -1,7 +1,8 @@
 /**
- * Works out what will change on each member if the changes made in the cluster's copy are applied. Compares three
- * versions: the original copy, the lab now, and the member now. So each member keeps its secrets, and whatever somebody
- * has changed there. A change that can't be merged safely gets an error that says why. Pure.
+ * Works out how each member will change when the edits made in the lab are rolled out. Compares three versions: the
+ * original copy, the lab's current version and the member's current version. This way each member keeps its secrets and
+ * any changes that were made on it directly. A change that can't be merged safely gets an error that says why. This
+ * module has no side effects.
  */
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import {
@@ -25,7 +26,7 @@ interface Versions {
   readonly copied: Definitions;
   readonly lab: Definitions;
   readonly members: readonly Member[];
-  /** The hosts whose URLs had a login when they were copied. */
+  /** The hosts whose URLs contained `user:password@` before they were copied. */
   readonly logins: readonly string[];
 }
 
@@ -38,7 +39,10 @@ export interface Step {
 
 export interface Change extends Omit<RolloutChange, 'diffs' | 'versions' | 'fingerprint'> {
   readonly inLab: Definition | null;
-  /** Members that stay as they are have no step. After a conflict, `wanted` is the lab's version, only to be shown. */
+  /**
+   * One step for each member that will change. If there is a conflict, `wanted` holds the lab's version, for display
+   * only.
+   */
   readonly steps: readonly Step[];
 }
 
@@ -167,7 +171,7 @@ function templateChecks(change: Change, member: Member, changes: readonly Change
     return [error(`Its template ${needed} would be missing on ${member.name}. Define the template first.`)];
   const isTemplate = change.kind === 'template' && step.had !== null;
   const users = isTemplate ? tasks.filter((task) => templateOf(task) === change.id) : [];
-  // A rollback takes the script from the template, so it could not restore a task that runs another one.
+  // A rollback takes a task's script from its template, so it can't restore a task whose script differs from that.
   const stray = [step.had, ...users]
     .filter(isTask)
     .find(
@@ -189,7 +193,7 @@ function templateChecks(change: Change, member: Member, changes: readonly Change
     : [note(`This also changes the tasks that use it: ${others}.`)];
 }
 
-/** A changed template and its changed tasks were only tried together, so they go out together. */
+/** A changed template and its changed tasks have only been tested together, so they must be rolled out together. */
 function partnersOf(change: Change, changes: readonly Change[]): DefinitionName[] {
   const uses = (task: Change, { kind, id }: Change): boolean =>
     kind === 'template' && task.steps.some(({ had, wanted }) => templateOf(had) === id || templateOf(wanted) === id);
@@ -206,7 +210,8 @@ export function withDependentsBlocked(changes: readonly Change[]): readonly Chan
     const partner = blocked.find((one) => change.needs.some((name) => isSameName(name, one)));
     if (partner !== undefined)
       return withChecks(change, [error(`It only goes out with the ${partner.kind} ${partner.id}, which is blocked.`)]);
-    // Half a rename would delete the old definition, with its secrets, and put nothing in its place.
+    // A rename appears as a removal plus a new definition. If the new one is blocked, the removal must be blocked too.
+    // Otherwise the old definition and its secrets would be deleted without a replacement.
     const heir = blocked.find(({ kind, state }) => kind === change.kind && state === 'new');
     if (change.state !== 'removed' || heir === undefined) return change;
     return withChecks(change, [

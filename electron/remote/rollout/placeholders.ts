@@ -1,8 +1,14 @@
-/** Finds the gaps that `withoutSecrets` leaves in a lab's definitions, so that they never reach the cluster. Pure. */
+/**
+ * Finds the places where `withoutSecrets` removed a secret from a lab's definitions, so that incomplete definitions are
+ * never rolled out. This module has no side effects.
+ */
 import { placeholder } from '../../lab/import/secrets.ts';
 import type { Definition } from './definition.ts';
 
-/** The placeholder is an ordinary word, so it does not count in a sentence or a comparison. */
+/**
+ * Matches the placeholder only where a secret could be. It is an ordinary word, so it may also appear in a sentence or
+ * a comparison.
+ */
 const placeholders = new RegExp(
   String.raw`^${placeholder}$|(?<![=!]=\s*)'${placeholder}'|(?:=|bearer |authorization: *\w+ +|"\s*:\s*"|https?://[^\s'"]*)\b${placeholder}\b`,
   'gi',
@@ -23,7 +29,10 @@ export function hostsWithLogin(definitions: readonly Definition[]): readonly str
   ];
 }
 
-/** Says which secret `wanted` lacks, or returns null. What the member already had does not count. */
+/**
+ * Returns a message if `wanted` is missing a secret, otherwise null. Ignores secrets that are also missing from the
+ * member's current version (`had`).
+ */
 export function missingSecret(
   had: Definition | null,
   wanted: Definition | null,

@@ -1,4 +1,4 @@
-/** Reads the three versions that a rollout compares, and prepares its members. */
+/** Reads the three versions that a rollout compares, and prepares the members that it will update. */
 import { isDeepStrictEqual } from 'node:util';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { readDefinitions, type Definitions } from '../../lab/import/definitions.ts';
@@ -70,13 +70,16 @@ async function labDefinitions(
   return ok(withoutLabsOwn(all.value, record, samples));
 }
 
-/** Leaves out what the user has not changed and the cluster has not sent: samples, and the lab's side of a name clash. */
+/**
+ * Leaves out definitions that were not copied from the cluster and must not be rolled out: the samples, and unchanged
+ * definitions that merely have the same name as one in the cluster.
+ */
 export function withoutLabsOwn(lab: Definitions, { copied, unrelated }: CopyRecord, samples: Samples): Definitions {
   const kept = listOf(lab).flatMap((one) => {
     const name = nameOf(one);
     const before = named(copied, name);
     const handler = samples.handlers.find(({ id, topic }) => id === name.id && topic === name.topic);
-    // A starting lab may point its sample handler at its own inbox. That is not the user's change.
+    // At startup, the lab may point its sample handler at its own inbox. That does not count as a change by the user.
     if (before !== null) return 'options' in one && isDeepStrictEqual(one.options, handler?.options) ? [before] : [one];
     const isSample = handler !== undefined || (isTask(one) && samples.tasks.some(({ id }) => id === one.id));
     return isSample || isSame(named(unrelated, name), cleaned(one)) ? [] : [one];

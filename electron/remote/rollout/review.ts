@@ -1,4 +1,4 @@
-/** What the user sees of a change, and the check that a rollout starts with exactly that. */
+/** Prepares changes for the user to review, and checks that a rollout applies exactly what was reviewed. */
 import { createHmac, randomBytes } from 'node:crypto';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { isSameName, type RolloutChange } from '../../contract/connections.ts';
@@ -7,7 +7,10 @@ import type { TaskDefinition } from '../../lab/import/definitions.ts';
 import { cleaned, isTask, textOf } from './definition.ts';
 import type { Change } from './merge.ts';
 
-/** Fingerprints cover secrets. Without a key, somebody could use them to test guessed passwords. */
+/**
+ * Fingerprints are computed from data that includes secrets. Without a random key, somebody could use a fingerprint to
+ * check password guesses.
+ */
 const key = randomBytes(32);
 
 function fingerprintOf({ steps, checks }: Change): string {

@@ -1,10 +1,16 @@
-/** Applies the lab's edits of one definition to a member's own version, which keeps its secrets. Pure. */
+/**
+ * Merges the lab's edits to one definition into a member's version of it, preserving the member's secrets. This module
+ * has no side effects.
+ */
 import { diffArrays } from 'diff';
 import { isDeepStrictEqual } from 'node:util';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { cleaned, isTask, type Definition } from './definition.ts';
 
-/** `edit`: the member has changed the same place. `secret`: the lab has changed a place where the member has a secret. */
+/**
+ * `edit`: the same line or field was changed both in the lab and on the member. `secret`: the lab changed a line or
+ * field that contains a secret on the member.
+ */
 export type Conflict = 'edit' | 'secret';
 
 export function merged(copied: Definition, lab: Definition, there: Definition): Result<Definition, Conflict> {
@@ -27,7 +33,7 @@ type Fields = Readonly<Record<string, unknown>>;
 const isFields = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** `clean` is `there` without its secrets. */
+/** `there` is the member's version, and `clean` is the same version without secrets. */
 function mergedFields(copied: Fields, lab: Fields, there: Fields, clean: Fields): Result<Fields, Conflict> {
   const fields: Record<string, unknown> = {};
   for (const name of Object.keys({ ...there, ...lab })) {
@@ -92,7 +98,7 @@ function editsOf(copied: string[], text: string): readonly Edit[] {
 
 const isInPlace = ({ start, end, lines }: Edit): boolean => lines.length === end - start;
 
-/** Neighbouring edits collide too if both add or delete lines, because their order would be a guess. */
+/** Adjacent edits also conflict if both change the number of lines, because their order would be ambiguous. */
 function collide(a: Edit, b: Edit): boolean {
   return isInPlace(a) || isInPlace(b) ? a.start < b.end && b.start < a.end : a.start <= b.end && b.start <= a.end;
 }

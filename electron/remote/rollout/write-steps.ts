@@ -8,7 +8,10 @@ import type { Step } from './merge.ts';
 
 const limitMs = 60_000;
 
-/** Minutes can pass before it is a member's turn. Fails if somebody has changed one of its definitions meanwhile. */
+/**
+ * Fails if somebody has changed one of these definitions on the member since the comparison. Minutes can pass before a
+ * rollout reaches a member.
+ */
 export async function checkUnchanged(api: KapacitorApi, steps: readonly Step[]): Promise<Result<void, string>> {
   for (const step of steps) {
     const isOld = await isAsBefore(api, step);

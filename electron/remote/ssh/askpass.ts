@@ -52,7 +52,7 @@ export async function askpass(
   return { env, close: async () => pipe?.close() };
 }
 
-/** The text exists only in memory, and only while the returned handle is open. */
+/** Writes the text to a named pipe, so that it exists only in memory, and only while the returned handle is open. */
 async function answerPipe(file: string, text: string) {
   await promisify(execFile)('mkfifo', ['-m', '600', file]);
   // Opened for reading too, because opening a pipe write-only blocks until there is a reader.

@@ -93,7 +93,7 @@ describe.skipIf(!hasSshd)('S16: a connection through a real sshd', () => {
     expect(await store.until(({ connection }) => connection?.tunnel !== null, 10_000)).toBe(true);
     expect(await store.until(({ connection }) => connection?.tunnel === null && reached() === 1, 15_000)).toBe(true);
 
-    // This time the tunnel is back before the member is missed.
+    // This time the tunnel reopens before the member is reported as unreachable.
     await cluster.probeNow();
     tunnels[1]?.close();
     await tunnels[1]?.ended;

@@ -1,4 +1,4 @@
-/** Keeps a tunnel open. After a failure, it retries less and less often, unless only the user can fix it. */
+/** Keeps a tunnel open. After a failure, it retries with backoff, unless only the user can fix the problem. */
 import { err, type Result } from '../../../member/base/result.ts';
 import type { TunnelSettings } from '../../contract/connections.ts';
 import { needsUser, type SshFailure } from './ssh-failure.ts';

@@ -19,7 +19,10 @@ export interface EscapePlan {
   readonly calls: Map<Node, string>;
 }
 
-/** Plans by template name. If a template runs in a context other than text, the context is part of its key. */
+/**
+ * Returns the escaping plans, keyed by template name. If a template runs in a context other than text, its key includes
+ * the context.
+ */
 export function planEscaping(
   name: string,
   trees: ReadonlyMap<string, Tree>,

@@ -85,7 +85,7 @@ export class CoreWorld {
   wallMs = 1_790_000_000_000;
   /** Decides what happens to a call. Tests can replace it. */
   fate: (from: CoreBox, to: CoreBox | undefined, call: CallOutput) => Fate = () => 'deliver';
-  /** Returns the name of the member that an address reaches from a given host. Tests can replace this. */
+  /** Resolves an address to a member's name, as seen from the calling member. Tests can replace this function. */
   resolve: (from: CoreBox, address: string) => string = (_from, address) => address;
   /** Called before each step of a member. Tests use it to crash members. */
   beforeStep: (box: CoreBox) => void = () => undefined;

@@ -151,7 +151,8 @@ function lay(
     if (!read.ok) return err(`cannot set option ${key}: ${read.error}`);
     laid[key] = read.value;
   }
-  // An added element starts with the defaults, some of which are not valid values. For example, a region must be given.
+  // An element added through the API starts with the defaults, and some defaults are not valid. For example, the region
+  // is empty by default but is required.
   for (const [key, field] of Object.entries(fields)) {
     const checked = checkValue(field, laid[key]);
     if (!checked.ok) return err(`failed validation: ${key} ${checked.error}`);

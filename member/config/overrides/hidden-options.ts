@@ -22,7 +22,7 @@ export function hideIn(value: WireValue): WireValue {
   );
 }
 
-/** The new value of an option. Hidden passwords in it are replaced with the current ones. */
+/** Returns an option's new value, with each masked password replaced by the real, current one. */
 export function fillHidden(given: WireValue, held: WireValue | undefined): Result<WireValue, string> {
   let isComplete = true;
   const fill = (value: WireValue, known: WireValue | undefined): WireValue => {

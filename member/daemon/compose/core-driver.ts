@@ -7,7 +7,8 @@ interface Wake {
 }
 
 /**
- * The longest delay that the system's timers support. A timer that fires too early finds nothing due and is set again.
+ * The longest delay that the system's timers support. If a deadline is further away, the timer fires early and is set
+ * again.
  */
 const longestDelayMs = 2 ** 31 - 1;
 

@@ -1,4 +1,4 @@
-/** A running member as used by the HTTP routes, the tasks and the main program. */
+/** The interface through which the HTTP routes, the tasks and the main program use a running member. */
 import type { AlertsOptions, EventState } from '../../alerts/alerts-io.ts';
 import type { HandlerSpec, PrepareHandler } from '../../alerts/event.ts';
 import type { Level, Publication } from '../../alerts/publication.ts';

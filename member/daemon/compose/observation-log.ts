@@ -1,7 +1,7 @@
 import type { Observation, StampedObservation } from '../../base/observation.ts';
 import type { ObservationsApi } from './member.ts';
 
-/** Number of past observations that are kept for later readers. */
+/** How many past observations are kept for clients that connect later. */
 const kept = 10_000;
 
 /** Numbers the member's observations, keeps the recent ones, and passes them to subscribers. */

@@ -1,8 +1,8 @@
 /**
  * The interfaces between a member's cores and the outside world: clocks, network, disk and cryptography. The daemon
  * provides real adapters, and the simulator provides its own. Ports use callbacks instead of promises, so the simulator
- * knows that all work for the current instant is done once all calls have returned. No callback runs before the
- * original call has returned.
+ * knows that all work for the current instant is done once all calls have returned. A callback never runs before the
+ * call that it was passed to has returned.
  */
 import type { HandlerPort } from '../../alerts/handler-port.ts';
 import type { PeerAnswer, PeerRequest } from '../../alerts/messages.ts';

@@ -91,7 +91,7 @@ function makeHost({ name, addresses, bridge, program, dir }: HostOptions): Host 
     api,
     log: () => log,
     async start(settings = {}) {
-      // `ip netns exec` has its own mounts, which disappear when the member exits.
+      // `ip netns exec` creates a private mount namespace, so the bind mount disappears when the member exits.
       const withNames = ['netns', 'exec', namespace, 'sh', '-c', 'mount --bind "$0" /etc/hosts && exec "$@"', names];
       const child = spawn('ip', [...withNames, process.execPath, program, '-config', config], {
         stdio: ['ignore', 'ignore', 'pipe'],

@@ -29,8 +29,8 @@ export class MemberApi {
   }
 
   /**
-   * The response body for a GET, regardless of status, because a task's output is often requested before the task has
-   * started.
+   * Returns the response body for a GET, regardless of the status, because tests often request a task's output before
+   * the task has started.
    */
   async text(path: string): Promise<string> {
     return (await this.ask('GET', path)).text;

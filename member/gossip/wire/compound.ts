@@ -24,7 +24,7 @@ export function writeCompound(parts: readonly Uint8Array[]): Uint8Array {
 
 export interface CompoundReading {
   readonly parts: readonly Uint8Array[];
-  /** How many parts are missing, according to the message's own count. */
+  /** How many of the parts that the message declares are missing. */
   readonly missing: number;
 }
 

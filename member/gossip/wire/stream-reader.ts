@@ -18,7 +18,7 @@ import { limits } from '../settings.ts';
 export type StreamReading =
   | { readonly kind: 'incomplete' }
   | { readonly kind: 'message'; readonly message: StreamMessage }
-  /** `isAnswered` means that the error is in the outer layers and must be reported to the peer. */
+  /** If `isAnswered` is true, the error is in the outer layers, and the peer must be sent an error response. */
   | { readonly kind: 'rejected'; readonly reason: RejectReason; readonly isAnswered: boolean };
 
 const incomplete: StreamReading = { kind: 'incomplete' };

@@ -49,7 +49,7 @@ export class WireMap<Values extends object> {
   readonly #fields: readonly Field[];
   readonly #byKey: ReadonlyMap<string, Field>;
 
-  /** The key and the format of each value. */
+  /** `fields` gives each value's key on the wire and its format. */
   constructor(fields: { readonly [Name in keyof Values]: readonly [key: string, format: Format<Values[Name]>] }) {
     this.#fields = Object.entries<readonly [string, Format<unknown>]>(fields)
       .map(([name, [key, format]]) => ({ name, key, format }))

@@ -22,8 +22,8 @@ export const kafka = alertService({
       id: text('A name of your choice. Scripts and handlers refer to it.', '', needed),
       brokers: list('The addresses of the brokers.', undefined, needed),
       timeout: duration('How long to wait for a broker. 0 means 10s.', '0s'),
-      // These options have no effect. They are accepted so that old configuration files still work. Each event is sent
-      // immediately, so that its result is known.
+      // The two `batch-` options have no effect. They are accepted so that old configuration files still work. Each
+      // event is sent immediately, so that the handler knows whether it was delivered.
       'batch-size': int('Has no effect here. Each event is sent at once.'),
       'batch-timeout': duration('Has no effect here. Each event is sent at once.', '0s'),
       'use-ssl': bool('Connects with TLS.'),

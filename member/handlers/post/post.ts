@@ -187,7 +187,7 @@ function render(event: AlertEvent, options: PostOptions, environment: HandlerEnv
 
 interface Body {
   readonly text: string;
-  /** Null leaves the content type to the endpoint's own headers, as 1.5.4 does for templates. */
+  /** If null, only the endpoint's own headers set the content type, as 1.5.4 does for templates. */
   readonly contentType: string | null;
 }
 

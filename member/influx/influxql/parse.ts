@@ -360,8 +360,8 @@ class Parser {
   }
 
   /**
-   * Returns a token's position as 1.5.4 counts it: a string begins one character before its quote, and the end is one
-   * after the last character.
+   * Returns a token's position as 1.5.4 reports it. A string is reported one character before its opening quote, and
+   * the end of the input one character past its real position.
    */
   private shownStart({ kind, start }: Token): number {
     if (kind === 'end') return start + 1;

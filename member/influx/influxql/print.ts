@@ -52,7 +52,9 @@ export function printExpression(expression: Expression): string {
   }
 }
 
-/** InfluxQL has no exponent notation. 1.5.4 rounds to three decimal places, but here the value stays exact. */
+/**
+ * InfluxQL has no exponent notation. Kapacitor 1.5.4 rounds to three decimal places, but here the value stays exact.
+ */
 function printNumber(value: number): string {
   const text = formatFloatPlain(value);
   return text.includes('.') ? text : `${text}.0`;

@@ -33,7 +33,10 @@ export interface ParseRequest {
   readonly nowNs: bigint;
 }
 
-/** When the table has more series than this, most of them are probably no longer used, so a new table replaces it. */
+/**
+ * When the series table has more entries than this, it is replaced with an empty one, because most of the series are
+ * probably no longer used.
+ */
 const defaultSeriesLimit = 1_000_000;
 /** The series table's size in bytes is also limited, because keys may be long. */
 const defaultSeriesBytesLimit = 400_000_000;
@@ -191,8 +194,8 @@ export class LineProtocolParser {
     for (;;) {
       const byte = buffer[i];
       if (byte === space) break;
-      // Escapes are part of the bytes that are looked up. Only a double backslash needs the slow path, because the
-      // original reads it in several passes.
+      // An escaped space, comma or equals sign stays in the key, which is looked up as written. Any other backslash
+      // needs the slow path. For example, the original reads a double backslash in several passes.
       if (byte === backslash && buffer[i + 1] !== space && buffer[i + 1] !== comma && buffer[i + 1] !== equals)
         return -1;
       if (byte === undefined || byte === newline) return -1;
@@ -474,8 +477,8 @@ export class LineProtocolParser {
     if (known !== undefined) return known;
     const count = measurement.fields.length;
     if (count >= maxFields) this.isTooWide = true;
-    // The limit is doubled because the current request may add the maximum number of fields on top of the same number
-    // from earlier requests.
+    // The limit is doubled because the measurement may already have `maxFields` fields from earlier requests, and the
+    // current request may add as many again.
     if (count >= 2 * maxFields)
       throw new BodyTooCostly(`measurement '${measurement.name.slice(0, 100)}' has more than ${maxFields} fields`);
     this.allowance.take(costs.field);

@@ -40,8 +40,8 @@ export class SeriesTable {
   }
 
   /**
-   * Returns the entry that followed entry `previous` last time, if its key appears at offset `position` followed by a
-   * space. Otherwise returns -1.
+   * Guesses that the next entry is the one that followed `previous` last time. Returns that entry if the buffer has its
+   * key at `position`, followed by a space. Otherwise returns -1.
    */
   guess(previous: number, buffer: Uint8Array, view: DataView, position: number): number {
     if (previous < 0) return -1;

@@ -20,8 +20,8 @@ export interface Evaluated {
   readonly selected: Int32Array;
   count: number;
   /**
-   * Each name appears once. If a later expression uses a name that is both a result and a field, it reads the field.
-   * The field's value then replaces the result.
+   * The results, one per name. If a later expression uses a name that is both an earlier result and a field, the
+   * expression reads the field. The field's value then also replaces that result in this list.
    */
   readonly results: readonly RowField[];
   /** The fields and tags that were read, with no duplicate names. */
@@ -165,7 +165,10 @@ export class Expressions {
     }
   }
 
-  /** Whether a name resolves differently in different rows, or will once a result with that name has been added. */
+  /**
+   * Whether any name resolves differently in different rows. Takes into account the results that earlier expressions
+   * will add.
+   */
   private isMixed(rows: Rows, selected: Int32Array, count: number): boolean {
     const { expressions } = this;
     for (let i = 0; i < expressions.length; i++) {

@@ -4,8 +4,8 @@ import type { KeptPoint } from './kept-points.ts';
 import type { Rows } from './rows.ts';
 
 /**
- * Lists of up to this many blocks are reused without shrinking, to avoid the cost of regrowing them. Longer lists are
- * discarded to free their memory.
+ * The `blocks` array is reused if it held at most this many blocks, so that it need not grow again. A longer array is
+ * discarded to free its memory.
  */
 const keptBlocks = 64;
 
@@ -76,8 +76,8 @@ export class FieldValues {
   }
 
   /**
-   * Adds the column's value for this row, which must be present. The value is read here because passing a number as an
-   * argument would allocate an object.
+   * Adds the column's value for this row. The row must have a value. This method reads the value from the column
+   * itself, because V8 would allocate an object for a number passed as an argument.
    */
   add(column: Column, source: Rows, row: number): void {
     if (this.type !== column.type && !this.beginsWith(column.type)) return;

@@ -43,7 +43,7 @@ export class SeenGroups {
     return this.held;
   }
 
-  /** `known` is the number of groups in the run. If all have been seen, there is nothing to do. */
+  /** Marks the groups of the selected rows as seen. `known` is the total number of groups in the run. */
   addRows(groups: Uint32Array, selected: Int32Array, count: number, known: number): void {
     if (this.held === known) return;
     if (this.seen.length < known) this.seen = grown(this.seen, 2 * known);

@@ -27,7 +27,7 @@ export class LatestPoints {
     bank.write(rows, rowOf, groups, count, this.places);
   }
 
-  /** The group's point as a row in a block that is valid until the next `put`. */
+  /** Returns the group's point as a block and a row index. The block is valid only until the next `put`. */
   at(group: number): { readonly rows: KeptRows; readonly row: number } | undefined {
     const bank = this.bankOf[group];
     return bank === undefined ? undefined : { rows: bank.rows(), row: this.places[group] ?? 0 };

@@ -39,7 +39,7 @@ export interface MachineContext {
   readonly provides: 'stream' | 'batch' | 'none';
   /** The task's databases and retention policies. */
   readonly dbrps: readonly Dbrp[];
-  /** Call this for batches that did not arrive through `write`. */
+  /** Adds batches to the task's input count. Call this for batches that did not arrive through `write`. */
   countSource(batches: number): void;
   /**
    * Terminates the task. The message must not contain the node's name. Data that has already been emitted is still
@@ -63,7 +63,7 @@ export interface MachineContext {
   readonly place: Place;
 }
 
-/** The currently executing node, so that the error message can name it if it throws. */
+/** Tracks which node is currently executing. If that node throws, the error message can then name it. */
 export interface Place {
   machine: Machine | undefined;
 }

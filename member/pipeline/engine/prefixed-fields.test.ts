@@ -22,7 +22,7 @@ interface Joining {
   readonly like?: string;
 }
 
-/** The resulting points, with a list for each block. */
+/** Returns the joined points as text, one list per block. */
 function made(fields: PrefixedFields, joinings: readonly Joining[]): string[][] {
   const output = new RowOutput(new TagTable());
   joinings.forEach(({ points, like }, second) => {

@@ -47,7 +47,10 @@ export function noGroups(length: number): Uint32Array {
   return zeros;
 }
 
-/** True only if the rows were never grouped. May be false for some ungrouped rows. */
+/**
+ * A quick check for ungrouped rows. A true result is reliable, but a false result does not prove that the rows are
+ * grouped.
+ */
 export function isUngrouped({ groups }: Rows): boolean {
   return groups === zeros;
 }

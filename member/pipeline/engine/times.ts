@@ -77,7 +77,7 @@ export class TimeGrid {
   nanos = 0;
   private readonly unitNs: bigint;
   private readonly kind: GridKind;
-  /** The unit is in seconds when `kind` has the value `of seconds`, and in nanoseconds otherwise. */
+  /** The length of the unit: in seconds if `kind` is `'of seconds'`, otherwise in nanoseconds. */
   private readonly unit: number;
 
   constructor(unitNs: bigint) {

@@ -10,8 +10,8 @@ import type { WindowStore } from './window-store.ts';
 export class WindowRings {
   private readonly store: WindowStore;
   /**
-   * For each group: the first used position, the position for the next point, the number of positions, and how many are
-   * left before the ring must grow.
+   * These four arrays describe each group's ring: the first used position, the position for the next point, the ring's
+   * length, and its capacity. The ring grows when the number of points reaches the capacity.
    */
   private starts = new Int32Array(0);
   private stops = new Int32Array(0);

@@ -104,8 +104,8 @@ export class WindowStore {
   }
 
   /**
-   * A view of the group's points. Use it before the store changes. Only parts already requested with `parts()` stay
-   * valid.
+   * Returns a view of the group's points, which is valid until the store changes. After that, only the parts already
+   * fetched with `parts()` can be used.
    */
   batch(group: number, header: BatchHeader): WindowBatch {
     return new WindowBatch(header, this.size(group), this, group);
@@ -122,7 +122,7 @@ export class WindowStore {
     }
   }
 
-  /** Copies the group's points into new blocks, where they belong to `batchGroup`. */
+  /** Copies the group's points into new blocks, and assigns the copies to the group `batchGroup`. */
   gather(group: number, batchGroup: number): readonly RowSelection[] {
     const points = new RowsCollector(this.size(group));
     for (let slot = this.heads[group] ?? none; slot !== none; slot = this.slotNext[slot] ?? none) {

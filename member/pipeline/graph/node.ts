@@ -36,7 +36,7 @@ export abstract class PipelineNode implements ScriptObject {
     return `${this.kind}${this.id}`;
   }
 
-  /** Adds a child. A child with several parents gets a new number from each of them, as in 1.5.4. */
+  /** Adds a child. As in 1.5.4, a child with several parents is renumbered each time it is linked to one. */
   link<N extends PipelineNode>(child: N): N {
     child.id = this.graph.nextId++;
     this.children.push(child);

@@ -145,8 +145,9 @@ class EvalMachine extends GroupMachine {
   }
 
   /**
-   * Rows without the field are usually dropped with an error. They are kept if a lambda has checked for the field with
-   * `isPresent`. 1.5.4 then sets the field to a useless value (`{}`), but here it stays missing.
+   * Returns a field listed in `keep`. Rows without the field are dropped with an error, unless a lambda has checked for
+   * the field with `isPresent`. For such rows, 1.5.4 sets the field to a useless value (`{}`). Here the field stays
+   * missing.
    */
   private keptField(name: string, rows: Rows, evaluated: Evaluated): readonly RowField[] {
     const result = columnNamed(evaluated.results, name) ?? columnNamed(evaluated.references, name);

@@ -69,8 +69,8 @@ export class FromNode extends PipelineNode {
   }
 
   /**
-   * As in the original, a second condition modifies the first condition's lambda object, even if the script also holds
-   * it in a variable.
+   * Adds a condition. As in the original, a second condition is merged into the first one's lambda in place. So if a
+   * script variable holds that lambda, the variable changes too.
    */
   addCondition(lambda: LambdaNode): void {
     const first = this.condition;

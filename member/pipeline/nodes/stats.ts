@@ -101,12 +101,15 @@ class StatsMachine extends Machine {
     for (const { rows, selected, count } of this.output.take()) this.emitRows(rows, selected, count);
   }
 
-  /** No more statistics are needed. 1.5.4 also stops these nodes at the end of a recording. */
+  /** Stops reporting statistics. Kapacitor 1.5.4 also stops `stats` nodes at the end of a recording. */
   override finish(): void {
     this.deadline = never;
   }
 
-  /** If the node has several children, counts what the first one receives. */
+  /**
+   * Starts counting the observed node's output. If that node has several children, only the points sent to the first
+   * child are counted.
+   */
   private watch(): void {
     const edge = this.context.machineOf(this.node.of.name)?.outputs[0];
     if (edge === undefined) return;

@@ -175,7 +175,7 @@ class TimeWindowMachine extends WindowMachine {
       this.beginGroup(group, rows.name, seconds, nanos);
       next = this.nextSeconds[group] ?? 0;
     }
-    // Without `every`, each point ends a window, which includes the point. Otherwise a window ends just before the
+    // Without `every`, each point triggers a window and is included in it. With `every`, a window ends just before the
     // point that triggers it.
     if (this.node.everyNs === 0n) this.rings.push(group, segment, segmentRow, seconds, nanos);
     if (seconds > next || (seconds === next && nanos >= (this.nextNanos[group] ?? 0)))

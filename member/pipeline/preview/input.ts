@@ -39,7 +39,7 @@ export interface PreviewInput {
   /** For a batch task: InfluxDB's responses, keyed by the name of the `query` node (`query1`). */
   readonly answers?: Readonly<Record<string, readonly PreviewAnswer[]>>;
   /**
-   * For a batch task, an alternative to the `answers` property: the recorded batches of each query, one per line of
+   * For a batch task, an alternative to `answers`: one recording per query. Each line of a recording is a batch in
    * JSON.
    */
   readonly recorded?: readonly string[];

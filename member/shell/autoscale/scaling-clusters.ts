@@ -42,7 +42,7 @@ type Make<S extends ScalingSystem> = (
 ) => Result<ScalingClient, string>;
 
 export function createScalingClusters(options: ScalingClustersOptions): ScalingClusters {
-  // If an element changes, the new configuration contains a new object for it, which gets a new client.
+  // Clients are cached by configuration element. A changed element is a new object, so it gets a new client.
   const clients = new WeakMap<object, ScalingClient>();
   const clientOf = <S extends ScalingSystem>(
     system: S,

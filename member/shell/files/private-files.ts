@@ -25,15 +25,16 @@ export function openPrivateFile(path: string): number {
 }
 
 /**
- * Call this before a library opens the file. It creates the file with the correct mode, which the library then keeps.
+ * Creates the file with the correct mode. Call this before a library opens the file, because the library keeps an
+ * existing file's mode.
  */
 export function preparePrivateFile(path: string): void {
   closeSync(openPrivateFile(path));
 }
 
 /**
- * Makes a member's folder and the files in it private. Does not change a folder that is also used for other things,
- * such as `/tmp`, the home folder, or one that contains another user's files.
+ * Makes a member's folder and its data files private. The folder's own mode is left alone if the folder is shared, such
+ * as `/tmp`, the home folder, or one that contains another user's files.
  */
 export function tightenFolder(path: string): void {
   const stats = lstatSync(path, { throwIfNoEntry: false });

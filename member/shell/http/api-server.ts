@@ -133,7 +133,10 @@ export async function openApiServer(
   });
 }
 
-/** Encrypted requests, and those that are logged or need credentials, always use the full server. */
+/**
+ * Sets up the fast path for writes. It stays disabled if the server uses TLS, writes an access log or requires
+ * credentials.
+ */
 function openLane(
   server: Server,
   options: ApiServerOptions,
@@ -302,7 +305,7 @@ async function answer(request: IncomingMessage, response: ServerResponse, arriva
   let path = arrival.path;
   let route = options.router().find(method, path);
   if (route === undefined && path.startsWith(`${previewPath}/`)) {
-    // The rewritten request goes through the same filters again, as in 1.5.4.
+    // The header is added twice, as in 1.5.4, where the rewritten request goes through the same filters again.
     headers.push('X-Kapacitor-Version', options.version);
     path = basePath + path.slice(previewPath.length);
     route = options.router().find(method, path);

@@ -30,7 +30,8 @@ export class ClientLimits {
   /** Call this when a request has been only partly received. */
   expect(socket: Socket): void {
     if (this.awaited.has(socket)) return;
-    // −1 makes the first check skip this connection, which may have only just opened by then.
+    // The value -1 makes the next check skip this connection, because that check may run before the client has had time
+    // to send anything.
     this.awaited.set(socket, -1);
     this.timer ??= setInterval(() => this.look(), this.patienceMs).unref();
   }
@@ -51,7 +52,10 @@ export class ClientLimits {
     this.held -= bytes;
   }
 
-  /** Counts a large response for as long as it is held in memory, that is, until the client has received it. */
+  /**
+   * Counts a large response against the memory limit until the client has received it. Closes the connection if the
+   * response would exceed the limit.
+   */
   holdAnswer(response: ServerResponse): void {
     const bytes = response.writableLength;
     if (bytes < largeAnswer) return;

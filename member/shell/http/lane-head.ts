@@ -27,7 +27,10 @@ const harmless: ReadonlySet<string> = new Set([
 const headEnd = Buffer.from('\r\n\r\n');
 const firstBytes = Buffer.from('POST /');
 
-/** Caches recent headers, because the headers from one writer usually differ only in their content length. */
+/**
+ * Caches recently parsed request heads. One writer's heads usually differ only in their content length, so they often
+ * repeat.
+ */
 export class LaneHeadReader {
   private known = new Map<string, LaneHead>();
 

@@ -24,7 +24,10 @@ export const depthLimit = 200;
  * text.
  */
 const valueLimit = 200_000;
-/** Integers with more digits than this exceed 64 bits, and parsing an extremely long one exactly would take minutes. */
+/**
+ * Integers with more digits than this are read as floats. They don't fit in 64 bits anyway, and parsing an extremely
+ * long one exactly would take minutes.
+ */
 const exactDigits = 20;
 
 class Reader {

@@ -1,6 +1,6 @@
 /**
- * Runs the service tests: sends requests to external systems, and sends test messages to alert services. Testing a disabled service
- * returns an error.
+ * Runs the service tests: sends requests to external systems, and sends test messages to alert services. Testing a
+ * disabled service returns an error.
  */
 import type { MemberConfig } from '../../config/config.ts';
 import { alertServices } from '../../handlers/registry.ts';

@@ -15,7 +15,7 @@ import { largestBody } from './read-body.ts';
 export type LaneOutcome = undefined | Promise<void> | 'declined';
 
 export interface WriteLaneOptions {
-  /** The caller checks `Host`, as for every request (rule D26). */
+  /** Processes one write. It need not check `Host`, because writes may use any host name (rule D26). */
   readonly take: (queryText: string, body: Buffer) => LaneOutcome;
   /** Hands the connection over to the full server, which reads `bytes` first. */
   readonly handOver: (socket: Socket, bytes: Buffer) => void;
@@ -115,7 +115,7 @@ export class WriteLane {
 
   private awaitRest(): void {
     const { limits } = this.options;
-    // Let the full server reject the request and explain why.
+    // The memory limit has been reached. Let the full server reject the request and explain why.
     if (!limits.hold(this.size - this.held)) return this.handOver();
     this.held = this.size;
     limits.expect(this.socket);

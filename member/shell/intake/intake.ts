@@ -44,7 +44,10 @@ export interface IntakeOptions {
 
 const sliceMs = 5;
 const backlogPollMs = 5;
-/** Limits on queued rows that tasks have written back. The first applies to rows in a loop, the second to the total. */
+/**
+ * Limits on the number of queued rows that tasks have written back. At the first limit, further rows are rejected if
+ * they are in a loop. At the second, all further rows are rejected.
+ */
 const circlingLimit = 5_000;
 const returningLimit = 4_000_000;
 

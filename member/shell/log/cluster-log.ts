@@ -39,9 +39,15 @@ export class ClusterLog {
   readonly #unwatch: () => void;
   readonly #bursts = new Map<string, Burst>();
   readonly #warned = new Set<string>();
-  /** RPC addresses, because people recognize hosts, not IDs. Kept for removed members too. */
+  /**
+   * Each member's RPC address. The log shows it, because people recognize hosts more easily than IDs. Addresses of
+   * removed members are kept.
+   */
   readonly #addresses = new Map<string, string>();
-  /** Gossip forgets a member some time after its death, but its return must still be logged. */
+  /**
+   * Each member's last known status. It is stored here because gossip eventually forgets a dead member, but the log
+   * must still report when that member returns.
+   */
   readonly #statuses = new Map<string, MemberStatus>();
 
   constructor(member: LoggedMember, logger: Logger) {
@@ -218,7 +224,10 @@ export class ClusterLog {
   }
 }
 
-/** The first field holds what all events in a burst have in common. */
+/**
+ * Creates the summary line for a burst. Keeps only the first field, which is the same for all of the burst's events,
+ * and adds the count.
+ */
 function withCount(line: Line, count: number): Line {
   return { ...line, fields: [...line.fields.slice(0, 1), ['count', count]] };
 }

@@ -43,8 +43,8 @@ export function createAlertHandlers(options: AlertHandlersOptions): AlertHandler
   const logger = options.logger.with(['service', 'alert']);
   const open = new Set<Promise<void>>();
   /**
-   * Posts contain the member's ID, which is not known here until the member has been created. A restarted member may
-   * handle a stored event before that, so the first attempts start slightly later.
+   * HTTP posts contain the member's ID, which is not known here until the member has been created. A restarted member
+   * may handle a stored event while it is still being created, so the first attempts are deferred by one microtask.
    */
   let starting: Promise<void> | null = null;
   let hasStarted = false;
@@ -71,8 +71,8 @@ export function createAlertHandlers(options: AlertHandlersOptions): AlertHandler
             ['event', event.id],
             ['err', error],
           );
-          // An attempt may fail before it sends anything. Reporting that synchronously would block the event loop until
-          // the whole queue had failed.
+          // An attempt may fail before it sends anything. If such failures were reported synchronously, the event loop
+          // would be blocked until every queued event had failed.
           setImmediate(settle);
         });
       },

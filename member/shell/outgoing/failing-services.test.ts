@@ -64,7 +64,7 @@ async function listening(server: Server): Promise<number> {
   return (server.address() as AddressInfo).port;
 }
 
-/** A configuration in which every service uses one port and has its own secrets. */
+/** Creates a handler runner in which all services use the given port, and each has its own secrets. */
 function runnerFor(port: number): HandlerRunner {
   const lines = services.flatMap(({ kind, name, section, address }) => {
     const options = Object.entries(section.fields).flatMap(([key, field]) => {

@@ -69,9 +69,9 @@ const drainPollMs = 5;
 
 /** Where a request is sent: to the server itself or to a proxy. */
 interface Target extends RequestOptions {
-  /** Used when the proxy receives the full URL and forwards the request itself. */
+  /** Headers for the proxy. Used when it receives the full URL and forwards the request itself. */
   readonly proxyHeaders: Readonly<Record<string, string>>;
-  /** Used when the request is encrypted, so the proxy only opens a tunnel. */
+  /** The proxy to tunnel through. Used for encrypted requests, which a proxy can't forward itself. */
   readonly tunnel: Proxy | null;
 }
 

@@ -51,7 +51,10 @@ export function keptScaling(port: AutoscalePort, { isKept, logger }: Keeping): A
   };
 }
 
-/** On Windows, reading a path such as `//host/share` would log in to that host with the user's credentials. */
+/**
+ * Prevents copied tasks from reading network shares. On Windows, reading a path such as `//host/share` would log in to
+ * that host with the user's credentials.
+ */
 export function keptSideload(port: SideloadPort, { isKept }: Keeping): SideloadPort {
   return {
     open(url) {

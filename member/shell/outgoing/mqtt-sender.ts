@@ -70,7 +70,7 @@ async function open(
       reject(failure ?? new Error('the broker has closed the connection'));
     });
   });
-  // If a message is being sent, its sender handles these errors. Otherwise they can be ignored.
+  // If a message is being sent, `send` handles these rejections. Otherwise they can be ignored.
   accepted.catch(() => undefined);
   lost.catch(() => undefined);
   return { client, accepted, lost };

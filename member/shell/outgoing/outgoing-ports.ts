@@ -91,7 +91,7 @@ export function createHttpPort(sender: HttpSender, config: () => MemberConfig, m
   return {
     endpoint(name) {
       const endpoint = endpointOf(config(), name);
-      // A lab that keeps all alerts in its own inbox needs no endpoints.
+      // If the lab redirects all alerts to its inbox, the endpoint does not have to be configured.
       if (endpoint === undefined) return inboxOf(config())?.isHere === null ? { rowTemplate: '' } : undefined;
       return { rowTemplate: endpoint.rowTemplate };
     },
@@ -141,7 +141,7 @@ function influxSettings(element: MemberConfig['influxdb'][number]): InfluxSettin
   };
 }
 
-/** Returns an error if a certificate for an enabled element can't be read. */
+/** Returns an error if a certificate for an enabled `[[influxdb]]` element can't be read. */
 export function influxProblem(config: MemberConfig, sender: HttpSender): string | undefined {
   for (const element of config.influxdb) {
     const client = element.enabled ? createInfluxClient(influxSettings(element), sender) : undefined;

@@ -18,7 +18,7 @@ export interface PrivateRunOptions {
   readonly definition: PipelineDefinition;
   /** Creates the run's environment. The `act` callback runs a node's response-handling code. */
   readonly environment: (act: (work: () => void) => void) => PipelineEnvironment;
-  /** Wakes the runner when its next deadline is reached, and then invokes the `settled` callback. */
+  /** Creates a timer that wakes the runner at its next deadline and then calls `settled`. */
   readonly createTimer: (runner: TaskRunner, settled: () => void) => RunTimer;
   readonly nowMs: () => number;
   /** Aborted when the member stops. */

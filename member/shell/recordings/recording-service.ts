@@ -1,6 +1,6 @@
 /**
- * Records streams, batch task queries, and one-off queries. The response is sent once the recording is in the store.
- * The work continues in the background, and any errors are stored in the recording.
+ * Records streams, batch task queries, and one-off queries. The response is sent once the recording's entry is in the
+ * store. Recording continues in the background, and any error is saved in that entry.
  */
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
@@ -111,7 +111,10 @@ export class RecordingService implements RecordingApi {
     return this.begin(request.value.id, request.value.type, () => this.writeQuery(request.value));
   }
 
-  /** As with a write, the points are validated before the response is sent. */
+  /**
+   * Creates a recording from the points in the request. As with `/write`, they are validated before the response is
+   * sent.
+   */
   async recordPoints(body: WireValue): Promise<Result<Recording, ApiError>> {
     const request = readRecordPoints(body, this.context());
     if (!request.ok) return request;

@@ -1,6 +1,6 @@
 /**
- * Sends recordings and live query results to separate copies of tasks. The response is sent once the replay is in the
- * store. The work continues in the background, and any errors are stored in the replay.
+ * Sends recordings and live query results to separate copies of tasks. The response is sent once the replay's entry is
+ * in the store. The replay continues in the background, and any error is saved in that entry.
  */
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';

@@ -65,7 +65,7 @@ export function refusalOf(metadata: Metadata | undefined): Refusal | undefined {
     const read = readRefusal(decodeMessage(refusalMessage, bytes));
     return read.ok ? read.value : undefined;
   } catch {
-    // The refusal did not come from a member. The status is enough to show that the call failed.
+    // The header can't be decoded, so no member wrote it. The gRPC status still shows that the call failed.
     return undefined;
   }
 }

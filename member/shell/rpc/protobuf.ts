@@ -167,7 +167,7 @@ function writePart(writer: BinaryWriter, number: number, part: WirePart, value: 
 
 /**
  * Members running earlier versions drop any entry named `__proto__`, so that name is sent with an extra leading
- * underscore. Names that would then collide also get one.
+ * underscore. To avoid collisions, names such as `___proto__` get an extra underscore too.
  */
 const protoName = /^__+proto__$/;
 

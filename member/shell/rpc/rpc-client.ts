@@ -134,8 +134,8 @@ export class RpcClient {
 }
 
 /**
- * If a member becomes unreachable during a connection attempt, the system retries with a backoff of up to a minute. A
- * fresh attempt succeeds as soon as the member is back.
+ * Channels that are not ready are closed after a timeout. If a member becomes unreachable during a connection attempt,
+ * the operating system retries with a backoff of up to a minute. A new channel connects as soon as the member is back.
  */
 function isNotReady(channel: Client): boolean {
   return channel.getChannel().getConnectivityState(false) !== connectivityState.READY;

@@ -94,7 +94,7 @@ export class TlsIdentities {
 
   #get(id: string, make: () => TlsIdentity): TlsIdentity {
     const identity = this.#made.get(id) ?? make();
-    // The least recently used identity comes first and is evicted, because superseded keys must not stay in memory.
+    // The map is ordered by last use. The oldest identity is evicted, so that replaced keys don't stay in memory.
     this.#made.delete(id);
     this.#made.set(id, identity);
     const [oldest] = this.#made.keys();

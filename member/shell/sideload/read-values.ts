@@ -67,7 +67,7 @@ function valueOf(value: unknown): SideloadValue {
   return { kind: Array.isArray(value) ? 'list' : 'map' };
 }
 
-/** Finds anything in the file that YAML supports but JSON does not. */
+/** Finds any value that is valid in YAML but can't be represented in JSON. */
 function notJson(value: unknown): string | undefined {
   if (typeof value === 'number' && !Number.isFinite(value)) {
     const name = Number.isNaN(value) ? 'NaN' : value > 0 ? '+Inf' : '-Inf';

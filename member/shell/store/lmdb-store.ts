@@ -35,8 +35,8 @@ export interface DurableStore {
 }
 
 /**
- * How long `group` writes wait, so that several share a transaction. A transaction costs as much CPU time as the alert
- * that causes it.
+ * How long `group` writes wait, so that several share a transaction. Committing a transaction takes as much CPU time as
+ * processing one alert.
  */
 const groupDelayMs = 50;
 
@@ -125,7 +125,7 @@ class LmdbStore implements DurableStore {
     } catch (error) {
       return err(`cannot back up the store: ${errorText(error)}`);
     } finally {
-      // An open file can still be read after it is unlinked, and this way a crash leaves nothing behind.
+      // Delete the copy now, so that a crash leaves nothing behind. The open file can still be read.
       await rm(copy, { force: true });
     }
   }

@@ -154,7 +154,7 @@ export class TaskService implements TaskApi {
     return { language: this.view.language, nowNs: this.view.nowNs(), newId: this.options.newId };
   }
 
-  /** Allows only one change at a time, so that a check stays valid until its change is applied. */
+  /** Runs one change at a time, so that nothing else changes between validating a change and applying it. */
   private inTurn<T>(work: () => Promise<T>): Promise<T> {
     const result = this.queue.then(work);
     // The caller gets the error. The next change starts anyway.

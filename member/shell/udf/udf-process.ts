@@ -11,7 +11,10 @@ import { LineSplitter } from './line-splitter.ts';
 import { OutgoingBytes } from './outgoing-bytes.ts';
 import type { OpenUdf, UdfEnds } from './open-udf.ts';
 
-/** A failed write usually means the process is exiting. Wait this long to get the exact reason. */
+/**
+ * A failed write usually means that the process is exiting. Wait this long for the exit, which gives a more precise
+ * error.
+ */
 const brokenInputMs = 1_000;
 
 export class UdfProcess implements OpenUdf {

@@ -31,7 +31,7 @@ export interface AdmissionOptions {
   readonly cacheExpirationMs: number;
   readonly bcryptCost: number;
   readonly logger: Logger;
-  /** The wall clock, which decides whether a token has expired, and a monotonic clock. */
+  /** `wallMs` is the wall clock, used to check whether a token has expired. `nowMs` is a monotonic clock. */
   readonly wallMs: () => number;
   readonly nowMs: () => number;
 }
@@ -87,8 +87,8 @@ type Check = (name: string, password: string | null) => Identity | Promise<Ident
 function createCheck(source: UserSource, options: AdmissionOptions): Check {
   const { cacheExpirationMs, nowMs } = options;
   /**
-   * Keyed by a digest computed with a per-process key, so no password stays in memory and response times reveal
-   * nothing.
+   * Cached results, keyed by a digest of the credentials. The digest uses a per-process key, so no password stays in
+   * memory and response times reveal nothing.
    */
   const remembered = new Map<string, Remembered>();
   const digestKey = randomBytes(32);

@@ -91,8 +91,8 @@ function mix(state: Schedule, word: number): number {
 let schedule: Schedule | undefined;
 
 /**
- * Blowfish is initialized with the fractional digits of pi, calculated with Machin's formula: pi = 16 atan(1/5) - 4
- * atan(1/239).
+ * Blowfish is initialized with the fractional digits of pi, calculated with Machin's formula:
+ * pi = 16 atan(1/5) - 4 atan(1/239).
  */
 function initialSchedule(): Schedule {
   if (schedule !== undefined) return schedule;

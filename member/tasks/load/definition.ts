@@ -40,7 +40,7 @@ function varOf(value: WireValue): WireValue {
 export interface LoadedHandler {
   readonly topic: string;
   readonly id: string;
-  /** The request body that creates or updates the object. */
+  /** The request body that creates or updates the handler. */
   readonly body: WireObject;
 }
 

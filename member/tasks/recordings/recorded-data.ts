@@ -23,7 +23,7 @@ export interface RecordedData {
   readonly queries: readonly string[];
 }
 
-/** Counts all points, and keeps the first ones up to a limit. */
+/** Counts all points, but keeps only the first `limit` of them. */
 export class DataReader {
   private points = 0;
   private fromNs: bigint | null = null;
@@ -45,7 +45,7 @@ export class DataReader {
   }
 
   /**
-   * Call this for each point, or for each group of points that were written to the same database and retention policy.
+   * Records a database and retention policy. Call this for each point, or once for a group of points that share them.
    */
   notePlace(db: string, rp: string): void {
     if (this.lastDbrp?.db === db && this.lastDbrp.rp === rp) return;

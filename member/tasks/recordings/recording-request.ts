@@ -44,7 +44,7 @@ export function readRecordStream(body: WireValue, context: RequestContext): Resu
   const read = readBody(body, ['task'], ['stop']);
   if (!read.ok) return read;
   const id = readId('recording', read.value.body, context);
-  // A missing stop time counts as earlier than every point.
+  // Without a stop time, the recording ends as soon as the first point arrives.
   return id.ok
     ? ok({ id: id.value, task: read.value.texts['task'] ?? '', stopNs: read.value.times['stop'] ?? earliest })
     : id;
@@ -70,7 +70,7 @@ export function readRecordQuery(body: WireValue, context: RequestContext): Resul
   const id = readId('recording', read.value.body, context);
   if (!id.ok) return id;
   if (query === '') return err(badRequest('must provide query'));
-  // The original accepts an empty type and crashes.
+  // The original Kapacitor accepts an empty type and then crashes, so reject it here.
   if (type === '') return err(badRequest('must provide type, "stream" or "batch"'));
   return ok({ id: id.value, query, type, cluster });
 }

@@ -1,6 +1,6 @@
 /**
- * A test's data as text: line protocol, with comments that say which database the points belong to. The `influx
- * -import` command reads the same comments.
+ * A test's data as text: line protocol, with comments that say which database the points belong to.
+ * The `influx -import` command reads the same comments.
  */
 import type { RecordedWrite } from '../recordings/recorded-data.ts';
 

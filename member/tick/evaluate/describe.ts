@@ -69,9 +69,9 @@ export type ArgTuple<A extends readonly ArgType[]> = {
 export interface Call {
   readonly name: string;
   readonly position: Position;
-  /** For errors that the original returns: `line 1 char 2: MESSAGE`. */
+  /** For cases in which the original returns an error. Format: `line 1 char 2: MESSAGE`. */
   fail(message: string): ScriptFailure;
-  /** For errors that are panics in the original: `line 1 char 2: error calling func "f" on obj *T: MESSAGE`. */
+  /** For cases in which the original panics. Format: `line 1 char 2: error calling func "f" on obj *T: MESSAGE`. */
   panic(message: string): ScriptFailure;
 }
 

@@ -104,7 +104,7 @@ const ofOne: Readonly<
   logb: [between(1.0001, 1e6), (x) => x.toString(2).split('.')[0]?.length ?? 0, 1],
 };
 
-/** The error: relative if the expected value is greater than 1, otherwise absolute. */
+/** Returns the relative error if the expected value is greater than 1, otherwise the absolute error. */
 function off(got: Cell | undefined, wanted: number): number {
   if (got === wanted || (Number.isNaN(got) && Number.isNaN(wanted))) return 0;
   const distance = Math.abs(Number(got) - wanted) / Math.max(1, Math.abs(wanted));

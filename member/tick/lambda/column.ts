@@ -25,8 +25,8 @@ export interface Column {
    */
   readonly nanos?: ArrayLike<number> | undefined;
   /**
-   * 1 where a field and a tag both have this name, which is an error for that row. Such a row is not set in the
-   * `present` mask.
+   * Set to 1 for rows in which both a field and a tag have this column's name, which is an error. Such rows are not set
+   * in the `present` mask.
    */
   readonly clash?: Uint8Array | undefined;
 }

@@ -1,7 +1,7 @@
 /**
  * Prepares a lambda's tree for `typeExpression`, and checks everything that can be checked without data. Each
- * occurrence of a nested lambda gets its own slot. So a lambda from a variable has two states if the variable is used
- * twice, as in 1.5.4.
+ * occurrence of a nested lambda gets its own state slot. So if a lambda variable is used twice, each use keeps separate
+ * state, as in 1.5.4.
  */
 import { formatGoDuration } from '../../base/duration.ts';
 import { err, ok } from '../../base/result.ts';
@@ -132,7 +132,8 @@ class Preparation {
   }
 
   /**
-   * `slot` selects the state for stateful functions: 0 is the lambda's own, and other slots belong to nested lambdas.
+   * `slot` selects which state stateful functions use. Slot 0 belongs to the outer lambda, and the others to nested
+   * lambdas.
    */
   expression(node: Node, slot: number): Result<Expression, string> {
     // A variable's lambda is inlined wherever its name appears, so a few lines can expand to millions of

@@ -7,12 +7,14 @@ import type { FunctionState } from './state.ts';
  * What a kernel may need besides its operands, and where it stores its error. One object per specialization, reused.
  */
 export interface KernelContext {
-  /** Set by a kernel that failed. Its result is then meaningless, and the evaluation reads the error and stops. */
+  /**
+   * The error message of a kernel that failed. Its result is then meaningless, and evaluation stops with this error.
+   */
   fault: string | undefined;
   now: Int;
   /** The state for the next call to a stateful function. */
   state: FunctionState;
-  /** The state of the row's group, and the states of nested lambdas. */
+  /** `own` is the state for the row's group. `shared` holds the states of nested lambdas. */
   own: FunctionState;
   shared: readonly FunctionState[];
   readonly zone: ZoneOffset;
@@ -34,8 +36,8 @@ export interface Kernel {
 }
 
 /**
- * The only place that trusts the operands' types. `typing.ts` selects each kernel by those types, so a function for
- * specific types is safe to call.
+ * The only place where operand types are assumed without a check. This is safe because `typing.ts` selects each kernel
+ * by its operand types.
  */
 export function kernelFunction(apply: (...operands: never[]) => Cell): KernelFunction {
   return apply as KernelFunction;

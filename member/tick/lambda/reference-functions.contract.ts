@@ -302,8 +302,8 @@ define('strTrimSuffix', two, 'string', ({ text }) =>
 );
 define('regexReplace', 'regex string string', 'string', ({ text }) =>
   text(1).replaceAll(new RegExp(text(0), 'gu'), (...match: readonly unknown[]) =>
-    // `$1` or `${1}` expands to that group, or to nothing if there is no such group. A longer name refers to the group
-    // with that name.
+    // `$1` or `${1}` expands to that group, or to nothing if there is no such group. `$1x` is read as the name "1x",
+    // not as group 1 followed by "x".
     text(2).replaceAll(/\$(?:(\w+)|\{(\w+)\})/g, (_all, bare: string | undefined, braced: string | undefined) => {
       const group = match[Number(bare ?? braced)];
       return typeof group === 'string' ? group : '';

@@ -17,7 +17,7 @@ export interface SpecializationHost {
   specialize(types: readonly ValueType[]): Specialized;
 }
 
-/** The lambda, typed in two ways: as a value and as a condition. */
+/** The lambda's two typed trees: one for use as a value, and one for use as a condition. */
 export interface TypedForms {
   readonly value: Typed;
   readonly predicate: Typed;

@@ -31,7 +31,10 @@ export type Typed =
       readonly args: readonly Typed[];
       /** The text prepended to the kernel's own error. */
       readonly prefix: string;
-      /** Which state a stateful kernel uses: 0 is the group's, and other slots belong to nested lambdas. */
+      /**
+       * Which state a stateful kernel uses. Slot 0 is the state for the row's group, and the others belong to nested
+       * lambdas.
+       */
       readonly slot: number;
     });
 

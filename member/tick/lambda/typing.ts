@@ -215,7 +215,7 @@ class Typing {
       if (type.value === 'invalid')
         return fail(wanted, `${inner}function arg expression returned unexpected type ${typeName(type.value)}`, built);
       types.push(type.value);
-      // Missing values are passed to the function.
+      // A missing value is not an error here. The function receives a placeholder for it.
       built.push(
         type.value === 'missing'
           ? { op: 'missing', type: 'missing', canFail: false }

@@ -98,7 +98,8 @@ class Parser {
   program(): Program {
     const statements: StatementNode[] = [];
     while (this.tokens.peek().type !== 'EOF') statements.push(this.statement());
-    // Collects leftover comments: first one before a lambda's last closing bracket, then one before the end of input.
+    // Up to two comments may not be attached to a node yet: one before a lambda's last closing bracket, and one at the
+    // end of the script. Both become statements.
     for (const comment of [this.tokens.takeComment(), this.tokens.peek().comment]) {
       if (comment !== undefined) statements.push({ kind: 'comment', position: comment.position, comment });
     }

@@ -1,6 +1,6 @@
 import type { Comment, Position } from './node.ts';
 
-/** Each type is the token's name in error messages. For an error token, `text` contains the message. */
+/** A token's type doubles as its name in error messages. For an error token, `text` contains the message. */
 export type TokenType =
   | 'ERR'
   | 'EOF'

@@ -56,8 +56,8 @@ function compile(source: string): Pattern | string {
  */
 const longestProgram = 50_000;
 /**
- * Limits on the number of steps in a match (text length times pattern length). Above the first limit, the match is
- * timed. Above the second, it is rejected.
+ * Limits on the number of steps in a match (text length times pattern length). From `measuredSteps` on, the time that
+ * the match takes is measured. Above `mostSteps`, the match is rejected.
  */
 const measuredSteps = 100_000;
 const mostSteps = 20_000_000;

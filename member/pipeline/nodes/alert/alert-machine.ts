@@ -22,7 +22,7 @@ import type { Levels, LevelRank } from './levels.ts';
 import { inlineSpecs } from './inline-handlers.ts';
 import type { AlertTemplates, EventSubject } from './templates.ts';
 
-/** What an event adds to the points that the node passes on. */
+/** The event details that can be added to the points that the node passes on. */
 export interface EventMark {
   readonly id: string;
   readonly level: string;

@@ -6,7 +6,7 @@ import type { AlertNode } from './alert.ts';
 import type { LevelRank } from './levels.ts';
 import type { EventSubject } from './templates.ts';
 
-/** The flapping calculation gives the newest change this much more weight than the oldest. */
+/** In the flapping calculation, the ratio of the newest change's weight to the oldest change's weight. */
 const weightDifference = 1.5;
 const largestWeight = 1.2;
 /** Work units charged for each level in the history (see `spend`). */

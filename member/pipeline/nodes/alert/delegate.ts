@@ -7,9 +7,9 @@ import type {
 } from '../../../tick/evaluate/describe.ts';
 
 /**
- * A definition whose properties and methods act on another object. In 1.5.4, an alert node's handlers embed the node.
- * So after a handler, a script can continue with the node's properties or add the next node. The `after` argument gives
- * the object that the chain continues on when a method returns nothing.
+ * Returns a definition that forwards its properties and methods to another object. In 1.5.4, an alert node's handlers
+ * embed the node. So after a handler, a script can continue with the node's properties or add the next node. If a
+ * method returns nothing, the call chain continues on the object that `after` returns.
  */
 export function delegated<Self extends ScriptObject>(
   definition: ObjectDefinition,

@@ -47,7 +47,7 @@ export class InlineHandler implements ScriptObject {
   }
 }
 
-/** The evaluator has checked the arguments against the call's types. */
+/** Defines a script method. `apply` need not check the argument types, because the evaluator has already done so. */
 function callOf<Self extends ScriptObject>(
   { args, rest }: ScriptCall,
   apply: (self: Self, values: readonly JsonValue[]) => ScriptObject | undefined,
@@ -95,7 +95,10 @@ export function inlineSpecs(
   }));
 }
 
-/** The alert node's properties that add handlers. `embedded` is the definition that handlers embed. */
+/**
+ * The alert node's methods that add handlers. Each handler inherits the properties and methods of the definition that
+ * `embedded` returns.
+ */
 export function handlerMethods(
   embedded: () => ObjectDefinition,
 ): Readonly<Record<string, MethodDefinition<AlertNode>>> {

@@ -52,9 +52,9 @@ export class Levels {
   }
 
   /**
-   * Checks the levels from critical down to the current one. If none applies, the current level's reset expression may
-   * keep the current level. Otherwise checks the lower levels. The current level's expression may be evaluated twice,
-   * as in 1.5.4.
+   * Returns the row's level. First checks the levels from critical down to the current one. If none matches, but the
+   * current level's reset expression is false, the level stays the same. Otherwise checks the lower levels. The current
+   * level's expression may be evaluated twice, as in 1.5.4.
    */
   of(row: number, current: LevelRank, onError: OnLevelError): LevelRank {
     const higher = this.firstHolding(critical, current - 1, row, onError);

@@ -15,10 +15,7 @@ export abstract class AutoscaleNode extends PipelineNode {
   cluster = '';
   resourceName = '';
   resourceNameTag = '';
-  /**
-   * The tag that the resource name is written to when the resource changes. If empty, defaults to the tag the name was
-   * read from.
-   */
+  /** The tag that holds the resource name in the points that report a change. If empty, `resourceNameTag` is used. */
   outputNameTag = '';
   currentField = '';
   /** 0 means no limit. */

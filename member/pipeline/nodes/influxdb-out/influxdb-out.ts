@@ -237,8 +237,8 @@ class InfluxdbOutMachine extends Machine {
   }
 
   /**
-   * A request's first failure counts as an error. Later failures count only when points are lost, whereas 1.5.4 counts
-   * every failure.
+   * A request's first failure counts as an error. A failed retry counts only if the request is then abandoned and its
+   * points are lost. Kapacitor 1.5.4 counts every failure.
    */
   private failed({ kind, points }: Parcel, message: string, isLost: boolean): void {
     const { cluster, database } = this.node;

@@ -73,7 +73,7 @@ export class Outbox {
     this.proceed();
   }
 
-  /** Sends every waiting request one last time. */
+  /** Makes one last attempt to send each queued request. */
   close(): void {
     this.isClosed = true;
     this.retryAt = never;

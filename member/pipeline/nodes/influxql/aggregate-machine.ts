@@ -241,7 +241,10 @@ export class AggregateMachine extends GroupMachine {
     return { seconds: values.secondsOf(point), nanos: values.nanosOf(point) };
   }
 
-  /** The result takes its newest point's timestamp, if that is later than the batch's. */
+  /**
+   * Builds the result batch. Its timestamp is that of the input batch or of the newest result point, whichever is
+   * later.
+   */
   private resultBatch(values: FieldValues, type: ValueType, header: BatchHeader): Batch {
     const { groups } = this.context;
     const group = groups.ofBatch(header.name, header.group.tags, header.group.dimensions.byName);

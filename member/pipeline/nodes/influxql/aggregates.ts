@@ -98,7 +98,7 @@ export const spread = plain(numbersOnly, (values, into) => {
 });
 
 export const stddev = plain(toFloat, (values, into) => {
-  // The original has no result for a single point and writes 0.
+  // The standard deviation of a single point is undefined. The original returns 0 in that case.
   if (values.count < 2) {
     into.add(0, noPoint);
     return;

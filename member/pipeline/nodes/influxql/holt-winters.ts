@@ -193,7 +193,10 @@ class Powers {
   private base = 0;
   private readonly fractions: Float64Array;
   private readonly shifts: Float64Array;
-  /** The repeated square of the base that corresponds to the highest bit of the last requested exponent. */
+  /**
+   * The base raised to the largest power of two that does not exceed the last requested exponent. It is stored as a
+   * fraction (`factor`) and a binary exponent (`shift`).
+   */
   private factor = 0;
   private shift = 0;
   private bit = 1;

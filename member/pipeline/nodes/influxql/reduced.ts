@@ -21,9 +21,7 @@ export class Reduced {
   /** Why no result could be calculated. Undefined on success. */
   failure: string | undefined;
 
-  /**
-   * Whether a result that selects a point takes that point's timestamp. False for percentiles of integers, as in 1.5.4.
-   */
+  /** Whether the result uses the timestamp of the selected point. False for percentiles of integers, as in 1.5.4. */
   hasPointTime = true;
 
   reset(): void {

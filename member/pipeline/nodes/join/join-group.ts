@@ -95,9 +95,9 @@ export class JoinGroup {
   }
 
   /**
-   * The first index before `end` whose set is at or after `time` and has no value from the parent. Among sets with the
-   * same timestamp, those that have the value come first. Uses a binary search, because with a large tolerance
-   * thousands of sets can share a timestamp.
+   * Finds the first set before `end` that is at or after `time` and has no value from this parent, and returns its
+   * index. Among sets with the same timestamp, those that already have a value from the parent come first. Uses a
+   * binary search, because with a large tolerance thousands of sets can share a timestamp.
    */
   private placeFree(source: number, time: Time, end: number): number {
     const { sets } = this;

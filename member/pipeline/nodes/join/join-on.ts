@@ -59,7 +59,7 @@ export class JoinOn {
     }
   }
 
-  /** The latest time that every parent has reached. Undefined if a parent has sent nothing in this group yet. */
+  /** The latest time that every parent has reached in this group. May be undefined if a parent has sent nothing yet. */
   private lowMark(waiting: Waiting): Time | undefined {
     let low: Time | undefined;
     for (let source = 0; source < this.parents; source++) {
@@ -115,7 +115,7 @@ export class JoinOn {
     if (count > 0) waiting.specific.splice(0, count);
   }
 
-  /** Adds both values to the group of the one that has more dimensions. */
+  /** Adds both values to the group of `specific`, which has more dimensions. */
   private deliverPair(specific: Arrival, general: Arrival): void {
     this.deliver(specific.group, specific.source, specific.value);
     this.deliver(specific.group, general.source, general.value);

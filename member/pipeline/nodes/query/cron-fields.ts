@@ -101,7 +101,10 @@ function stepOf(text: string): number | undefined {
   return step > 0 ? step : undefined;
 }
 
-/** As in the original, `1-7` and `fri-sun` match no day, and `0-7` matches only the first day. */
+/**
+ * Whether this range of days ends on Sunday, such as `1-7`, `fri-sun` or `0-7`. Here it matches every day in the range.
+ * In the original, `1-7` and `fri-sun` match no day, and `0-7` matches only Sunday.
+ */
 function endsWithSunday(of: FieldKind, from: string, to: string): boolean {
   if (of !== fieldKinds.dayOfWeek || of.words.get(to) !== 0) return false;
   return to === '7' ? from !== '7' : of.words.get(from) !== 0;

@@ -103,7 +103,8 @@ describe('when the clocks change', () => {
     // If the clocks skip a time, the run is an hour later or, west of Greenwich, an hour earlier.
     ['30 2 * * *', '2024-03-30T12:00:00Z', berlin, ['2024-03-31T01:30', '2024-04-01T00:30']],
     ['30 2 * * *', '2024-03-09T12:00:00Z', newYork, ['2024-03-10T06:30', '2024-03-11T06:30']],
-    // A time in the past is skipped. The original sends queries in a tight loop for an hour.
+    // If the clock change puts the next run in the past, that run is skipped. The original instead sends queries in a
+    // tight loop for an hour.
     ['*/30 * * * *', '2024-03-10T06:10:00Z', newYork, ['2024-03-10T06:30', '2024-03-10T07:00', '2024-03-10T07:30']],
   ])('%s after %s', (text, from, zone, expected) => {
     expect(runs(text, from, expected.length, zone)).toEqual(expected);

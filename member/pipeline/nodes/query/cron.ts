@@ -38,8 +38,8 @@ export class CronExpression {
   }
 
   /**
-   * With five fields, the first is for minutes. A sixth field is for years. With seven fields, the first is for
-   * seconds.
+   * Parses five to seven fields. Five fields are minute, hour, day of month, month and day of week. Six fields add the
+   * year at the end. Seven fields also add the second at the start.
    */
   static parse(text: string, zone: TimeZone = localZone): Result<CronExpression, string> {
     const plain = text.replaceAll(/@(?:annually|yearly|monthly|weekly|daily|hourly)/g, (alias) => aliases[alias] ?? '');

@@ -51,7 +51,10 @@ class SideloadNode extends PipelineNode {
   readonly fields = new Map<string, ScriptValue>();
   readonly tags = new Map<string, string>();
 
-  /** 1.5.4 accepts any value, and creates fields that nothing can read. */
+  /**
+   * Rejects default values of unsupported types. Kapacitor 1.5.4 accepts them, and creates fields that nothing can
+   * read.
+   */
   override validate(): string | undefined {
     for (const [name, value] of this.fields) {
       if (defaultOf(name, value) !== undefined) continue;

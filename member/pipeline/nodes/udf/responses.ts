@@ -131,7 +131,7 @@ const typesFields: Fields<number[]> = {
 
 const edgeTypes: readonly ('stream' | 'batch' | undefined)[] = ['stream', 'batch'];
 
-/** The error says what is not supported. */
+/** Converts the UDF's info message. Returns an error if the message uses an unknown option type or edge type. */
 function infoOf(message: InfoMessage): Result<UdfInfo, string> {
   const options = new Map<string, readonly UdfOptionType[]>();
   for (const { name, types } of message.options) {

@@ -196,7 +196,7 @@ export class UdfMachine extends Machine {
     this.endInput();
   }
 
-  /** Called when everything has been written. */
+  /** Closes the UDF's input if no more data will arrive and all queued points have been written. */
   private endInput(): void {
     const connection = this.readyConnection();
     if (!this.isFinished || connection === undefined || this.input.waiting > 0) return;
@@ -204,7 +204,7 @@ export class UdfMachine extends Machine {
     this.conversation?.end(this.instant());
   }
 
-  /** Data that arrived before the failure is still processed. */
+  /** Fails the task. Data that the UDF sent before the failure is still passed on. */
   private end(reason: string): void {
     this.output.flush();
     this.context.fail(reason);

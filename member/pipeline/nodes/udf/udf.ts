@@ -83,8 +83,8 @@ function setOption(node: UdfNode, { name, types, values, call }: GivenOption): C
     const value = optionValue(given);
     const expected = types[index];
     if (value === undefined || value.type !== expected) {
-      // Invalid values give the same error as in 1.5.4, except that 1.5.4 accepts unsupported types, such as lists,
-      // where a BOOL is expected.
+      // The error for an invalid value matches 1.5.4's. There is one difference: if a BOOL is expected, 1.5.4 accepts
+      // unsupported types such as lists, but here they are rejected.
       const got = value?.type ?? (expected === 'BOOL' ? goTypeOf(given) : 'BOOL');
       return call.fail(`unexpected arg to ${name}, got ${got} expected ${expected}`);
     }

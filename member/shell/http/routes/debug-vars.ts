@@ -63,7 +63,7 @@ function view(api: DebugVarsApi): Readonly<Record<string, GoJson>> {
   const identity = { cluster_id: api.clusterId(), host: api.host, server_id: api.serverId() };
   const kapacitor: Record<string, GoJson> = {};
   api.statistics().forEach((statistic, index) => {
-    // In 1.5.4 these keys are random, so clients can use only the names and tags.
+    // The keys are arbitrary. In 1.5.4 they are random, so clients already identify a statistic by its name and tags.
     kapacitor[`${statistic.name}-${index}`] = {
       name: statistic.name,
       tags: { ...statistic.tags, ...identity },

@@ -26,7 +26,7 @@ export function pprofRoutes(commandLine: readonly string[]): readonly Route[] {
       return file('profile', gzipSync(encodePprof(cpuProfile(recorded))));
     }),
     route('symbol', () => text('num_symbols: 0\n')),
-    // The runtime's own trace. Chrome's developer tools can open it.
+    // Returns a CPU profile in V8's own JSON format, which Chrome's developer tools can open.
     route('trace', async (exchange) =>
       file('trace', Buffer.from(JSON.stringify(await recordCpu(durationMs(exchange, 1))))),
     ),

@@ -19,8 +19,8 @@ const levels: readonly WireValue[] = ['OK', 'INFO', 'WARNING', 'CRITICAL'];
 const qualities: readonly WireValue[] = ['at-most-once', 'at-least-once', 'exactly-once', 'exactly-one'];
 
 /**
- * Finds an option whose value has a different type from its default. Null if all are valid. Unknown options are
- * ignored.
+ * Returns an error message if an option has a different type from its default, or if `level` or `qos` is invalid.
+ * Returns null if all options are valid. Unknown options are ignored.
  */
 export function wrongTestOption(usualOptions: TestDefaults, given: WireObject): string | null {
   for (const [name, value] of Object.entries(given)) {

@@ -6,7 +6,7 @@
 const eulerGamma = 0.5772156649015329;
 /** For x at or above this value, the asymptotic series are fully accurate for orders 0 and 1. */
 const farFrom = 25;
-/** Above this order the results are 0 or the leading term, so a loop over the orders is not worthwhile. */
+/** Above this order, looping over the orders is not worthwhile. The result is 0 or an asymptotic approximation. */
 const orderLimit = 1_000_000;
 
 export function besselJ(order: number, x: number): number {
