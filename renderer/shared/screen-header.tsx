@@ -3,7 +3,16 @@
  * button.
  */
 import { Undo2, Zap } from 'lucide-react';
-import { createContext, useContext, useEffect, useRef, type ReactElement, type ReactNode } from 'react';
+import {
+  createContext,
+  useContext,
+  useEffect,
+  useLayoutEffect,
+  useRef,
+  type ReactElement,
+  type ReactNode,
+  type RefObject,
+} from 'react';
 import type { ActiveFault } from '../../electron/contract/state.ts';
 import { shortLink } from '../state/links.ts';
 import { nameOf } from '../state/names.ts';
@@ -89,33 +98,55 @@ export function ScreenHeader({
   );
 }
 
+let didViewsHaveFocus = false;
+
+/**
+ * Each view renders its own header, so the tabs are replaced when the view changes or finishes loading. If the old tabs
+ * had the focus, the new ones take it. Otherwise the next arrow key would do nothing.
+ */
+function useFocusAcrossViews(): RefObject<HTMLSpanElement | null> {
+  const box = useRef<HTMLSpanElement>(null);
+  useLayoutEffect(() => {
+    const tabs = box.current;
+    if (didViewsHaveFocus) tabs?.querySelector<HTMLElement>('[aria-selected=true]')?.focus({ preventScroll: true });
+    didViewsHaveFocus = false;
+    return () => {
+      didViewsHaveFocus = tabs?.contains(document.activeElement) ?? false;
+    };
+  }, []);
+  return box;
+}
+
 /** The views of one screen, as tabs after its title. */
 function Views({ counts }: { readonly counts: Readonly<Record<string, number | null>> }): ReactElement | null {
   const views = useContext(ViewsContext);
   const { isNarrow } = useFrame();
   const screen = useSession((state) => state.screen);
   const chosen = useSession((state) => state.views[state.screen]);
+  const box = useFocusAcrossViews();
   if (views.length === 0) return null;
   const shown = views.find(({ id }) => id === chosen) ?? views[0];
   return (
-    <Segmented
-      label="Views"
-      areTabs
-      isTight={isNarrow}
-      value={shown?.id ?? ''}
-      onChange={(view) => goTo(screen, view)}
-      segments={views.map(({ id, name }) => {
-        const count = counts[id];
-        if (count === undefined) return { value: id, label: name };
-        const label = (
-          <>
-            {name}{' '}
-            <span className={classes('num text-ink-3', count === null && 'invisible')}>{figure(count ?? 0)}</span>
-          </>
-        );
-        return { value: id, name: count === null ? name : `${name} ${count}`, label };
-      })}
-    />
+    <span ref={box} className="contents">
+      <Segmented
+        label="Views"
+        areTabs
+        isTight={isNarrow}
+        value={shown?.id ?? ''}
+        onChange={(view) => goTo(screen, view)}
+        segments={views.map(({ id, name }) => {
+          const count = counts[id];
+          if (count === undefined) return { value: id, label: name };
+          const label = (
+            <>
+              {name}{' '}
+              <span className={classes('num text-ink-3', count === null && 'invisible')}>{figure(count ?? 0)}</span>
+            </>
+          );
+          return { value: id, name: count === null ? name : `${name} ${count}`, label };
+        })}
+      />
+    </span>
   );
 }
 
