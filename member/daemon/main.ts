@@ -128,8 +128,8 @@ class Life {
     process.on('SIGTERM', () => this.onSignal('SIGTERM'));
     process.on('SIGHUP', () => this.reload());
     process.on('SIGQUIT', () => this.quit());
-    // Without a listener, SIGUSR1 would start Node's debugger, which any user of this machine could connect to.
-    process.on('SIGUSR1', () => log.info('signal ignored', ['signal', 'SIGUSR1']));
+    // This listener also keeps SIGUSR1 from starting Node's debugger, which any local user could connect to.
+    process.on('SIGUSR1', () => this.reopenLog());
     process.on('uncaughtException', (error) => this.fail(`uncaught: ${error.stack ?? error.message}`));
     process.on('unhandledRejection', (reason) => this.fail(`unhandled: ${errorStack(reason)}`));
   }
@@ -180,10 +180,15 @@ class Life {
 
   /** Called on SIGHUP or when the lab requests it. */
   private reload(): void {
-    const reopened = this.surroundings.reopenLog();
+    this.reopenLog();
     this.log.info('reload requested');
-    if (!reopened.ok) this.log.error('the log continues in its old file', ['err', reopened.error]);
     this.daemon?.reload();
+  }
+
+  private reopenLog(): void {
+    const reopened = this.surroundings.reopenLog();
+    if (reopened.ok) this.log.info('log file reopened');
+    else this.log.error('the log continues in its old file', ['err', reopened.error]);
   }
 
   private async end(): Promise<void> {

@@ -21,11 +21,16 @@ test('SIGHUP reopens the log file after logrotate has moved it', async () => {
   expect(readFileSync(log, 'utf8')).toContain('msg=stopped');
 });
 
-test('SIGUSR1 is ignored and does not open a debugger', async () => {
-  const { member } = await members.startNew();
+test('SIGUSR1 only reopens the log file: it reloads nothing, and opens no debugger', async () => {
+  const folder = await members.folder();
+  const log = join(folder.dir, 'member.log');
+  const member = await members.start(folder, ['-log-file', log]);
+  await until(() => readFileSync(log, 'utf8').includes('listening on'));
+  renameSync(log, `${log}.1`);
   member.process.kill('SIGUSR1');
-  await until(() => member.log().includes('signal=SIGUSR1'));
+  await until(() => existsSync(log) && readFileSync(log, 'utf8').includes('log file reopened'));
   expect(await member.end('SIGTERM')).toBe(0);
+  expect(readFileSync(log, 'utf8')).not.toContain('reload requested');
   expect(member.log()).not.toContain('Debugger');
 });
 
