@@ -78,6 +78,19 @@ describe('[load]', () => {
     expect(load?.values).toEqual({ errors: 1 });
   });
 
+  test('after a failed reload, the member warns until a reload succeeds', async () => {
+    const warnings = async () => (await folder.api.get<{ readonly warnings: string[] }>('/cluster')).warnings;
+    const member = await members.start(folder);
+    put('tasks/x.tick', 'stream|frm()');
+    member.process.kill('SIGHUP');
+    expect(await until(warnings, (now) => now.length > 0)).toEqual([
+      expect.stringMatching(/^the \[load\] folder could not be loaded.*tasks\/x\.tick.*line 1 char 8/),
+    ]);
+    put('tasks/x.tick', tick('x'));
+    member.process.kill('SIGHUP');
+    await until(warnings, (now) => now.length === 0);
+  });
+
   test("a file that can't be loaded stops the start, as in 1.5.4", async () => {
     put('tasks/x.tick', 'stream|frm()');
     const text =

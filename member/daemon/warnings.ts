@@ -4,6 +4,7 @@ import type { GossipSockets } from '../shell/gossip/gossip-sockets.ts';
 import { isLoopback, parseListenAddress } from '../shell/http/listen-address.ts';
 import type { LiveConfig } from '../shell/config/live-config.ts';
 import type { InfluxKeepers } from '../shell/influx/influx-keepers.ts';
+import type { LoadService } from '../shell/load/load-service.ts';
 import type { MemoryGuard } from '../shell/memory/memory-guard.ts';
 import type { EnduringStore } from '../shell/store/enduring-store.ts';
 import type { Member } from './compose/member.ts';
@@ -15,6 +16,7 @@ interface WarningParts {
   readonly member: Member;
   readonly live: LiveConfig;
   readonly keepers: InfluxKeepers;
+  readonly load: LoadService | null;
 }
 
 interface SetUp {
@@ -25,10 +27,16 @@ interface SetUp {
 
 /** Problems that do not stop the member, but that people and monitoring tools should know about. */
 export function warningsOf(parts: WarningParts): readonly string[] {
-  const { member, live, keepers, options } = parts;
+  const { member, live, keepers, load, options } = parts;
   const isInCluster = member.clusterView().state !== 'uninitialized';
   const mistakes = [...setUpMistakes(options, isInCluster), ...sharedSubscription(isInCluster, live.current())];
-  return [...healthProblems(parts), ...member.warnings(), ...mistakes, ...keepers.warnings()];
+  return [
+    ...healthProblems(parts),
+    ...member.warnings(),
+    ...mistakes,
+    ...keepers.warnings(),
+    ...(load?.warnings() ?? []),
+  ];
 }
 
 /** Reasons why this member can't be relied on right now. */

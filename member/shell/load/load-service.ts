@@ -5,7 +5,7 @@
  * startup, the member does not start. Messages match those in 1.5.4. The following rules differ from 1.5.4:
  *
  * - Tasks and templates that have not changed since they were last loaded are left alone. This matters because
- *   `logrotate` sends SIGHUP every night, and a restarted task loses its windows.
+ *   `logrotate` may send SIGHUP every night, and a restarted task loses its windows.
  * - Handlers are removed whatever the name of their topic.
  * - A removed object is forgotten, so a later one with the same name is not removed.
  * - If the whole folder is missing, nothing is removed, because this is probably a mistake.
@@ -55,6 +55,7 @@ export class LoadService {
   private queue: Promise<unknown> = Promise.resolve();
   private isClosed = false;
   private errors = 0;
+  private lastError: string | null = null;
 
   constructor(options: LoadOptions) {
     this.options = options;
@@ -68,6 +69,13 @@ export class LoadService {
   /** Number of failed loads. */
   get errorCount(): number {
     return this.errors;
+  }
+
+  /** A failed reload is easy to miss, because the member keeps running until its next start. */
+  warnings(): readonly string[] {
+    if (this.lastError === null) return [];
+    const advice = 'correct it and reload, or this member may not start again';
+    return [`the [load] folder could not be loaded: ${this.lastError}; ${advice}`];
   }
 
   /** Resolves when everything is loaded, or at the first error. Only one load runs at a time. */
@@ -87,6 +95,7 @@ export class LoadService {
     const { logger } = this.options;
     this.seen = new Set();
     this.waiting.clear();
+    this.lastError = null;
     const names = listFolder(this.options.dir);
     if (names === undefined) {
       logger.info('skipping load: the folder does not exist, so everything loaded before stays', [
@@ -103,6 +112,7 @@ export class LoadService {
 
   private failed(message: string, error: string): Done {
     this.errors++;
+    this.lastError = error;
     this.options.logger.error(message, ['err', error]);
     return err(error);
   }
