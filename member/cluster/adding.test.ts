@@ -386,6 +386,10 @@ describe('adding a member', () => {
       setting: 'redundancy',
       values: { [a.id]: 2, [b.id]: 3 },
     });
+    expect(a.up.warnings()).toEqual([
+      'members differ in redundancy, and the largest value applies: a:9091 has 2, b:9091 has 3',
+      'members differ in delay-per-member, and the largest value applies: a:9091 has 2s, b:9091 has 5s',
+    ]);
     const c = world.start('c', { redundancy: 0, delayPerMemberMs: 1_000 });
     world.ask(a, add(c));
     world.runFor(100);

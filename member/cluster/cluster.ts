@@ -54,7 +54,7 @@ import { Newcomer } from './newcomer.ts';
 import { PeerHealth } from './peer-health.ts';
 import { Remover } from './removing.ts';
 import type { RpcFailure } from './rpc-port.ts';
-import { agreeOnSettings, findSettingsMismatches, type AgreedSettings } from './settings-agreement.ts';
+import { agreeOnSettings, settingsWarnings, type AgreedSettings } from './settings-agreement.ts';
 import type { StatusSeen } from './status-board.ts';
 import { readStoredState, type Identity, type StoredState } from './stored-state.ts';
 import { describeVersionMismatch, findVersionMismatch } from './versions.ts';
@@ -195,10 +195,7 @@ export class Cluster implements Core<ClusterEvent, ClusterOutput> {
 
   /** Problems that don't prevent the member from running (rules D6, D28). */
   warnings(): readonly string[] {
-    const warnings = findSettingsMismatches(this.#context.membership.members()).map(({ setting, values }) => {
-      const told = Object.entries(values).map(([member, value]) => `${member} has ${value}`);
-      return `members differ in ${setting}, the largest value applies: ${told.join(', ')}`;
-    });
+    const warnings = settingsWarnings(this.#context.membership.members());
     if (this.#newcomer.isOpenToStrangers()) warnings.push(openToStrangers);
     return [...warnings, ...this.#namesake.warnings(), ...this.#peerHealth.warnings()];
   }

@@ -54,7 +54,7 @@ test('warns of an address that leads to another member', () => {
   world.resolve = (from, address) => (from === a && address === b.rpc ? a.rpc : address);
   world.runFor(60_000);
   expect(a.up.warnings()).toEqual([
-    expect.stringContaining(`b:9091, where member ${b.id} says that it is, leads to this member itself from here`),
+    expect.stringContaining(`the address b:9091 belongs to member ${b.id}, but leads to this member itself from here`),
   ]);
   expect(b.up.warnings()).toEqual([]);
 });

@@ -148,7 +148,7 @@ function describeSilence(rpc: string): string {
 
 function describeAddress(rpc: string, member: MemberId, who: string): string {
   return (
-    `${rpc}, where member ${member} says that it is, leads to ${who} from here: alerts come late or twice; ` +
+    `the address ${rpc} belongs to member ${member}, but leads to ${who} from here: alerts come late or twice; ` +
     'set hostname to a name that leads to it from every host'
   );
 }

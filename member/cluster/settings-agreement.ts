@@ -1,3 +1,4 @@
+import { formatGoDuration } from '../base/duration.ts';
 import type { MemberRecord } from './member-record.ts';
 
 export interface AgreedSettings {
@@ -33,4 +34,16 @@ export function findSettingsMismatches(members: readonly MemberRecord[]): readon
   compare('redundancy', (member) => member.redundancy);
   compare('delay-per-member', (member) => member.delayPerMemberMs);
   return mismatches;
+}
+
+/** One warning per setting that differs. Members are named by their RPC address, which tells an operator the host. */
+export function settingsWarnings(members: readonly MemberRecord[]): string[] {
+  return findSettingsMismatches(members).map(({ setting }) => {
+    const values = members.map(({ rpc, redundancy, delayPerMemberMs }) => {
+      const value =
+        setting === 'redundancy' ? redundancy : formatGoDuration(BigInt(Math.round(delayPerMemberMs * 1e6)));
+      return `${rpc} has ${value}`;
+    });
+    return `members differ in ${setting}, and the largest value applies: ${values.sort().join(', ')}`;
+  });
 }
