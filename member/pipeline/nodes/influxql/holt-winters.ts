@@ -86,6 +86,8 @@ const firstSeason = 6;
 
 class Model {
   private readonly series: readonly number[];
+  /** The indexes of the intervals that have a value. */
+  private readonly known: readonly number[];
   private readonly season: number;
   private readonly powers: Powers;
   private readonly forecasted: Float64Array;
@@ -93,6 +95,7 @@ class Model {
   /** Reserves space for the series plus the given number of forecasts. */
   constructor(series: readonly number[], season: number, forecasts: number) {
     this.series = series;
+    this.known = [...series.keys()].filter((index) => !Number.isNaN(series[index]));
     this.season = season;
     this.powers = new Powers(series.length + forecasts);
     this.forecasted = new Float64Array(series.length + forecasts);
@@ -134,6 +137,7 @@ class Model {
     let level = firstLevel;
     let trend = firstTrend;
     let offset = m - 1;
+    let stepsWithoutLevel = 0;
     forecasted[0] = value;
     for (let t = 1; t < total; t++) {
       const past = m === 0 ? 1 : (parameters[firstSeason + ((t - m + offset) % m)] ?? 0);
@@ -150,6 +154,11 @@ class Model {
         offset++;
       }
       forecasted[t] = value;
+      // A level of NaN never recovers. After one more season, further steps would change nothing and only take time.
+      if (Number.isNaN(level) && ++stepsWithoutLevel > m) {
+        forecasted.fill(Number.NaN, t, total);
+        break;
+      }
     }
     return forecasted.subarray(0, total);
   }
@@ -157,10 +166,8 @@ class Model {
   private squaredError(parameters: number[]): number {
     const forecasted = this.forecast(0, parameters);
     let sum = 0;
-    for (let i = 0; i < forecasted.length; i++) {
-      const actual = this.series[i] ?? Number.NaN;
-      if (Number.isNaN(actual)) continue;
-      const difference = (forecasted[i] ?? Number.NaN) - actual;
+    for (const i of this.known) {
+      const difference = (forecasted[i] ?? Number.NaN) - (this.series[i] ?? Number.NaN);
       if (Number.isNaN(difference)) return Number.POSITIVE_INFINITY;
       sum += difference * difference;
     }
