@@ -34,3 +34,11 @@ test('shows what each member does without and with the changes', async () => {
   ]);
   expect(figures('kapacitor-3').at(-1)).toBe('alerts/min | 0.6 | –');
 });
+
+test.each([1_440, 1_024, 800])('shows the checks before a rollout in a window that is %i px wide', async (width) => {
+  const lab = await renderLab('remote-well', { screen: 'tasks', views: { tasks: 'rollout' } }, { width, height: 700 });
+  await lab.pass(100);
+  await lab.user.selectOptions(screen.getByLabelText('Lab with the changes'), 'triangle-mon');
+  await lab.pass(500);
+  expect(screen.getByText('The database for queue_depth may not exist')).toBeTruthy();
+});

@@ -102,14 +102,19 @@ function Changes({ lab, rollout }: { readonly lab: string; readonly rollout: Rol
     );
   return (
     <div className={classes('flex min-h-0 flex-1', isSlim && 'flex-col overflow-y-auto')}>
-      <div className={classes('flex shrink-0 flex-col border-line-1', isSlim ? 'border-b' : 'w-[270px] border-r')}>
+      <div
+        className={classes(
+          'flex shrink-0 flex-col border-line-1',
+          isSlim ? 'border-b' : 'w-[270px] overflow-y-auto border-r',
+        )}
+      >
         <h2 className="flex h-11 shrink-0 items-center gap-2 border-b border-line-1 pr-4 pl-5 text-xs text-ink-3">
           <span className="truncate">Changes in {lab}</span>
           <span className="ml-auto whitespace-nowrap text-ink-2">
             {chosen.size} of {changes.length} chosen
           </span>
         </h2>
-        <ul aria-label="Changes" className="min-h-0 flex-1 overflow-y-auto">
+        <ul aria-label="Changes" className="shrink-0">
           {changes.map((each) => (
             <li
               key={keyOf(each)}
@@ -129,6 +134,7 @@ function Changes({ lab, rollout }: { readonly lab: string; readonly rollout: Rol
             </li>
           ))}
         </ul>
+        {isNarrow && !isSlim && <WhatHappens changes={changes} />}
       </div>
       <div className={classes('flex min-w-0 flex-1 flex-col', isSlim && 'shrink-0')}>
         <ChangeHead of={change} />
@@ -136,7 +142,7 @@ function Changes({ lab, rollout }: { readonly lab: string; readonly rollout: Rol
         <Diffs of={change} />
         {change.versions !== null && <LastHour key={keyOf(change)} versions={change.versions} />}
       </div>
-      {!isNarrow && <WhatHappens changes={changes} />}
+      {(!isNarrow || isSlim) && <WhatHappens changes={changes} />}
     </div>
   );
 }

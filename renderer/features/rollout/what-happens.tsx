@@ -1,5 +1,6 @@
 import type { ReactElement } from 'react';
 import type { RolloutChange } from '../../../electron/contract/connections.ts';
+import { useFrame } from '../../shared/frame-context.tsx';
 import { useHost } from '../../shared/lab-context.tsx';
 import { numberOf } from '../../state/words.ts';
 import { RoundFigure } from '../../ui/chip.tsx';
@@ -10,13 +11,15 @@ import { watchMs } from './use-rollout.ts';
 /** Shown before a rollout starts. Explains the order in which members are updated and what triggers a rollback. */
 export function WhatHappens({ changes }: { readonly changes: readonly RolloutChange[] }): ReactElement {
   const names = useHost((host) => host.members.map(({ name }) => name).join('\n')).split('\n');
+  const { isNarrow } = useFrame();
   const wait = `${watchMs / 1_000} s`;
   return (
     <aside
       aria-label="What will happen"
       tabIndex={0}
       className={classes(
-        'w-[300px] shrink-0 overflow-y-auto border-l border-line-1 bg-raised text-xs',
+        'shrink-0 border-line-1 bg-raised text-xs',
+        !isNarrow && 'w-[300px] overflow-y-auto border-l',
         '[&>section]:border-b [&>section]:border-line-1 [&>section]:px-4 [&>section]:py-3',
       )}
     >
