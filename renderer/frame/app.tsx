@@ -1,6 +1,6 @@
 /** The whole window: the title bar, then the first-start screen or the running lab. */
 import { Tooltip } from 'radix-ui';
-import { useEffect, useMemo, useRef, type ReactElement } from 'react';
+import { useInsertionEffect, useMemo, useRef, type ReactElement } from 'react';
 import { FirstStartScreen } from '../features/first-start/first-start-screen.tsx';
 import { ConnectionsScreen } from '../features/connections/connections-screen.tsx';
 import { LoadingPanel } from '../ui/panels.tsx';
@@ -25,7 +25,8 @@ import { useKeys } from './use-keys.ts';
 import { useSession } from '../shared/session.ts';
 
 export function App({ tabs }: { readonly tabs: ClusterTabs }): ReactElement {
-  useEffect(() => followAppearance(document.documentElement), []);
+  // The theme and the text size must apply before any component measures itself, or the page would jump.
+  useInsertionEffect(() => followAppearance(document.documentElement), []);
   return (
     <TabsContext value={tabs}>
       <Tooltip.Provider>

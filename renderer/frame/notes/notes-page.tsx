@@ -3,7 +3,7 @@
  * window tracks the lab independently and has the same shortcuts as the presentation.
  */
 import { Pause, Play, RotateCcw, StepForward } from 'lucide-react';
-import { useEffect, type ReactElement } from 'react';
+import { useLayoutEffect, type ReactElement } from 'react';
 import type { ScenarioRun } from '../../../electron/contract/state.ts';
 import { followAppearance } from '../../shared/appearance.ts';
 import { LabProvider, useWorld, type LabHandle } from '../../shared/lab-context.tsx';
@@ -20,7 +20,7 @@ import { Notes } from '../../ui/toasts.tsx';
 import { useNow } from '../../ui/use-now.ts';
 
 export function NotesPage({ lab }: { readonly lab: LabHandle }): ReactElement {
-  useEffect(() => followAppearance(document.documentElement), []);
+  useLayoutEffect(() => followAppearance(document.documentElement), []);
   return (
     <LabProvider handle={lab}>
       <main aria-label="Speaker's notes" className="relative flex h-full flex-col bg-canvas">
