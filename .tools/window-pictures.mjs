@@ -90,6 +90,7 @@ const shots = {
   tasks: [
     'scene=topology&still&screen=tasks',
     async (page) => {
+      await openIfClosed(page, 'inspector');
       await page.getByRole('button', { name: 'alert node' }).click();
       await page.waitForTimeout(1_500);
     },
@@ -328,7 +329,14 @@ async function typeInTerminals(page) {
   await page.waitForTimeout(400);
 }
 
+/** Small windows start with the inspector and the dock closed. */
+async function openIfClosed(page, pane) {
+  const button = page.getByRole('button', { name: new RegExp(`^(Open|Close) ${pane}$`) }).first();
+  if ((await button.getAttribute('aria-label')) === `Open ${pane}`) await button.click();
+}
+
 async function lookBack(page) {
+  await openIfClosed(page, 'dock');
   await crash(page);
   await page.waitForTimeout(3_500);
   await page.getByRole('button', { name: 'Pause' }).click();

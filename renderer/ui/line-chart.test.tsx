@@ -46,3 +46,11 @@ it('no two times on the axis read the same', () => {
   expect(times.length).toBeGreaterThan(5);
   expect(new Set(times).size).toBe(times.length);
 });
+
+it('leaves out a time that would be cut off at the right edge', () => {
+  giveLayout();
+  const timeText = (at: number): string => `at ${at}`;
+  render(<LineChart label="five minutes" from={0} to={300_000} series={of(1, 2)} height={100} timeText={timeText} />);
+  expect(screen.getByText('at 240000')).toBeTruthy();
+  expect(screen.queryByText('at 300000')).toBeNull();
+});

@@ -90,6 +90,7 @@ function Plot(props: LineChartProps & { readonly width: number }): ReactElement 
   const scale = scaleOf({ from, to, width, height: height - below, low, high });
   const { x, y, left, right, floor } = scale;
   const times = timeTicks(from, to, right - left);
+  const fits = (at: number): boolean => x(at) + (timeText(at).length * digitWidth) / 2 <= width;
   return (
     <>
       {spans.map((span) => (
@@ -110,7 +111,7 @@ function Plot(props: LineChartProps & { readonly width: number }): ReactElement 
           </text>
         </g>
       ))}
-      {times.map((at) => (
+      {times.filter(fits).map((at) => (
         <text key={at} x={x(at)} y={height - 5} textAnchor="middle" fill="var(--kl-ink-3)">
           {timeText(at)}
         </text>
@@ -128,7 +129,9 @@ function Plot(props: LineChartProps & { readonly width: number }): ReactElement 
             strokeLinejoin="round"
           />
         ))}
-      {series.map((one) => one.isStrong === true && <SeriesName key={one.name} of={one} scale={scale} />)}
+      {series.map(
+        (one) => one.isStrong === true && <SeriesName key={one.name} of={one} scale={scale} limits={limits} />,
+      )}
       {limits.map(({ value, label, tone }) => (
         <line
           key={label}
@@ -164,6 +167,7 @@ function Plot(props: LineChartProps & { readonly width: number }): ReactElement 
 }
 
 const labelWidth = 56;
+const digitWidth = 6.5;
 
 /** How many earlier labels are at about the same height. The new label is placed beside them. */
 function crowdOf(limits: readonly ChartLimit[], value: number, y: ChartScale['y']): number {
@@ -187,9 +191,20 @@ function apart(
     });
 }
 
-/** The series name goes above the line, a third of the way along, where it is least in the way. */
-function SeriesName({ of: { name, points }, scale }: { readonly of: ChartSeries; readonly scale: ChartScale }) {
-  const point = points[Math.floor(points.length / 3)];
+/** The series name goes above the line, a third of the way along, or at the next point that is clear of the limits. */
+function SeriesName({
+  of: { name, points },
+  scale,
+  limits,
+}: {
+  readonly of: ChartSeries;
+  readonly scale: ChartScale;
+  readonly limits: readonly ChartLimit[];
+}) {
+  const candidates = points.slice(Math.floor(points.length / 3), Math.ceil(points.length * 0.9));
+  const isClear = (value: number): boolean =>
+    limits.every((limit) => Math.abs(scale.y(limit.value) - scale.y(value)) > 24);
+  const point = candidates.find(({ value }) => value !== null && isClear(value)) ?? candidates[0];
   if (point === undefined || point.value === null) return null;
   return (
     <text

@@ -30,7 +30,7 @@ export function AlertDetail({ alert }: { readonly alert: AlertRecord }): ReactEl
       tabIndex={0}
     >
       <div className="px-5 pt-4 pb-3.5">
-        <div className="flex items-center gap-2">
+        <div className="flex flex-wrap items-center gap-x-2 gap-y-1">
           <SeverityChip of={alert.level} />
           <h2 className="overflow-hidden text-lg font-semibold tracking-[-.012em] text-ellipsis whitespace-nowrap">
             {alert.event}

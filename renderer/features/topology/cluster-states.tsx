@@ -31,7 +31,7 @@ export function DoubledSection(): ReactElement | null {
       note={<span className="text-suspect">{counted(doubled.from.length, 'delivery', 'deliveries')}</span>}
     >
       <ol className="grid grid-cols-[44px_1fr] gap-y-[5px] text-xs">
-        <Step at="0.0 s">Both sides see it and raise the alert.</Step>
+        <Step at="0.0 s">Each side sees it and raises the alert.</Step>
         <Step at={seconds(at(first) - alert.at)}>
           <b className="font-[550]">{first}</b> has rank {rank} and delivers it.
         </Step>

@@ -164,7 +164,8 @@ function Result({
   if (chart === null)
     return (
       <Note>
-        There is nothing to draw, because no alert compares a number. Open Points to see what each node passes on.
+        There is nothing to draw, because no number reached an alert's condition. Open Points to see what each node
+        passes on.
       </Note>
     );
   return (

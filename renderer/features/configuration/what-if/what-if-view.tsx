@@ -89,7 +89,7 @@ function WhatIf({ running, members, onPut }: WhatIfProps): ReactElement {
         actions={
           <>
             <CheckField label="Keep the settings after measuring" isOn={isKept} onChange={setKept}>
-              <span className="text-xs text-ink-2">Keep them</span>
+              <span className="text-xs text-ink-2">Keep the settings</span>
             </CheckField>
             <Button look="ghost" isOff={changes.length === 0} onClick={() => setWanted({})}>
               Reset
