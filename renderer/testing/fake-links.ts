@@ -30,6 +30,10 @@ export class FakeLinks implements HostLinks {
     return present(this.hosts.get(cluster), `there is no lab ${cluster}`);
   }
 
+  add(name: string, host: FakeHost): void {
+    this.hosts.set(name, host);
+  }
+
   advanceTo(now: number): void {
     for (const host of this.hosts.values()) host.advanceTo(now);
     const list = this.list();

@@ -3,6 +3,8 @@ import { expect, test } from 'vitest';
 // This view is lazy-loaded. Importing it here makes it open immediately.
 import './rollout-view.tsx';
 import { renderLab } from '../../testing/render-lab.tsx';
+import { openScene } from '../../testing/scenes.ts';
+import { wallNow } from '../../ui/clock.ts';
 
 test('says why nothing can be rolled out while a member does not answer', async () => {
   const lab = await renderLab('remote-open', { screen: 'tasks', views: { tasks: 'rollout' } });
@@ -37,6 +39,7 @@ test('shows what each member does without and with the changes', async () => {
 
 test.each([1_440, 1_024, 800])('shows the checks before a rollout in a window that is %i px wide', async (width) => {
   const lab = await renderLab('remote-well', { screen: 'tasks', views: { tasks: 'rollout' } }, { width, height: 700 });
+  lab.links.add('triangle-mon', openScene('topology', wallNow()));
   await lab.pass(100);
   await lab.user.selectOptions(screen.getByLabelText('Lab with the changes'), 'triangle-mon');
   await lab.pass(500);
