@@ -43,9 +43,15 @@ export default defineConfig<object, HostOptions>({
     { name: 'electron', testMatch: inWindow, testIgnore: ofThePage, use: { hostKind: 'electron' } },
     // Not part of the suite: records the README video and takes screenshots of every screen.
     ...(process.env['PICTURES'] === undefined ? [] : [{ name: 'pictures', testMatch: '**/window/{film,pictures}.ts' }]),
-    // Not part of the suite: measures the window's performance under load.
+    // Not part of the suite: measures the window's performance under load. Tracing would slow the window down.
     ...(process.env['MEASUREMENTS'] === undefined
       ? []
-      : [{ name: 'measurements', testMatch: '**/window/{load,many-members,start-up}.ts' }]),
+      : [
+          {
+            name: 'measurements',
+            testMatch: '**/window/{load,many-members,start-up}.ts',
+            use: { trace: 'off' as const },
+          },
+        ]),
   ],
 });
