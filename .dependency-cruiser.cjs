@@ -1,4 +1,5 @@
-// Which folder may import which. This table defines the architecture, so do not relax a row to make a build pass.
+// Which folders may import from which. This table defines the architecture, so do not relax a rule to make a build
+// pass.
 const cores = ['gossip', 'cluster', 'alerts', 'tick', 'pipeline', 'tasks', 'influx', 'config', 'api', 'handlers'];
 const arrows = {
   gossip: [],
@@ -19,7 +20,7 @@ const pageFloors = {
   shared: ['state', 'ui'],
   features: ['shared', 'state', 'ui'],
 };
-/** The pure npm packages that each core may use. */
+/** The side-effect-free npm packages that each core module may import. */
 const packages = {
   config: ['@iarna/toml', 'zod'],
   tick: ['re2js'],

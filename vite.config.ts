@@ -6,7 +6,8 @@ import { defineConfig } from 'vite';
 const renderer = fileURLToPath(new URL('./renderer', import.meta.url));
 
 /**
- * Both hosts send this policy with the page. The preview sends it too, so that violations show up even without a host.
+ * Both hosts send this policy with the page. Vite's preview server sends it too, so that violations show up even
+ * without a host.
  */
 const contentSecurityPolicy = [
   "default-src 'none'",

@@ -2,7 +2,7 @@
 
 /**
  * The performance targets. Each has a pass threshold (the gate) and a value to aim for (the goal). If `isAbove` is set,
- * higher is better. Figures are ratios (member / original) unless `isAbsolute` is set.
+ * higher is better. Figures are ratios (our member / Kapacitor 1.5.4) unless `isAbsolute` is set.
  */
 const bar = [
   ...rates({
@@ -50,7 +50,7 @@ function nodeMajor() {
   return Number(process.versions.node.split('.')[0]);
 }
 
-/** `report` is the benchmark's `--json` output: first the original, then the member. */
+/** `report` is the benchmark's `--json` output, which lists Kapacitor 1.5.4 first and our member second. */
 export function reportOf(report) {
   const measured = bar.flatMap((wanted) => measure(wanted, report) ?? []);
   const missed = measured.filter(({ verdict }) => verdict.startsWith('missed'));

@@ -5,7 +5,7 @@
 //   npm run bench -- --anchor PATH-TO-KAPACITORD --all --doc resources/docs/performance.md
 //
 // With --anchor, the run ends with a table of all performance targets. --doc writes this table into a document, between
-// two markers. --all runs every workload five times. The member and the original take turns on the same two cores, each
+// two markers. --all runs every workload five times. The two servers take turns on the same two cores, each
 // time in a fresh process with an empty folder. Only ratios from the same run are comparable.
 import { spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -31,7 +31,7 @@ const nodeFlags = take('node-flags') ?? '';
 const document = take('doc');
 const jsonFile = take('json');
 const [begin, end] = ['<!-- measured: begin -->\n', '<!-- measured: end -->'];
-// Checked first, because the run takes a long time.
+// Check the document before starting, because the benchmark takes a long time.
 if (document !== null && !hasMarks(document)) {
   console.error(`bench: ${document} is no document with the marks ${begin.trim()} and ${end}`);
   process.exit(2);
@@ -40,7 +40,7 @@ const all = args.indexOf('--all');
 if (all >= 0) args.splice(all, 1, '--workload', 'all', ...(args.includes('--runs') ? [] : ['--runs', '5']));
 const scratch = mkdtempSync(join(tmpdir(), 'kapacitor-bench-'));
 
-// Settings for both sides: they store no statistics, write no access log, and log only errors (performance.md).
+// Both servers use these settings: no stored statistics, no access log, and only errors logged (performance.md).
 const config = (port, more) => `
 hostname = "localhost"
 data_dir = "${scratch}/unused"

@@ -11,7 +11,7 @@ import { fileURLToPath } from 'node:url';
 import { makeBytecode } from './bytecode.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..');
-/** The commit that the `version` command prints. A source tree without git, such as an archive, has none. */
+/** The commit that the `version` command prints, or "unknown" if the source tree is not a git checkout. */
 const commit =
   spawnSync('git', ['rev-parse', '--short', 'HEAD'], { cwd: root, encoding: 'utf8' }).stdout?.trim() || 'unknown';
 /**
@@ -21,8 +21,8 @@ const commit =
 const external = ['electron', 'lmdb', '@lydell/node-pty', 'bufferutil', 'utf-8-validate', '@grpc/proto-loader'];
 
 /**
- * Protocols for alert handlers that few members use. Each is a separate file, loaded when the first message is sent. If
- * they were bundled, every member would load twice as much code at startup.
+ * Protocol libraries for rarely used alert handlers. Each is built as a separate file and loaded when its first message
+ * is sent. If they were bundled, every member would load twice as much code at startup.
  */
 const protocols = ['nodemailer', 'mqtt', 'net-snmp', 'kafkajs'];
 const besideTheProgram = {
@@ -79,7 +79,7 @@ const parts = {
       'electron/contract',
       'member/api',
       'member/base',
-      // The page runs scripts with the member's own code.
+      // The page runs TICKscripts using the same code as a member.
       ...['alerts', 'handlers', 'influx', 'pipeline', 'tasks', 'tick'].map((core) => `member/${core}`),
       'vite.config.ts',
       'package-lock.json',

@@ -1,6 +1,6 @@
-// Creates the bytecode that kapacitord starts from. It starts a member with bytecode-recorder.mjs, runs a typical
-// workload using resources/samples, and stops the member. The result contains everything that V8 has compiled by then.
-// Functions that were never called are still compiled from source.
+// Creates the V8 bytecode cache that kapacitord loads at startup. This script starts a member with
+// bytecode-recorder.mjs, runs a typical workload using resources/samples, and stops the member. The cache contains
+// everything that V8 has compiled by then. Functions that were never called are still compiled from source.
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';

@@ -1,4 +1,4 @@
-// Replays the recordings of the original Kapacitor against the built member (see e2e/recordings/README.md).
+// Replays the Kapacitor 1.5.4 recordings against the built member (see e2e/recordings/README.md).
 import { register } from 'tsx/esm/api';
 
 register();

@@ -118,7 +118,7 @@ async function signatureOf(fuzzCase, budget) {
   return answer.kind === 'played' ? (answer.failure?.signature ?? null) : answer.kind;
 }
 
-/** Removes everything from the case that is not needed to reproduce the failure. */
+/** Shrinks the case to the minimum needed to reproduce the failure. */
 async function minimal(fuzzCase, signature) {
   let smallest = fuzzCase;
   const budget = signature === 'hang' ? Math.min(budgetMs, 3000) : budgetMs;

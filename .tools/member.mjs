@@ -1,4 +1,5 @@
-// Starts a built member for a tool, on free loopback ports and in a folder that the caller removes.
+// Starts a built member for other tools to use. The member listens on free loopback ports. The caller must delete its
+// folder afterwards.
 import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';

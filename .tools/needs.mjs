@@ -1,5 +1,4 @@
-// What the test suites need besides Node, how to find each of these programs, and the command that installs it on
-// Debian.
+// The programs that the test suites need besides Node, with their locations and their Debian install commands.
 import { accessSync, constants } from 'node:fs';
 import { delimiter, join } from 'node:path';
 

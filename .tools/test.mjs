@@ -24,7 +24,7 @@ const failures = [];
  */
 const mostRepeated = 2;
 
-/** A suite is either a single check, or a program that writes its own counts to a JSON file. */
+/** Each suite is either a single pass/fail check or a test runner that writes its result counts to a JSON file. */
 const suites = [
   { name: 'types', run: () => check('types', [bin('tsc'), '-b'], [bin('tsc'), '-p', 'tsconfig.test.json']) },
   { name: 'lint', run: () => check('lint', [bin('oxlint'), '--type-aware', '--deny-warnings']) },
@@ -103,7 +103,7 @@ async function unit() {
   );
   pass(numPassedTests);
   if (numFailedTests > 0) fail('unit', numFailedTests);
-  // A file that fails to load has no failed test, but it is still a failure.
+  // A file that fails to load reports no failed tests, but must still count as a failure.
   else if (numFailedTestSuites > 0) fail('unit (a test file did not load)', numFailedTestSuites);
   if (numPendingTests > 0) {
     const names = testResults.flatMap(({ assertionResults }) =>

@@ -47,7 +47,7 @@ const banned = [
 ];
 const bannedNames = /(^|\/)(utils?|helpers?|common|misc|manager)(\.|\/)/;
 
-/** The cluster rules that comments and tests may cite. The contract defines each in bold. */
+/** The document that defines the cluster rules (in bold) that comments and tests may cite. */
 const contract = 'resources/docs/cluster.md';
 const rules = new Set(readFileSync(join(root, contract), 'utf8').match(/(?<=\*\*)D\d+(?=\. )/g));
 
@@ -120,7 +120,7 @@ function checkLines(file, lines) {
     }
     for (const [pattern, where, instead] of banned) {
       if (!where.test(file) || (test.test(file) && !/TODO|only|any|ts-/.test(pattern.source))) continue;
-      // Comments may mention banned code. Only markers for unfinished work are banned in comments too.
+      // Strip comments, because they may mention banned code. Markers for unfinished work are banned even in comments.
       const searched = /TODO|ts-/.test(pattern.source) ? line : line.replace(/\/\/.*$|^\s*\/?\*.*$/, '');
       const found = pattern.exec(searched);
       if (found !== null) {

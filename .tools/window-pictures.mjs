@@ -210,7 +210,7 @@ const shots = {
   'error-note': ['scene=refused', crash],
 };
 
-/** Each screen while its data is loading, or after loading has failed. */
+/** Defines a screenshot of each screen while its data is loading, or after loading has failed. */
 function beforeReading(state, scene, wait) {
   const at = (screen, act) => [
     `scene=${scene}&still&screen=${screen}`,

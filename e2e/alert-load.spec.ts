@@ -59,8 +59,8 @@ let apis: readonly string[] = [];
 
 test.beforeAll(async () => {
   const url = await receiver.open();
-  // Uses the normal, non-lab delay per member. On a busy machine, a process may stall for longer than a lab's short
-  // delay, which would allow a duplicate delivery.
+  // Use the production `delay-per-member`. On a busy machine, a process may stall for longer than the lab's short
+  // default delay, which could cause a duplicate delivery.
   const delay = ['--set', 'all.alert.delay-per-member=10s'];
   lab = await startLab(['--members', '3', '--data', 'none', '--redundancy', '2', ...delay]);
   apis = lab.ready.members.map(({ api }) => api);
@@ -73,7 +73,7 @@ test.afterAll(async () => {
   receiver.close();
 });
 
-/** Waits until all events have arrived and no owner is still holding one that it could send. */
+/** Waits until all events have arrived and no owner has any left to send. */
 async function settled(events: number, limitMs: number): Promise<void> {
   const isOver = async (): Promise<boolean> => {
     if (receiver.counts.size < events) return false;

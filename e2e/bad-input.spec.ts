@@ -97,7 +97,7 @@ test('100,000 packets of random bytes on the gossip port neither crash the membe
   const flood = async (count: number): Promise<void> => {
     for (let i = 0; i < count; i++) {
       const bytes = randomBytes(randomInt(1, 1400));
-      // Half of the packets begin with a real message type, so that more than the first byte is parsed.
+      // Half of the packets begin with a valid message type, so that parsing gets past the first byte.
       if (i % 2 === 0) bytes[0] = randomInt(0, 15);
       await send(bytes);
     }

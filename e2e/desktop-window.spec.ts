@@ -1,6 +1,6 @@
 /**
- * `npm start` on a fresh machine, where Electron's package does not contain its binary yet. The launcher and a copy of
- * the package are in a temporary folder. All downloads come from a mirror on loopback.
+ * Tests `npm start` on a fresh machine, where the Electron package has not downloaded its binary yet. The launcher and
+ * a copy of the package are in a temporary folder. All downloads come from a loopback mirror.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import {

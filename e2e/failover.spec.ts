@@ -53,7 +53,7 @@ const apis = (): string[] => lab.ready.members.map(({ api }) => api);
 const point = (host: string, value: number, atMs: number): string =>
   `failover,host=${host} value=${value} ${atMs}000000`;
 
-/** Watches for a second delivery for as long as one could still arrive: both delays plus one second. */
+/** Waits long enough for any duplicate delivery to arrive: both delays plus one second. */
 async function settled(
   host: string,
   limitMs: number,

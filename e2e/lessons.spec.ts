@@ -1,6 +1,6 @@
 /**
- * Every bundled lesson plays automatically from start to finish, and then again on the same lab. The lab's owners wait
- * only one second for each other, which cuts the run time by a third.
+ * Plays every bundled lesson automatically from start to finish, then replays it in the same lab. The delay between
+ * topic owners is reduced to one second, which cuts the run time by a third.
  */
 import { readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';

@@ -1,4 +1,4 @@
-/** What another user of this computer can do to a running lab. Starting processes as another user needs root. */
+/** Tests what another user of this computer can do to a running lab. Requires root, to start processes as that user. */
 import { expect, test } from '@playwright/test';
 import { callAsOtherUser, canBeOtherUser } from '../member/shell/testing/other-user.ts';
 import { startLab, type LabProcess } from './fixtures/lab-process.ts';

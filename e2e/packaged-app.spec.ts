@@ -1,4 +1,7 @@
-/** Tests the packaged app in Electron, if one is provided. The files that would be packaged are always tested. */
+/**
+ * Tests the packaged app in Electron, if a packaged app is provided. The files that would be packaged are always
+ * tested.
+ */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,4 @@
-/** `kapacitor-lab test` is a command for CI. It needs no running member. */
+/** Tests `kapacitor-lab test`, a command for CI that works without a running member. */
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -37,7 +37,7 @@ async function openPage({
   openInBrowser(file);
 }
 
-/** The link is printed anyway, so the user can still open it by hand if this fails. */
+/** Opens the link in the user's browser. Failure is harmless, because the link is also printed. */
 function openInBrowser(link: string): void {
   const [program, words] =
     process.platform === 'darwin'

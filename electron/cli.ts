@@ -17,8 +17,8 @@ import { labHome } from './lab/folder/lab-files.ts';
 import { findPrograms } from './lab/processes/programs.ts';
 
 /**
- * The first signal requests a clean shutdown. The second terminates this process immediately, and the guard then kills
- * the remaining processes.
+ * Resolves on the first signal, which requests a clean shutdown. A second signal terminates this process immediately,
+ * and the guard process then kills its children.
  */
 function interruption(): Promise<void> {
   return new Promise((resolve) => {
@@ -59,7 +59,7 @@ async function main(): Promise<number> {
   return runClient(command.value, clientSurroundings);
 }
 
-// If the program that reads the output exits (`| head`), only the output stops, not the lab.
+// Ignore write errors, so that the lab keeps running if the program reading its output exits (as with `| head`).
 process.stdout.on('error', () => undefined);
 main().then(
   (code) => process.exit(code),

@@ -1,8 +1,8 @@
 /**
- * The lab's guard: a small process that briefly outlives its supervisor. It reads the pids of all children from
- * standard input ("+PID STARTED", "-PID"). When that pipe closes for any reason, the guard kills all the children,
- * including frozen ones, and exits. STARTED is the process's start time in clock ticks, if the system provides it. It
- * prevents killing an unrelated process that has reused the pid.
+ * The lab's guard: a small process that briefly outlives the lab's supervisor. It reads the pids of the supervisor's
+ * children from standard input ("+PID STARTED", "-PID"). When that pipe closes for any reason, the guard kills all the
+ * children, including frozen ones, and exits. STARTED is the process's start time in clock ticks, if available. The
+ * guard checks it to avoid killing an unrelated process that has reused the pid.
  */
 import { createInterface } from 'node:readline';
 import { processStart } from './lab/processes/process-start.ts';

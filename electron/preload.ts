@@ -1,6 +1,6 @@
 /**
- * Gives the page the contract's functions, over the same protocol that all hosts use, and the functions that only the
- * desktop app has.
+ * Exposes two sets of functions to the page: the contract's functions, which use the same protocol on every host, and
+ * the desktop-only functions.
  */
 import { contextBridge, ipcRenderer } from 'electron';
 import type { Place } from './contract/app-link.ts';

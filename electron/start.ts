@@ -1,6 +1,7 @@
 /**
- * `npm start` runs this after the build to launch the desktop app. If it can't, it runs the same app in a browser and
- * prints a one-line reason. `--browser` always uses the browser. `--no-open` only prints the link.
+ * Launches the desktop app; `npm start` runs this script after the build. If the desktop app can't start, the script
+ * runs the app in a browser and prints a one-line reason. `--browser` always uses the browser. `--no-open` only prints
+ * the link.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { dirname, join } from 'node:path';
@@ -23,7 +24,7 @@ function hasDisplay(): boolean {
   );
 }
 
-/** Runs a host in this terminal and exits with it, unless `takesOver` has started another host. */
+/** Runs a host in this terminal and exits when the host does, unless `takesOver` has started another host. */
 function run(
   program: string,
   script: string,
@@ -62,8 +63,8 @@ async function main(): Promise<void> {
     : hasDisplay()
       ? await electronBinary(here, process.stdout)
       : err('there is no display');
-  // From here on, this process waits for the host to exit first. The host receives Ctrl C directly from the terminal. A
-  // signal sent only to this process is forwarded.
+  // From here on, this process does not exit before the host does. The host receives Ctrl-C directly from the terminal.
+  // Signals sent only to this process are forwarded to the host.
   for (const signal of ['SIGTERM', 'SIGHUP'] as const) process.on(signal, () => host?.kill(signal));
   process.on('SIGINT', () => undefined);
   if (electron?.ok === true) runElectron(electron.value);

@@ -32,7 +32,7 @@ export class Alerts {
     return this.detail.getByRole('img', { name: `Life of the alert ${event}` });
   }
 
-  /** The cells of the table's current rows: time after the event, member, role, what the member did, and outcome. */
+  /** Returns the cells of each table row: time since the event, member, role, action, and outcome. */
   rows(): Promise<readonly (readonly string[])[]> {
     return this.table.evaluate((table) =>
       Array.from(table.querySelectorAll('tbody tr'), (row) =>

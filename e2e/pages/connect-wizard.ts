@@ -9,7 +9,7 @@ export interface ConnectionFacts {
   /** The certificate of a private CA, and a client certificate with its key, as PEM. */
   readonly ca?: string;
   readonly client?: { readonly cert: string; readonly key: string };
-  /** Connects through this SSH host, whose key is not known yet. */
+  /** The SSH host to tunnel through. Its host key is not trusted yet. */
   readonly tunnel?: { readonly port: number; readonly user: string | null; readonly keyFile: string | null };
   readonly login?: { readonly user: string; readonly password: string } | { readonly token: string };
 }

@@ -19,7 +19,7 @@ export class Keyboard {
     await expect(target).toBeVisible();
     for (let stop = 0; stop < mostStops; stop += 1) {
       if (await hasFocus(target)) return;
-      // In an editor, Tab indents until Escape has been pressed.
+      // In an editor, Tab indents instead of moving focus, unless Escape is pressed first.
       if (await hasFocus(this.page.locator(':focus.cm-content'))) await this.press('Escape');
       await this.press('Tab');
     }
@@ -39,7 +39,7 @@ export class Keyboard {
     await this.page.keyboard.insertText(text);
   }
 
-  /** Tab reaches only one option in a group. The arrow keys move to the others. */
+  /** Selects an option with the arrow keys, because Tab reaches only one option in a group. */
   async choose(group: Locator, option: Locator, arrow = 'ArrowRight'): Promise<void> {
     await this.reach(group);
     for (let stop = 0; stop < mostStops; stop += 1) {

@@ -1,4 +1,4 @@
-/** The window of a running lab: everything around the screens, and how to open each of them. */
+/** The window of a running lab: the controls that surround the screens, and navigation between screens. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { Alerts } from './alerts.ts';
 import { Player } from './player.ts';
@@ -84,12 +84,12 @@ export class LabWindow {
     await this.page.getByRole('button', { name: 'Restore dock' }).click();
   }
 
-  /** The accessible name includes the status. */
+  /** Locates the link to a member. Its accessible name includes the member's status. */
   memberLink(name: string): Locator {
     return this.sidebar.getByRole('link', { name: new RegExp(`^${name}, `) });
   }
 
-  /** A short note at the bottom that says what was done or what failed. */
+  /** Locates a toast at the bottom of the window that reports a success or a failure. */
   note(text: string | RegExp): Locator {
     return this.page
       .getByRole('region', { name: /^Notifications/ })
@@ -141,7 +141,7 @@ export class LabWindow {
     });
   }
 
-  /** When a matching sentence appeared, in wall-clock milliseconds. Ignores sentences before `since`. */
+  /** Returns the wall-clock time (ms) at which a matching sentence appeared. Ignores sentences before `since`. */
   async saidAt(sentence: RegExp, since: number, limitMs: number): Promise<number> {
     const find = async (): Promise<number> =>
       (await this.keptStory()).find(([said, at]) => at >= since && sentence.test(said))?.[1] ?? 0;
@@ -149,7 +149,7 @@ export class LabWindow {
     return find();
   }
 
-  /** Waits until a matching sentence has appeared since `keepStory`. */
+  /** Waits for a matching sentence. Any sentence shown since the call to `keepStory` counts. */
   async expectStory(sentence: RegExp, limitMs: number): Promise<void> {
     await expect
       .poll(async () => (await this.keptStory()).filter(([said]) => sentence.test(said)).length, {

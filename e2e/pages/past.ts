@@ -52,7 +52,7 @@ export class Past {
     await expect(this.journal).toContainText(`Mark: ${name}`, { timeout: 30_000 });
   }
 
-  /** What each member believed about the others. */
+  /** Returns each member's view of the other members at the displayed moment. */
   beliefs(): Promise<readonly string[]> {
     return this.page.getByRole('table', { name: 'Who believes what' }).getByRole('row').allTextContents();
   }

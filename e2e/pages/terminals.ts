@@ -61,7 +61,7 @@ export class Terminals {
     return mark;
   }
 
-  /** Types a command without clearing the terminal, so that viewers can still read the earlier output. */
+  /** Types a command without clearing the terminal, so that the earlier output stays visible. */
   async say(member: string, line: string): Promise<void> {
     const before = (await this.rows(member)).length;
     await this.pane(member).locator('.xterm').click();
@@ -71,7 +71,7 @@ export class Terminals {
     await this.expectPrompt(member);
   }
 
-  /** Types one line into all shells. It must print nothing, and each shell must return to its prompt. */
+  /** Types one command into all shells. Expects no output, and waits for each shell to return to its prompt. */
   async typeToAll(line: string, members: readonly string[]): Promise<void> {
     const toAll = this.page.getByRole('button', { name: 'Type to all' });
     await toAll.click();

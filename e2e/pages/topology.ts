@@ -17,7 +17,7 @@ export class Topology {
     this.beliefs = this.inspector.getByRole('table', { name: 'Who believes what' });
   }
 
-  /** The accessible name includes the status. */
+  /** Locates a member on the map. Its accessible name includes the member's status. */
   member(name: string): Locator {
     return this.map.getByRole('button', { name: new RegExp(`^${name}, `) });
   }
@@ -50,7 +50,7 @@ export class Topology {
       .click();
   }
 
-  /** What `observer` believes about each member, in member order. */
+  /** Returns the status of each member as seen by `observer`, in member order. */
   async believedBy(observer: string): Promise<readonly string[]> {
     const row = this.beliefs.getByRole('row').filter({ has: this.page.getByRole('rowheader', { name: observer }) });
     return row.getByRole('cell').allTextContents();

@@ -2,13 +2,16 @@
 import { expect, type Page } from '@playwright/test';
 import { screenNames, type ScreenName } from './lab-window.ts';
 
-/** Waits until the view has loaded its code and its data. Roles can't be used, because a dialog hides them. */
+/**
+ * Waits until the view has loaded its code and data. Can't query by ARIA role, because an open dialog hides the rest of
+ * the page from such queries.
+ */
 export async function contentShown(page: Page): Promise<void> {
   await expect(page.locator('main').getByText(/^(Opening|Reading|Comparing) /)).toHaveCount(0);
   await expect(page.locator('h1:visible').first()).toBeVisible();
 }
 
-/** Opens one view after another, and yields its name once it shows its content. Skips screens that the cluster lacks. */
+/** Opens each view in turn and yields its name once its content is shown. Skips screens that the cluster lacks. */
 export async function* eachView(page: Page, screens: readonly ScreenName[] = screenNames): AsyncGenerator<string> {
   const sidebar = page.getByRole('navigation', { name: 'Main' });
   await expect(sidebar).toBeVisible();
@@ -17,7 +20,7 @@ export async function* eachView(page: Page, screens: readonly ScreenName[] = scr
     if ((await link.count()) === 0) continue;
     await link.click();
     await contentShown(page);
-    // Topology has no views, so the dock's tabs are opened there.
+    // The Topology screen has no views, so open the dock's tabs instead.
     const tabs = page.getByRole('main').getByRole('tablist', name === 'Topology' ? {} : { name: 'Views' });
     const views = await tabs.first().getByRole('tab').all();
     if (views.length === 0) yield name;

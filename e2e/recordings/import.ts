@@ -11,12 +11,12 @@ import { usualTask } from './play/handler-recording.ts';
 import { groupNames, readGroup, writeGroup, type Group } from './packs.ts';
 
 /**
- * This recording is skipped, because it uses a file that shipped with the original Kapacitor. We use our own file with
- * the same values instead.
+ * This recording is skipped, because it uses a file that shipped with Kapacitor 1.5.4. We use our own file with the
+ * same values instead.
  */
 const notOurs = 'config/stock-file.json';
 
-/** Reads the groups in a folder, by name. */
+/** Reads the groups of recordings in a folder, keyed by group name. */
 export function readLoose(folder: string): ReadonlyMap<string, Group> {
   const groups = new Map<string, Group>();
   for (const group of entries(join(folder, 'cases'))) {
@@ -71,7 +71,7 @@ function readCase(folder: string): unknown {
   const files = readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile() && !['case.json', 'expected.json'].includes(entry.name))
     .map((entry) => relative(folder, join(entry.parentPath, entry.name)).replaceAll('\\', '/'))
-    // Lists the script first, then its input.
+    // Sort the script before its input files.
     .toSorted((a, b) => Number(b === 'task.tick') - Number(a === 'task.tick') || (a < b ? -1 : 1));
   const given = Object.fromEntries(files.map((file) => [file, readFileSync(join(folder, file), 'utf8')]));
   const { unordered = spec['unordered'], ...expected } = readJson(join(folder, 'expected.json'));

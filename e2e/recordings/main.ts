@@ -1,6 +1,6 @@
 /**
- * Replays the recordings of the original Kapacitor 1.5.4 against the built member and its CLI, and fails if a score has
- * dropped. README.md describes the arguments.
+ * Replays the Kapacitor 1.5.4 recordings against the built member and its CLI. Fails if fewer recordings pass than
+ * before. README.md describes the arguments.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -32,7 +32,7 @@ const { values: options, positionals: names } = parseArgs({
 /** How many recordings in each group passed previously. These counts must never decrease. */
 const ratchetFile = join(root, '.tools/conformance-ratchet.json');
 
-/** Returns the packed recordings, merged with any unpacked ones from a given folder, by group. */
+/** Returns all recordings by group: the packed ones, plus unpacked ones if a folder was specified. */
 function allRecordings(): ReadonlyMap<string, Group> {
   const groups = new Map(groupNames().map((name) => [name, readGroup(name)]));
   if (options.with === undefined) return groups;
@@ -112,7 +112,7 @@ async function check(groups: ReadonlyMap<string, Group>, all: ReadonlyMap<string
   process.exitCode = broken.length > 0 ? 1 : 0;
 }
 
-// The original was recorded in this time zone. Members inherit it.
+// The recordings were made in this time zone. Member processes inherit the setting.
 process.env['TZ'] = 'UTC';
 if (options.import !== undefined) console.log(`${importRecordings(options.import)} recordings are new or have changed`);
 else {

@@ -1,4 +1,6 @@
-/** Starts the members that recordings are replayed against, configured as the original was during recording. */
+/**
+ * Starts the members that recordings are replayed against, with the settings that Kapacitor 1.5.4 was recorded with.
+ */
 import { join } from 'node:path';
 import { root } from '../fixtures/lab-process.ts';
 import { startMember, type MemberProcess } from '../fixtures/member-process.ts';
@@ -19,7 +21,7 @@ export class OwnServers {
   }
 
   /**
-   * Starts two members: one that reads and writes InfluxDB if `usesInflux` is true, and one that requires credentials.
+   * Starts two members. The first is connected to InfluxDB if `usesInflux` is true. The second requires credentials.
    */
   async start(usesInflux: boolean): Promise<Servers> {
     this.#guarded ??= await this.#startMember(

@@ -12,7 +12,7 @@ export type Group<Recording = unknown> = Readonly<Record<string, Recording>>;
 /** Lists and objects with at most this many characters are written on one line. */
 const lineLength = 100;
 
-/** Names such as `api` and `cases/alert`. */
+/** Returns the group names, such as `api` and `cases/alert`. */
 export function groupNames(): readonly string[] {
   return readdirSync(import.meta.dirname, { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.yaml'))

@@ -15,8 +15,8 @@ export interface StandInApp {
   readonly page: Page;
   readonly process: ChildProcess;
   /**
-   * Requests to other origins, links opened by the system, error boxes, and uses of Electron functions that the
-   * stand-in lacks.
+   * Everything that was blocked or unexpected: requests to other origins, links opened externally, error dialogs, and
+   * calls to Electron functions that the stand-in doesn't implement.
    */
   readonly refused: readonly string[];
   readonly external: readonly string[];
@@ -24,9 +24,9 @@ export interface StandInApp {
   readonly unmodelled: readonly string[];
   readonly messages: readonly string[];
   readonly notifications: readonly string[];
-  /** Where each window was opened. */
+  /** The initial position and size of each window. */
   readonly windows: readonly Bounds[];
-  /** The entries of the application menu, and of the tray icon. Null if there is none. */
+  /** The entries in the application menu and in the tray menu. Each is null if that menu doesn't exist. */
   readonly shown: { readonly menu: readonly string[] | null; readonly tray: readonly string[] | null };
   /** The page in the most recently opened window. */
   newestPage(): Page;
@@ -42,7 +42,10 @@ export interface StandInOptions {
   readonly words?: readonly string[];
 }
 
-/** The path to Chromium. If it is null, the suite is skipped, and its output says how to install Chromium. */
+/**
+ * Returns the path to Chromium, or null if it is not installed. The suite is then skipped and prints install
+ * instructions.
+ */
 export function chromiumPath(): string | null {
   const candidates = [
     process.env['CHROMIUM'],

@@ -4,9 +4,9 @@ export type FromStandIn =
   /** Chromium is listening. The test connects to it to inspect the pages. */
   | { readonly kind: 'browser'; readonly endpoint: string }
   | { readonly kind: 'window'; readonly id: number; readonly bounds: Bounds }
-  /** An error box, which no test should cause by accident. */
+  /** The app showed an error dialog. No test should cause one by accident. */
   | { readonly kind: 'dialog'; readonly title: string; readonly content: string }
-  /** A message box, which the user closes immediately. */
+  /** The app showed a message box. The stand-in dismisses it immediately. */
   | { readonly kind: 'message'; readonly text: string }
   /** The entries of the application menu or of the tray icon, such as `Lab/Stop lab`. Null if there is no icon. */
   | { readonly kind: 'menu' | 'tray'; readonly entries: readonly string[] | null }

@@ -1,4 +1,6 @@
-/** What Electron shows outside its windows: menus, the tray icon and notifications. A test sees them as text. */
+/**
+ * Fakes the UI that Electron shows outside its windows: menus, the tray icon and notifications. Tests see them as text.
+ */
 import { EventEmitter } from 'node:events';
 import type { FromStandIn, ToStandIn } from './protocol.ts';
 import { strict } from './strict.ts';

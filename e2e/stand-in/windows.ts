@@ -189,7 +189,7 @@ export class StandInWindow extends EventEmitter {
       await session.send('Page.addScriptToEvaluateOnNewDocument', { source, worldName: preloadWorld });
     }
     await page.route('**/*', (route, request) => this.serve(route, request));
-    // Takes the URL from this event, because the popup itself has no URL until after a network request.
+    // Use the URL from this event, because the popup itself has no URL until it has made a network request.
     session.on('Page.windowOpen', ({ url }) => this.opening(url));
     page.on('popup', (popup) => void popup.close());
     page.on('close', () => this.gone());

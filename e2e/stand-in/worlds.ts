@@ -1,7 +1,7 @@
 /**
- * Scripts for the page's two JavaScript worlds: the preload's isolated one, with `ipcRenderer` and `contextBridge`, and
- * the page's own, where the exposed functions appear. They communicate only through DOM events. The browser copies the
- * events' data from one world to the other.
+ * Scripts for the page's two JavaScript worlds. The isolated world runs the preload and has `ipcRenderer` and
+ * `contextBridge`. The main world runs the page and receives the exposed functions. The worlds communicate only through
+ * DOM events, whose data the browser copies between them.
  */
 
 export const preloadWorld = 'stand-in preload';

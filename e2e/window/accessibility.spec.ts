@@ -1,4 +1,4 @@
-/** Checks every screen of a lab with axe, in both themes. `guards.spec.ts` checks a connection. */
+/** Checks every screen of a lab with axe, in both themes. `guards.spec.ts` does the same for a connection. */
 import { until } from '../../member/shell/testing/until.ts';
 import { axe, expectNoViolation } from '../fixtures/axe.ts';
 import { kapacitor } from '../fixtures/lab-process.ts';

@@ -1,6 +1,5 @@
 /**
- * Tests the kapacitor.conf editor, the comparison of members, and the what-if feature (S10, S9 and D6 in
- * acceptance.md).
+ * Tests the kapacitor.conf editor, the member comparison, and the what-if feature (S10, S9 and D6 in acceptance.md).
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

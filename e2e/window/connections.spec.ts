@@ -31,7 +31,7 @@ const test = base.extend<{
     const sshd = await someSshd();
     await use(sshd);
     sshd.stop();
-    // Removes the confirmed host, which ssh added to this user's known_hosts file.
+    // Remove the host key that ssh added to this user's known_hosts file when the test confirmed it.
     execFileSync('ssh-keygen', ['-R', `[127.0.0.1]:${sshd.settings.port}`], { stdio: 'ignore' });
   },
 });
@@ -55,7 +55,7 @@ test('M18, M23: one address is enough to see a whole cluster, and a member that 
   const table = page.getByRole('table', { name: 'Members of prod-eu' });
   await expect(table.getByRole('row').filter({ hasText: 'port failed' })).toContainText(/nothing listens.*\d\ss ago/);
 
-  // When no member responds any more, the map still shows them all, each with the age of its data.
+  // When all members stop responding, the map still shows each member along with the age of its data.
   for (const { pid } of remote.ready.members.slice(0, 2)) process.kill(pid ?? 0, 'SIGKILL');
   await tab.click();
   await expect(page.getByText(/^as of \d+\ss ago$/)).toHaveCount(3);

@@ -1,4 +1,4 @@
-/** Undoes a crash, and heals member and link faults all at once. */
+/** Tests undoing a crash, and healing all member and link faults at once. */
 import { expect, test } from '../fixtures/window-test.ts';
 import { clusterView } from '../fixtures/member-api.ts';
 import { runningMembers } from '../fixtures/running-lab.ts';
@@ -20,7 +20,7 @@ test('a crash is undone from its note: the member restarts with the same identit
 
 test('a note covers no button of a screen or of the dock', async ({ lab }) => {
   await lab.topology.act('kapacitor-3', 'Freeze');
-  // Notes appear in the same place on every screen.
+  // Toasts appear in the same place on every screen.
   const place = await lab.note('You froze kapacitor-3.').boundingBox();
   if (place === null) throw new Error('there is no note');
   for (const screen of ['Topology', 'Alerts', 'Topics and handlers', 'Configuration'] as const) {

@@ -1,4 +1,6 @@
-/** Freezes a member. The state of its process then differs from what the others believe, and the window shows both. */
+/**
+ * Freezes a member. The window must show both the real state of its process and the status that other members report.
+ */
 import { expect, test } from '../fixtures/window-test.ts';
 
 test('freeze and thaw from the menu change the badge, story line, countdown and views', async ({ lab }) => {
@@ -21,7 +23,7 @@ test('freeze and thaw from the menu change the badge, story line, countdown and 
   await expect(topology.member('kapacitor-2')).toHaveAccessibleName('kapacitor-2, dead', { timeout: 20_000 });
   await topology.expectBelief('kapacitor-1', ['self', 'dead', 'alive']);
   await topology.expectBelief('kapacitor-3', ['alive', 'dead', 'self']);
-  // A frozen member does not respond, so its stale views must not be shown as current.
+  // A frozen member does not respond, so its last known view of the cluster must not be shown as current.
   await topology.expectBelief('kapacitor-2', ['no answer', 'self', 'no answer']);
   await lab.expectStory(/^kapacitor-2 is frozen\. No other member has noticed yet\.$/, 1000);
   await lab.expectStory(/suspects? kapacitor-2\. It will be declared dead in \d.* unless it answers\.$/, 1000);

@@ -1,4 +1,6 @@
-/** The lab's inbox shows what handlers would send, and nothing leaves this computer. */
+/**
+ * Tests that the lab's inbox shows the messages that handlers would send, and that none of them leave this computer.
+ */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,6 +1,6 @@
 /**
- * Adds members to a running cluster and removes them. Every member list is updated within 5 s, and a removed member
- * continues on its own.
+ * Tests adding members to a running cluster and removing them. Every member list must be updated within 5 s. A removed
+ * member keeps running on its own.
  */
 import { existsSync } from 'node:fs';
 import { until } from '../../member/shell/testing/until.ts';

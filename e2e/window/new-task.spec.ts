@@ -1,5 +1,6 @@
 /**
- * Turns an alert rule from the form into a script, and back. The resulting task fires when the rule's condition is met.
+ * Tests converting an alert rule from the form to a script and back. The resulting task must fire when the rule's
+ * condition is met.
  */
 import { kapacitor } from '../fixtures/lab-process.ts';
 import { runningMembers } from '../fixtures/running-lab.ts';

@@ -13,7 +13,7 @@ import { Past } from '../pages/past.ts';
 const filmLimitBytes = 20_000_000;
 const logLines = 100_000;
 
-/** Crashes a member. Returns a timestamp at which it was dead, and what all members believed at that time. */
+/** Crashes a member. Returns a time at which it was dead, and each member's view of the cluster at that time. */
 async function lastingDeath(lab: LabWindow): Promise<{ readonly at: number; readonly beliefs: readonly string[] }> {
   await labCommand(lab.home, 'fault', 'crash', 'kapacitor-2');
   for (const observer of ['kapacitor-1', 'kapacitor-3'])
@@ -117,7 +117,7 @@ test('the last hour is saved as one small film without secrets, which opens with
   expect(await past.at()).toBe(marked);
   await expect(shown.topology.member('kapacitor-2')).toHaveAttribute('aria-current', 'true');
 
-  // The same film with a huge number of log lines, which must still scroll smoothly.
+  // Add a huge number of log lines to the same film. The log must still scroll smoothly.
   const first = text.indexOf('\n', text.indexOf('"kind":"past"')) + 1;
   const long = join(lab.home, 'long.kapfilm');
   writeFileSync(long, gzipSync(text.slice(0, first) + manyLines(at) + text.slice(first)));

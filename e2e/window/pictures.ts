@@ -1,6 +1,6 @@
 /**
- * Takes screenshots of every screen in a real lab, dark and light, into .cache/pictures/. This is not a test and
- * not part of the suite. Run `PICTURES=1 npx playwright test --project=pictures`.
+ * Takes screenshots of every screen of a real lab in both themes, and saves them in .cache/pictures/. This is not a
+ * test and not part of the suite. Run `PICTURES=1 npx playwright test --project=pictures`.
  */
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';

@@ -1,4 +1,6 @@
-/** A trainer presents a lesson: shows notes on another screen, advances with a single key, and cuts links by hand. */
+/**
+ * Tests presenting a lesson: showing notes on another screen, advancing with a single key, and cutting links by hand.
+ */
 import type { Page } from '@playwright/test';
 import { expect, test } from '../fixtures/window-test.ts';
 

@@ -1,6 +1,6 @@
 /**
- * A session that uses a password, a token and a client key leaks none of them into files, logs, exports, the journal or
- * the process list (M20 in acceptance.md).
+ * Runs a session that uses a password, a token and a client key. None of them may leak into files, logs, exports, the
+ * journal or the process list (M20 in acceptance.md).
  */
 import { createHmac } from 'node:crypto';
 import { readFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-/** Connections to production-like clusters, with authentication and TLS using a private CA. */
+/** Tests connections to production-like clusters that use authentication, TLS and a private CA. */
 import { testAuthority } from '../../electron/remote/testing/certificates.contract.ts';
 import { originalKapacitord, startSecured, withoutOriginal, type SecuredMember } from '../fixtures/secured-member.ts';
 import { expect, test as base } from '../fixtures/window-test.ts';

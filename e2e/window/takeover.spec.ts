@@ -27,8 +27,7 @@ test(`${rounds} takeovers in a row: each is announced within ${limitMs} ms, and 
 
     await lab.keepStory();
     await labCommand(lab.home, 'fault', 'crash', first.name);
-    // If the second owner checks with the other owners first, it doesn't report a takeover, only that it handled the
-    // event.
+    // If the second owner queries the other owners first, it reports only that it handled the event, not a takeover.
     const takeover = observed(
       second.api,
       ({ kind, rank }) => kind === 'owner-took-over' || (kind === 'handled' && rank === 1),

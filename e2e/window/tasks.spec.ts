@@ -1,5 +1,6 @@
 /**
- * The window and the command line show the same tasks, errors and figures, and each sees the changes made in the other.
+ * Tests that the window and the command line show the same tasks, errors and statistics. A change made in either must
+ * be visible in both.
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

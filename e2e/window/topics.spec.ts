@@ -1,6 +1,6 @@
 /**
- * Topic handlers in the window: a change made through one member reaches all of them, and is refused while an owner is
- * dead.
+ * Tests topic handlers in the window. A change made through one member must reach all members. Changes are rejected
+ * while an owner is dead.
  */
 import { expect, test } from '../fixtures/window-test.ts';
 import type { LabWindow } from '../pages/lab-window.ts';

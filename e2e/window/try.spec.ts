@@ -1,4 +1,4 @@
-/** The window tries out a script while the user is typing it. No member is affected. */
+/** Tests that the window dry-runs a script as the user types it, without affecting any member. */
 import { kapacitor } from '../fixtures/lab-process.ts';
 import { labCommand, runningMembers } from '../fixtures/running-lab.ts';
 import { expect, test } from '../fixtures/window-test.ts';

@@ -1,4 +1,4 @@
-/** Labs and connections are open at the same time, each in a tab with its own colour. */
+/** Tests opening several labs and connections at once. Each gets its own tab and colour. */
 import { clusterView } from '../fixtures/member-api.ts';
 import { membersOf } from '../fixtures/running-lab.ts';
 import { expect, test } from '../fixtures/window-test.ts';

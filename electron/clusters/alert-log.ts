@@ -1,6 +1,6 @@
 /**
- * Determines what happened to each alert event, from the members' observations and from what the inbox received. It
- * takes observations, deliveries and the current time, and returns the changed records on demand. Records are computed
+ * Determines what happened to each alert event, based on the members' observations and the inbox's deliveries. Callers
+ * supply observations, deliveries and the current time, and fetch the changed records on demand. Records are computed
  * lazily, because each alert produces about ten observations.
  *
  * A delivery often arrives before the observations that explain it, so it is held back briefly.
@@ -32,7 +32,10 @@ export interface AlertLogOptions {
 }
 
 const heldMs = 500;
-/** Extra time for scheduling and for the handler itself, after the last owner's turn. */
+/**
+ * Grace period after the last owner's turn before an event counts as lost. Allows for scheduling delays and the
+ * handler's run time.
+ */
 const lostMarginMs = 10_000;
 const stepLimit = 200;
 const recordLimit = 1_000;
@@ -44,7 +47,8 @@ interface Entry {
   /** The exact event time. Unknown for a record from an earlier run, until a member mentions the event again. */
   timeNs: bigint | undefined;
   /**
-   * A member has reported that the event needs no further action. It may have been handled before this lab was started.
+   * True if a member has reported that the event needs no further action. The event may have been handled before this
+   * lab was started.
    */
   isSettled: boolean;
 }
@@ -61,9 +65,7 @@ export class AlertLog {
   private readonly moments = new Map<string, readonly Entry[]>();
   private readonly touched = new Set<Entry>();
   private held: InboxDelivery[] = [];
-  /**
-   * When the current period with all members running and connected began. Null if any member is down or disconnected.
-   */
+  /** The time since which all members have been running and connected. Null if any member is down or disconnected. */
   private wholeSince: number | null = null;
 
   /** `known` contains the records from earlier runs, newest first. */
@@ -199,7 +201,7 @@ export class AlertLog {
     return best;
   }
 
-  /** False if no member has mentioned the event yet. */
+  /** Attaches a delivery to its event. Returns false if no member has reported the event yet. */
   private attach(delivery: InboxDelivery): boolean {
     const entry = this.entryFor(delivery);
     if (entry === undefined) return false;
@@ -235,8 +237,8 @@ function copyOf(record: AlertRecord): AlertRecord {
 }
 
 /**
- * Migrates a record from an earlier version's journal. Those versions stored neither owners nor facts, did not mark
- * failed attempts, and treated an event as lost if it had been handled before a restart.
+ * Migrates a record from an earlier version's journal. Earlier versions did not store `owners` or `facts`, and did not
+ * mark failed attempts. They also treated an event as lost if it had been handled before a restart.
  */
 export function asWrittenToday(record: AlertRecord): AlertRecord {
   const steps = record.steps.map((step) =>
@@ -282,8 +284,8 @@ function broughtNothingNew({ did, note }: AlertStep): boolean {
 }
 
 /**
- * Whether this observation shows that the event needs no further action. A dropped copy counts, unless the reason is
- * `same-event`, which only means that a second member published the event.
+ * Whether this observation shows that the event needs no further action. This includes dropped copies, except those
+ * dropped as `same-event`. That reason only means that a second member published the event.
  */
 function settles(observation: EventObservation): boolean {
   return (

@@ -1,7 +1,7 @@
 /**
- * Watches a cluster through its members' HTTP API: their observations as they arrive, their member lists after each
- * change and every two seconds, the topic owners, and what happened to each alert. It doesn't matter who runs the
- * members, or on which computer.
+ * Watches a cluster through its members' HTTP API. It streams their observations, and reads their member lists after
+ * each change and every two seconds. It also tracks topic owners and the outcome of each alert. This works for both
+ * local and remote members.
  */
 import type { ClusterView } from '../../member/api/cluster-routes.ts';
 import type { Result } from '../../member/base/result.ts';
@@ -39,11 +39,14 @@ export interface ClusterWatchOptions {
   /** The state store, which must already list the members. The watcher adds the data that they report. */
   readonly store: StateStore;
   readonly delayPerMemberMs: () => number;
-  /** False for a member that is known to be unresponsive, such as a frozen one. No requests are sent to it. */
+  /**
+   * Returns false if the member is known to be unresponsive, for example because it is frozen. No requests are sent to
+   * such members.
+   */
   readonly canAnswer: (name: string) => boolean;
   /** Explains why a second delivery was permitted (rule D25) when the cause is not visible to members. */
   readonly causeOf: (record: AlertRecord) => string | null;
-  /** Called with the observations that arrived together. */
+  /** Called with each batch of observations. */
   readonly onObservations: (noticed: readonly Noticed[]) => void;
   /** Called with the changed alerts, at most every two seconds. */
   readonly onAlerts: (alerts: readonly AlertRecord[]) => void;
@@ -155,8 +158,8 @@ export class ClusterWatch {
   }
 
   /**
-   * Sends one request at a time. A frozen member does not respond, so its last known views are kept and shown with
-   * their age.
+   * Reads a member's view of the cluster, with at most one request in flight. If the member is frozen, its last known
+   * view is kept and shown with its age.
    */
   private read(watched: Watched): Promise<void> {
     if (!this.options.canAnswer(watched.name)) return Promise.resolve();
@@ -178,7 +181,7 @@ export class ClusterWatch {
     this.options.onView?.(watched.name, view);
   }
 
-  /** Runs at most once a second, however many alerts there are. */
+  /** Schedules a refresh of the topics. Throttled to once a second, regardless of the number of alerts. */
   private topicsSoon(): void {
     this.topicsTimer ??= setTimeout(
       () => {

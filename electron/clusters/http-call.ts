@@ -1,4 +1,4 @@
-/** One HTTP request with a timeout. Failures are returned as values. */
+/** Sends one HTTP request with a timeout. Failures are returned, not thrown. */
 import { type Agent, type IncomingHttpHeaders, request } from 'node:http';
 import { request as secureRequest } from 'node:https';
 import { errorText } from '../../member/base/error-text.ts';
@@ -20,7 +20,7 @@ export interface HttpCall extends Access {
   readonly method?: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
   readonly body?: string;
   readonly timeoutMs?: number;
-  /** Do not verify the certificate of an https URL. */
+  /** If true, the server's TLS certificate is not verified. */
   readonly skipVerify?: boolean;
 }
 

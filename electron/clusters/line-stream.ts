@@ -4,7 +4,7 @@ import { StringDecoder } from 'node:string_decoder';
 
 export interface LineStreamOptions {
   readonly ask: (answer: (response: IncomingMessage) => void) => ClientRequest;
-  /** Called with the lines that arrived together. */
+  /** Called with each batch of lines. */
   readonly onLines: (lines: readonly string[]) => void;
   readonly onConnected?: (isConnected: boolean) => void;
   /** Called if the response status is not 200, in which case no lines are read. */

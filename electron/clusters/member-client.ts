@@ -58,7 +58,7 @@ export class MemberClient {
   private readonly base: string;
   private readonly access: Access;
 
-  /** `http://127.0.0.1:19092` */
+  /** `api` is the member's base URL, such as `http://127.0.0.1:19092`. */
   constructor(api: string, access: Access = {}) {
     this.base = `${api}/kapacitor/v1`;
     this.access = access;
@@ -99,7 +99,7 @@ export class MemberClient {
     return this.call(`/tasks/${id}`, { method: 'DELETE' });
   }
 
-  /** Creates the handler. If it exists already, only its URL is changed, to the one that `newUrl` returns. */
+  /** Creates the handler. If it already exists, only its URL is updated, using the result of `newUrl`. */
   async defineMissingHandler(
     topic: string,
     handler: HandlerDefinition,
@@ -130,7 +130,7 @@ export class MemberClient {
     return httpCall(`${this.base}${path}`, { ...this.access, ...call });
   }
 
-  /** The caller must handle the request's errors. */
+  /** Streams the member's observations with sequence numbers above `after`. The caller must handle request errors. */
   observations(after: number, answer: (response: IncomingMessage) => void): ClientRequest {
     return this.stream(`${this.base}/cluster/observations?after=${after}`, answer);
   }

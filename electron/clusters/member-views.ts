@@ -1,5 +1,5 @@
 /**
- * What one member believes about the others. Combines its member list with the observations that arrive between two
+ * Computes one member's view of the other members. Combines its member list with the observations that arrive between
  * reads of that list. Has no side effects.
  */
 import type { ClusterView } from '../../member/api/cluster-routes.ts';
@@ -70,7 +70,7 @@ export function asksForView(observation: StampedObservation): boolean {
   return /^(status|refuted|cluster-state|member-added|member-removed|forgotten)$/.test(observation.kind);
 }
 
-/** Whether owners, levels or pending events may have changed with this observation. */
+/** Whether this observation may indicate a change in topic owners, levels or pending events. */
 export function asksForTopics(observation: StampedObservation): boolean {
   return /^(published|handled|completion-received|handler-changed|cluster-state|member-added|member-removed)$/.test(
     observation.kind,

@@ -15,7 +15,7 @@ export interface ReadObservation {
 export interface ObservationStreamOptions {
   /** Requests all observations after this sequence number. */
   readonly ask: (after: number, answer: (response: IncomingMessage) => void) => ClientRequest;
-  /** Called with all observations that arrived together. A busy member sends many at once. */
+  /** Called with each batch of observations. A busy member sends many at once. */
   readonly onObservations: (read: readonly ReadObservation[]) => void;
   readonly onConnected: (isConnected: boolean) => void;
 }

@@ -9,7 +9,9 @@ import type { HostState } from '../contract/state.ts';
 const flushMs = 20;
 /** Minimum time between two batches, so that a page redraws at most ten times a second. */
 const pauseMs = 100;
-/** A batch with this many changes is followed by a longer pause. Otherwise a slow page falls further and further behind. */
+/**
+ * After a batch with this many changes, pause for longer. Otherwise a slow page would fall further and further behind.
+ */
 const flood = { changes: 30, pauseMs: 400 };
 const hiddenFlushMs = 1_000;
 
@@ -121,10 +123,7 @@ function merged(changes: readonly Change[]): Change[] {
   return result;
 }
 
-/**
- * Once the whole alert list has been replaced, later alert changes must not be merged into changes from before the
- * replacement.
- */
+/** Called when the whole alert list is replaced, so that later alert changes are not merged into earlier ones. */
 function forgetAlerts(places: Map<string, number>): void {
   for (const key of places.keys()) if (key.startsWith('alert')) places.delete(key);
 }

@@ -1,6 +1,6 @@
 /**
  * Parses the command line of `kapacitor-lab`. Options may start with one or two dashes, may be written `-name value` or
- * `-name=value`, and may appear anywhere. Pure.
+ * `-name=value`, and may appear anywhere. Has no side effects.
  */
 import { join } from 'node:path';
 import { err, ok, type Result } from '../../member/base/result.ts';
@@ -352,7 +352,7 @@ function clientCommand(kind: ClientCommand['kind'], flags: Flags): Result<Comman
       ? ok(command)
       : err('align needs two members, as in kapacitor-lab align kapacitor-3 --like kapacitor-1');
   }
-  // Rejects invalid arguments before contacting a lab, without knowing which members the lab has.
+  // Reject invalid arguments before contacting a lab. The lab's members are not known yet at this point.
   const calls = callsOf(command);
   if (!calls.ok) return calls;
   const surplus = kind === 'logs' ? words[1] : words[0];

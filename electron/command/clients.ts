@@ -23,7 +23,9 @@ import { runSave } from './profile-commands.ts';
 
 export interface ClientSurroundings {
   readonly home: string;
-  /** This variable is set in the lab's own terminals. It selects the lab that the terminal belongs to. */
+  /**
+   * The lab folder from the environment. The lab's own terminals set this variable, so that commands target that lab.
+   */
   readonly labDirVariable: string | undefined;
   readonly output: Output;
   readonly interrupted: Promise<void>;
@@ -129,8 +131,8 @@ async function logs(
   if (command.isFollowing) {
     await Promise.race([interrupted, client.closed]);
   } else {
-    // Waits for one round trip, after which the host has started sending the recent log lines. The last lines arrive a
-    // little later.
+    // After one round trip, the host has started sending the recent log lines. Wait a little longer for the last lines
+    // to arrive.
     await snapshot(client.bridge);
     await new Promise((resolve) => setTimeout(resolve, 200));
   }
@@ -257,7 +259,7 @@ async function scenario(client: ControlClient, command: ClientCommand, output: O
   const undo = client.bridge.subscribe('state', null, (notice) => {
     const run = scenarioIn(notice);
     if (run === null) return;
-    // One notice may cover several steps. Report each of them.
+    // A single notice may cover several steps, so report each step.
     for (const [i, step] of run.steps.entries()) {
       if (i <= told || i > run.current) continue;
       told = i;

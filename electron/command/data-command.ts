@@ -1,4 +1,4 @@
-/** Converts the arguments of `kapacitor-lab data` to a call that the host accepts. Pure. */
+/** Converts the arguments of `kapacitor-lab data` to a host call. Has no side effects. */
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { shape } from '../contract/sample-data.ts';
 import type { ClientCommand } from './arguments.ts';

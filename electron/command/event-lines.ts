@@ -35,7 +35,7 @@ export class EventLines {
     });
   }
 
-  /** An alert gets a line each time it is delivered. */
+  /** Emits a line each time an alert is delivered. */
   private alertLine(alert: AlertRecord): EventLine[] {
     const count = alert.deliveries.length;
     if (count <= (this.deliveries.get(alert.key) ?? 0)) return [];
@@ -56,14 +56,14 @@ export class EventLines {
 }
 
 /**
- * What a member reports about the cluster. Empty if the member is not running, because its last response may be
- * outdated.
+ * Returns a member's view of the cluster. Empty if the member is not running, because its last response may be out of
+ * date.
  */
 export function beliefs({ process, clusterState, views }: LabMember): Pick<LabMember, 'clusterState' | 'views'> {
   return process === 'running' ? { clusterState, views } : { clusterState: null, views: [] };
 }
 
-/** What other programs need to find the lab: printed in the `ready` line and as part of `status`. */
+/** The details that other programs need to connect to the lab. Printed in the `ready` line and by `status`. */
 export function labFacts(state: HostState): Record<string, unknown> {
   const { lab, members, data } = state;
   return {

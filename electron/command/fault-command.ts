@@ -1,4 +1,4 @@
-/** Converts the arguments of `kapacitor-lab fault` to calls that the host accepts. Pure. */
+/** Converts the arguments of `kapacitor-lab fault` to host calls. Has no side effects. */
 import { healthyLink, type LinkSettings } from '../../member/api/link-settings.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { RequestInput, RequestName } from '../contract/requests.ts';

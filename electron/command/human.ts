@@ -1,4 +1,4 @@
-/** Formats the events as human-readable text instead of JSON. Pure. */
+/** Formats events as human-readable text instead of JSON. Has no side effects. */
 import { busyPorts } from '../contract/busy-ports.ts';
 import type { HostState } from '../contract/state.ts';
 import { spanText } from '../clusters/instant.ts';

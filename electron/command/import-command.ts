@@ -36,7 +36,7 @@ export async function runImport(command: ImportCommand, surroundings: ClientSurr
   }
   const targets = to === null ? await labMembers(command, surroundings) : ok<Targets>([{ name: to.shown, api: to }]);
   if (!targets.ok) return refuse(targets.error, output);
-  // A lab needs no secrets. A member that will replace the source needs all of them.
+  // Secrets are stripped when importing into a lab. They are kept for a remote member, which will replace the source.
   const clean = to === null ? withoutSecrets(read.value) : { definitions: read.value, removed: [] };
 
   const items: CopiedItem[] = [];
@@ -68,7 +68,7 @@ export async function runImport(command: ImportCommand, surroundings: ClientSurr
   return failures === 0 ? 0 : 1;
 }
 
-/** Returns the members of a running lab, and makes that lab send its alerts only to its own inbox from now on. */
+/** Redirects all of a running lab's alerts to its inbox from now on, and returns the lab's members. */
 async function labMembers(command: ImportCommand, surroundings: ClientSurroundings): Promise<Result<Targets, string>> {
   const dir = await labDir(command, surroundings);
   const client = dir === null ? null : await connectControl(dir);

@@ -1,4 +1,4 @@
-/** Converts the arguments of `kapacitor-lab inbox` to a call that the host accepts. Pure. */
+/** Converts the arguments of `kapacitor-lab inbox` to a host call. Has no side effects. */
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { FaultCall } from './fault-command.ts';
 

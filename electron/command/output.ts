@@ -1,4 +1,4 @@
-/** What a command prints: JSON lines or text on standard output, and problems on standard error. */
+/** Prints a command's output: JSON lines or text on standard output, and errors on standard error. */
 import type { EventLine } from './event-lines.ts';
 
 export interface Output {

@@ -1,6 +1,6 @@
 /**
- * `kapacitor-lab replay`: replays a recording through a task's script and prints the alerts, or compares them with
- * those of another version. No alerts are sent.
+ * `kapacitor-lab replay`: replays a recording through a task's script and prints the resulting alerts. It can also
+ * compare the alerts from two versions of the script. No alerts are sent.
  */
 import { spawn } from 'node:child_process';
 import { readFile } from 'node:fs/promises';

@@ -1,6 +1,6 @@
 /**
- * `kapacitor-lab test`: runs saved script tests. It delegates to the member program, because this program does not
- * contain the engine.
+ * `kapacitor-lab test`: runs saved script tests. It delegates to the member executable, because `kapacitor-lab` does
+ * not include the engine.
  */
 import { spawn } from 'node:child_process';
 import { childEnvironment } from '../lab/processes/child-environment.ts';

@@ -132,8 +132,8 @@ function tellEvents({ lab }: OpenedHost, output: Output): void {
 const graceSeconds = 3;
 
 /**
- * Resolves once the lab has stopped and all pages served by this process are closed. It waits for the pages because the
- * user could restart the lab from one of them.
+ * Resolves once the lab has stopped and all pages served by this process are closed. Open pages matter because the user
+ * could restart the lab from any of them.
  */
 function abandoned({ lab }: OpenedHost, page: BrowserServer | null): Promise<void> {
   let left = graceSeconds;
@@ -209,7 +209,7 @@ export function startDetached(
       resolve(0);
     });
     child.on('exit', (code) => {
-      // What the lab has written to standard error since it was started.
+      // The lab's standard error output since it started.
       const said =
         readFileSync(logFile)
           .subarray(size)

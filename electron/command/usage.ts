@@ -1,8 +1,8 @@
-/** The commands of `kapacitor-lab`, their options, and the help text. Pure. */
+/** Defines the commands of `kapacitor-lab`, their options, and the help text. Has no side effects. */
 import { table } from './human.ts';
 
 interface Option {
-  /** The name of the option's value in the help text. Null for a switch. */
+  /** The placeholder for the option's value in the help text. Null for a boolean flag. */
   readonly value: string | null;
   readonly text: string;
 }

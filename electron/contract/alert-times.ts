@@ -1,4 +1,4 @@
-/** The reference point for an alert's timings. The host and the page use the same one, so all figures agree. */
+/** The reference point for an alert's timings. The host and the page share this code, so they show the same numbers. */
 import type { AlertRecord } from './state.ts';
 
 /** When the cluster first processed the event. The event's data may be much older, for example from a sample file. */
@@ -7,12 +7,12 @@ export function publishedAt({ steps, deliveries, at }: AlertRecord): number {
   return (published ?? deliveries[0])?.at ?? at;
 }
 
-/** Data that is older than this on arrival is historical, not late. */
+/** Data that is older than this on arrival is treated as historical rather than delayed. */
 const oldDataMs = 60_000;
 
 /**
- * The instant from which `2.03 s after` is measured: normally the event time. For old data, such as a sample file, it
- * is the time of publication. Otherwise everything would seem to happen years after the event.
+ * The reference time for labels such as `2.03 s after`. This is normally the event time. For old data, such as a sample
+ * file, it is the publication time. Otherwise every step would seem to happen years after the event.
  */
 export function startOf(alert: AlertRecord): number {
   const published = publishedAt(alert);

@@ -6,7 +6,7 @@ import type { ComparedItem } from './configuration.ts';
 
 export type Cell = 'same' | 'differs' | 'missing' | 'not placed here' | 'own value';
 
-/** How each member compares with the majority, by name. */
+/** Compares each member's version of an item with the majority version. The result is keyed by member name. */
 export function cellsOf({ texts, isOwn }: Pick<ComparedItem, 'texts' | 'isOwn'>): Readonly<Record<string, Cell>> {
   const members = Object.keys(texts);
   const holders = members.filter((member) => texts[member] !== null);
@@ -24,8 +24,8 @@ export function cellsOf({ texts, isOwn }: Pick<ComparedItem, 'texts' | 'isOwn'>)
 }
 
 /**
- * Returns the items that must change to make one member match another. Items that the cluster itself keeps in sync are
- * left out.
+ * Returns the items that must change to make one member match another. Excludes items that the cluster syncs
+ * automatically.
  */
 export function itemsToAlign(items: readonly ComparedItem[], member: string, like: string): readonly ComparedItem[] {
   return items.filter((item) => {

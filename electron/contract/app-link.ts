@@ -1,7 +1,7 @@
 /**
  * Links that open a lab or a connection in the desktop app, such as
- * `kapacitor-lab://open/triangle-mon?at=1798000000000&screen=alerts`. Any web page or email can contain one, so a link
- * only specifies what to show, and every part is validated.
+ * `kapacitor-lab://open/triangle-mon?at=1798000000000&screen=alerts`. Any web page or email can contain such a link.
+ * For safety, a link can only select what to show, and all its parts are validated.
  */
 import { z } from 'zod';
 import { err, ok, type Result } from '../../member/base/result.ts';
@@ -27,7 +27,7 @@ const place = z.strictObject({
   member: name(128).nullable(),
 });
 
-/** What a link or a notification opens. */
+/** The destination of a link or notification. */
 export type Place = z.infer<typeof place>;
 
 const empty = { at: null, screen: null, alert: null, member: null };
@@ -40,7 +40,7 @@ export function appLink({ cluster, ...rest }: Place): string {
   return `${linkScheme}//open/${encodeURIComponent(cluster)}${query === '' ? '' : `?${query}`}`;
 }
 
-/** The error explains why the link is invalid. It does not quote the link, which is untrusted input. */
+/** Parses a link. Error messages explain the problem but never quote the link, because it is untrusted input. */
 export function readAppLink(text: string): Result<Place, string> {
   const [, cluster, query = ''] = (text.length <= longestLink && form.exec(text)) || [];
   if (cluster === undefined) return err('It must begin with kapacitor-lab://open/ and a name.');

@@ -49,7 +49,7 @@ function replacedOrAdded(members: HostState['members'], member: HostState['membe
   return index < 0 ? [...members, member] : members.with(index, member);
 }
 
-/** Sorts by publication time, and by key if times are equal, so that the order never depends on what arrived first. */
+/** Sorts by publication time, then by key, so that the result never depends on arrival order. */
 export function newestFirst(a: AlertRecord, b: AlertRecord): number {
   return publishedAt(b) - publishedAt(a) || (a.key < b.key ? -1 : 1);
 }

@@ -1,6 +1,6 @@
 /**
- * How the page talks to its host. In Electron, the preload script provides `HostLinks` as `window.lab`. In a browser,
- * it uses a WebSocket. The page works the same way with both.
+ * The interface between the page and its host. In Electron, the preload script provides `HostLinks` as `window.lab`. In
+ * a browser, the page uses a WebSocket. The page behaves the same in both cases.
  */
 import type { HostError, RequestInput, RequestName, RequestOutput } from './requests.ts';
 import type { StreamName, StreamNotice, StreamParameter } from './notices.ts';
@@ -8,7 +8,7 @@ import type { StreamName, StreamNotice, StreamParameter } from './notices.ts';
 export type Answer<T> = { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: HostError };
 
 export interface LabBridge {
-  /** Never rejects. Errors are values. */
+  /** Never rejects. Errors are returned in the result. */
   request<R extends RequestName>(name: R, input: RequestInput<R>): Promise<Answer<RequestOutput<R>>>;
   /** Returns an unsubscribe function. */
   subscribe<S extends StreamName>(
@@ -40,7 +40,7 @@ export interface HostLinks {
     listener: (notice: StreamNotice<S>) => void,
   ): () => void;
   watch(cluster: string, listener: (isConnected: boolean) => void): () => void;
-  /** Call this with the cluster that is on screen. All others send their state at most once a second. */
+  /** Sets which cluster is on screen. Hidden clusters send state updates at most once a second. */
   show(cluster: string): void;
   /** Called when a tab is closed. */
   leave(cluster: string): void;

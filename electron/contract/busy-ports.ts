@@ -1,6 +1,9 @@
 import type { LabPlan } from './state.ts';
 
-/** Text such as `Ports 19080, 19090 to 19098 are in use, so this lab uses others.` Null if no port is in use. */
+/**
+ * Returns a message such as `Ports 19080, 19090 to 19098 are in use, so this lab uses others.` Returns null if there
+ * are no port conflicts.
+ */
 export function busyPorts(notes: LabPlan['portNotes']): string | null {
   const ranges: { first: number; last: number }[] = [];
   for (const port of notes.map((note) => note.port).toSorted((a, b) => a - b)) {

@@ -1,7 +1,6 @@
 /**
- * Multiplexes several cluster connections over a single connection. Each string begins with the cluster's name and a
- * line break. Messages themselves contain no line breaks. A name on its own means that the cluster's connection has
- * closed.
+ * Multiplexes several cluster connections over a single connection. Each frame is a cluster name, a line break and a
+ * message. Messages never contain line breaks. A frame with only a name means that the cluster's connection has closed.
  */
 export interface ChannelText {
   readonly cluster: string;

@@ -8,8 +8,8 @@ import type { TomlChange } from '../../member/base/toml-text.ts';
 import { shellWord } from './shell-word.ts';
 
 /**
- * Passwords must not appear in a command list, so any value that is secret or contains a URL with a password is
- * replaced with a shell variable. `isSecret` identifies the secret options.
+ * Builds the command line. Passwords must not appear in the command list, so secret values and URLs that contain a
+ * password are replaced with shell variables. `isSecret` identifies the secret options.
  */
 export function configCommand(
   member: string,
@@ -42,7 +42,7 @@ export function readSetting(word: string): Result<TomlChange, string> {
   return ok({ path, value: value === undefined ? null : isToml(value) ? value : JSON.stringify(value) });
 }
 
-/** Whether the text is a TOML value. Any other text is a string that the user may write without quotes. */
+/** Whether the text looks like a TOML value. Anything else is treated as an unquoted string. */
 function isToml(text: string): boolean {
   return text === '' ? false : /^(?:true|false|[+-]?\d+(?:\.\d+)?|["'[{].*)$/s.test(text);
 }

@@ -1,6 +1,6 @@
 /**
- * What the host reports about the members' configurations: their files, how they differ, and how other settings would
- * perform.
+ * Schemas for member configuration data: the files, the differences between members, and measurements of alternative
+ * settings.
  */
 import { z } from 'zod';
 
@@ -44,7 +44,7 @@ const comparedItem = z.object({
   texts: z.record(z.string(), z.string().nullable()),
   /** True if each member needs its own value, such as its address. */
   isOwn: z.boolean(),
-  /** True if the cluster itself keeps this item the same on all members. */
+  /** True if the cluster automatically syncs this item across all members. */
   isShared: z.boolean(),
 });
 
@@ -56,10 +56,10 @@ export const comparison = z.object({
   unread: z.array(z.object({ member: memberName, reason: z.string() })),
 });
 
-/** `error` says why the item still differs. */
+/** The result of aligning one item. If the item still differs, `error` says why. */
 export const alignedItem = z.object({ kind: itemKind, id: z.string(), error: z.string().nullable() });
 
-/** A setting as written in TOML. Null stands for the default. */
+/** A setting as written in TOML. A null value means the default. */
 export const tomlChange = z.object({ path: z.string().min(1), value: z.string().nullable() });
 
 /** How the lab behaved with a given set of settings. */

@@ -20,7 +20,7 @@ export const tunnelSettings = z.strictObject({
     .nullable(),
   /** If null, ssh uses its agent and its default keys. */
   keyFile: z.string().min(1).nullable(),
-  /** Fingerprint of the host key that the user has confirmed. Only needed until ssh knows the host. */
+  /** The fingerprint of the host key that the user has confirmed. Only needed until the host is in known_hosts. */
   hostKey: z.string().startsWith('SHA256:').nullable(),
 });
 
@@ -36,9 +36,9 @@ export const connectionSettings = z.strictObject({
   user: z.string().nullable(),
   /** Certificates of a private certificate authority. */
   ca: pem.nullable(),
-  /** The client's own certificate. Its key is a secret. */
+  /** The client certificate. Its private key is stored separately, as a secret. */
   certificate: pem.nullable(),
-  /** Accept any certificate. */
+  /** If true, any server certificate is accepted. */
   skipVerify: z.boolean(),
   tunnel: tunnelSettings.nullable(),
   isReadOnly: z.boolean(),
@@ -62,7 +62,7 @@ export const probeStep = z.object({
   id: z.enum(probeStepNames),
   /** `unused`: this connection does not need the step. `untried`: an earlier step has failed. */
   state: z.enum(['ok', 'failed', 'unused', 'untried']),
-  /** What was found, such as an address, or the original error text. */
+  /** The step's result, such as an address, or the raw error message. */
   detail: z.string(),
   ms: z.number().nullable(),
 });
@@ -84,7 +84,10 @@ export const definitionName = z.object({
   topic: z.string().nullable(),
 });
 
-/** What can be copied into a lab: a definition, or the configuration of an alert service such as `slack/ops`. */
+/**
+ * Identifies an item that can be copied into a lab: a definition, or the configuration of an alert service such as
+ * `slack/ops`.
+ */
 export const copyName = definitionName.extend({ kind: z.enum([...definitionName.shape.kind.options, 'config']) });
 
 export const clusterContents = z.object({
@@ -121,7 +124,9 @@ const taskVersion = z.object({
 /** The result of a check that runs before anything in the cluster is changed. */
 export const rolloutCheck = z.object({
   of: z.enum(['merge', 'script', 'database']),
-  /** An error blocks the change. Unknown means that it can't be checked from here. A note names a side effect. */
+  /**
+   * `error` blocks the change. `unknown` means that the check can't be run from here. `note` describes a side effect.
+   */
   result: z.enum(['good', 'error', 'unknown', 'note']),
   text: z.string(),
 });
@@ -130,7 +135,7 @@ export const rolloutCheck = z.object({
 export const rolloutChange = z.object({
   ...definitionName.shape,
   state: z.enum(['changed', 'new', 'removed']),
-  /** The definition now and after the rollout, without secrets. Members with the same texts share an entry. */
+  /** The definition before and after the rollout, without secrets. Members with identical diffs share an entry. */
   diffs: z.array(z.object({ members: z.array(z.string()), before: z.string(), after: z.string() })),
   /**
    * Identifies exactly what would happen on each member. A rollout starts only if this fingerprint is still the same.
@@ -140,7 +145,10 @@ export const rolloutChange = z.object({
   needs: z.array(definitionName),
   /** Both versions of a changed task, with secrets removed, so that they can be tested on the same data. */
   versions: z.object({ before: taskVersion, after: taskVersion }).nullable(),
-  /** The definition was also changed in the cluster, and the two changes conflict. One of the checks says how. */
+  /**
+   * True if the definition was also changed in the cluster and the two changes conflict. One of the checks describes
+   * the conflict.
+   */
   isAlsoChangedThere: z.boolean(),
   checks: z.array(rolloutCheck).readonly(),
 });
@@ -176,13 +184,13 @@ export const rolloutState = z.object({
       /** When the member's health check period ends. Null unless the member is being watched. */
       healthyAt: z.number().nullable(),
       /**
-       * `before`: without the changes. `now`: with them. Null if the member does not report its figures, or has not
-       * been changed yet.
+       * The member's metrics without the changes (`before`) and with them (`now`). Null if the member does not report
+       * metrics, or has not been changed yet.
        */
       figures: z.object({ before: memberFigures.nullable(), now: memberFigures.nullable() }),
     }),
   ),
-  /** `skipped` names the members that this change leaves as they are. */
+  /** The changes being rolled out. `skipped` lists the members that a change does not apply to. */
   items: z.array(definitionName.extend({ skipped: z.array(z.string()) })),
   /** What happened, oldest first. */
   log: z.array(z.object({ at: z.number(), text: z.string() })),

@@ -1,6 +1,6 @@
 /**
- * Desktop-only features: a menu with the page's own actions, and links and notifications that navigate to a place in
- * the page. The preload script provides `Desktop` as `window.desktop`. It is not available in a browser.
+ * Desktop-only features: page actions in the application menu, and navigation from links and notifications. The preload
+ * script provides `Desktop` as `window.desktop`, which is not available in a browser.
  */
 import { z } from 'zod';
 import type { Place } from './app-link.ts';
@@ -31,8 +31,8 @@ export interface Desktop {
   /** Replaces the page's actions in the menu. `run` is called with the ID of the one that the user chooses. */
   showActions(actions: readonly DesktopAction[], run: (id: string) => void): void;
   /**
-   * Calls `open` with the place that the user wants to see. If the user has already chosen one, `open` is called right
-   * away.
+   * Calls `open` whenever the user follows a link or clicks a notification. If a destination is already pending, `open`
+   * is called right away.
    */
   onOpen(open: (place: Place) => void): void;
 }

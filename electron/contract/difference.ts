@@ -1,6 +1,6 @@
 /**
- * The difference between two plain JSON values, small enough to be recorded ten times a second. Successive states share
- * their unchanged parts, so diffing is cheap.
+ * Diffs of plain JSON values, compact enough to record ten times a second. Successive states share their unchanged
+ * parts, so diffing is cheap.
  *
  * Invariant: `withDifference(before, differenceOf(before, after))` equals `after`.
  */
@@ -40,8 +40,8 @@ export function differenceOf(before: Json, after: Json): Difference | null {
 }
 
 /**
- * Unchanged parts of the result are the same objects as in `before`. If the difference was computed from another state,
- * the result may be wrong.
+ * Applies a diff. Unchanged parts of the result are shared with `before`. If the diff was computed from a different
+ * state, the result may be wrong.
  */
 export function withDifference(before: Json, difference: Difference): Json {
   if ('value' in difference) return difference.value;
@@ -89,7 +89,8 @@ function addCopy(items: Item[], place: number): void {
 }
 
 /**
- * Identifies an item even after it has changed or moved. A wrong match makes the difference longer, but not incorrect.
+ * Returns a key that identifies an item even after it has changed or moved. A wrong match only makes the diff longer,
+ * never incorrect.
  */
 function identityOf(item: Json): string | null {
   if (!isObject(item)) return null;

@@ -7,7 +7,7 @@ import type { Difference } from './difference.ts';
 import type { LogLine } from './notices.ts';
 import type { HostState } from './state.ts';
 
-/** What the window showed when a moment was shared. */
+/** The state of the window at the time a moment was shared. */
 const sharedMoment = z.object({
   at: z.number(),
   screen: z.string(),

@@ -1,9 +1,9 @@
-/** What has arrived in the lab's inbox, as the page shows it. */
+/** Schemas for the deliveries in the lab's inbox, as shown on the page. */
 import { z } from 'zod';
 import { level } from './state.ts';
 
 export const inboxDelivery = z.object({
-  /** 1, 2, 3 … in order of arrival. Numbering continues across lab restarts. */
+  /** The sequence number, starting at 1, in order of arrival. Numbering continues across lab restarts. */
   seq: z.number(),
   at: z.number(),
   topic: z.string(),

@@ -1,7 +1,7 @@
 /** The kinds of faults that a link can have, and the command line for each. */
 import type { LinkSettings } from '../../member/api/link-settings.ts';
 
-/** Worst first: if a link has several faults, only the first of them is shown. */
+/** Ordered from most to least severe. If a link has several faults, only the most severe is shown. */
 export const linkFaultKinds = ['cut', 'loss', 'delay'] as const;
 export type LinkFaultKind = (typeof linkFaultKinds)[number];
 
@@ -11,7 +11,7 @@ const isOn: Readonly<Record<LinkFaultKind, (settings: LinkSettings) => boolean>>
   delay: ({ delayMs, jitterMs }) => delayMs > 0 || jitterMs > 0,
 };
 
-/** Arguments after the names of the two members, each with a leading space. */
+/** The command-line arguments that follow the two member names, each with a leading space. */
 const values: Readonly<Record<LinkFaultKind, (settings: LinkSettings) => string>> = {
   cut: () => '',
   loss: ({ loss }) => ` ${Number((loss * 100).toFixed(2))}`,

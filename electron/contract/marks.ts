@@ -1,4 +1,4 @@
-/** Marks are moments that the user has named. The timeline shows them, and saved films keep them. */
+/** A mark is a point in time that the user has named. Marks appear on the timeline and are included in saved films. */
 import { z } from 'zod';
 import { shellWord } from './shell-word.ts';
 
@@ -14,7 +14,10 @@ export const mark = z.object({
 
 export type Mark = z.infer<typeof mark>;
 
-/** Keeps the newest marks, oldest first. Marking a moment again renames its mark. */
+/**
+ * Adds a mark and returns the list, oldest first. If the list is full, the oldest mark is dropped. Marking the same
+ * moment again renames the existing mark.
+ */
 export function withMark(marks: readonly Mark[], added: Mark): Mark[] {
   return [...marks.filter(({ at }) => at !== added.at), added].toSorted((a, b) => a.at - b.at).slice(-keptMarks);
 }

@@ -1,4 +1,4 @@
-/** The totals in a member's statistics. The original Kapacitor reports them too. */
+/** Reads the totals from a member's statistics. Kapacitor 1.5.4 reports the same totals. */
 import { z } from 'zod';
 
 const count = z.number().default(0);

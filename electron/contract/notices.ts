@@ -48,7 +48,9 @@ export const change = z.discriminatedUnion('part', [
   z.object({ part: z.literal('marks'), value: z.array(mark) }),
 ]);
 
-/** A change that happened before the page was opened. The page replays these (`lab.past`). */
+/**
+ * A change that happened before the page was opened. The page fetches these changes with `lab.past` and replays them.
+ */
 export const pastChange = z.object({ at: z.number(), change });
 
 export const stateNotice = z.discriminatedUnion('kind', [
@@ -70,9 +72,9 @@ export const logLine = z.object({
 });
 
 /**
- * What members observe about each other, in one stream. The page uses it to animate the links and to explain why a
- * member is suspected. The format is plain JSON, as defined in base/observation. Observations of alerts and data are
- * not sent, because there may be thousands a second. Alerts are part of the state.
+ * All members' observations of each other, in a single stream. The page uses it to animate the links and to explain why
+ * a member is suspected. The format is plain JSON, as defined in base/observation. Observations of alerts and data are
+ * not sent, because there may be thousands a second. Alerts are sent as part of the state instead.
  */
 export const observationNotice = z.object({
   member: z.string(),
@@ -81,12 +83,13 @@ export const observationNotice = z.object({
 });
 
 /**
- * For each stream: its parameter and what it sends. `terminal` takes the terminal's ID, `log` takes a member name or
- * `*`.
+ * The parameter and notice types for each stream. The parameter is a terminal ID for `terminal`, and a member name or
+ * `*` for `log`.
  */
 export const streams = {
   /**
-   * Sends the whole list after each change. This stream belongs to the window. All others belong to a single cluster.
+   * Sends the whole cluster list after each change. This is the only window-wide stream; every other stream belongs to
+   * a single cluster.
    */
   clusters: { parameter: z.null(), notice: clusterList },
   state: { parameter: z.null(), notice: stateNotice },

@@ -1,6 +1,6 @@
 /**
- * Every call that the page can make. The compiler checks that the host implements all of them (`HostCalls`). `changes`
- * marks calls that change something.
+ * Every call that the page can make. The compiler checks that the host implements all of them (`HostCalls`). The
+ * `changes` flag is true for calls that modify state.
  */
 import { z } from 'zod';
 import { linkSettings } from '../../member/api/link-settings.ts';
@@ -51,7 +51,7 @@ const apiPath = z
   .max(65_536)
   .regex(/^\/(?!.*(^|\/)\.\.?(\/|$|\?))/, 'must begin with / and contain no dot segments');
 
-/** A response from a member. An error status, such as 404, is also returned here. */
+/** A response from a member. Error responses, such as 404, use this shape too. */
 const apiAnswer = z.object({ status: z.number().int(), body: z.string() });
 
 /** Line protocol as it was written to one database. */
@@ -99,7 +99,7 @@ const troubleFacts = z.object({
   /** Total duration of all checks. */
   tookMs: z.number(),
   checks: z.array(z.object({ name: z.string(), isFine: z.boolean(), text: z.string() })),
-  /** Newest first, with their original text. */
+  /** Recent events, newest first, with their original text. */
   events: z.array(
     z.object({ at: z.number(), name: z.string(), kind: z.enum(['error', 'exit', 'start']), text: z.string() }),
   ),
@@ -123,7 +123,7 @@ export const requests = {
         redundancy: z.number().int().min(0),
         delayPerMemberMs: z.number().int().min(100),
         data: z.enum(['generator', 'none']),
-        /** Choose new ports instead of those stored with the lab. */
+        /** If true, the lab chooses new ports instead of using its saved ones. */
         freshPorts: z.boolean(),
       })
       .partial(),
@@ -142,13 +142,13 @@ export const requests = {
    * its own inbox.
    */
   'lab.prepareImport': call(z.object({ from: z.string().min(1).max(2_048) }), importTarget, true),
-  /** Exports the running lab as profile text. `notes` lists where the profile differs from the lab. */
+  /** Exports the running lab as profile text. `notes` lists any differences between the profile and the lab. */
   'lab.profile': call(nothing, z.object({ text: z.string(), notes: z.array(z.string()) }), false),
   'lab.mark': call(mark, nothing, true),
   'member.add': call(nothing, z.object({ name: memberName }), true),
   /**
-   * Removes the member from the cluster, then stops its process. `left` is the subscription that still sends data to
-   * it, or null if there is none.
+   * Removes the member from the cluster, then stops its process. `left` is the leftover subscription that still sends
+   * data to the member, or null if there is none.
    */
   'member.remove': call(z.object({ name: memberName }), z.object({ left: leftSubscription.nullable() }), true),
   'member.crash': call(z.object({ name: memberName }), nothing, true),
@@ -157,8 +157,8 @@ export const requests = {
   'member.stop': call(z.object({ name: memberName }), nothing, true),
   'member.start': call(z.object({ name: memberName }), nothing, true),
   /**
-   * Replaces all faults in these directions with the given one. If `fault` is null, heals them. *Undo* reverts one call
-   * at a time.
+   * Replaces all faults on the given link directions with `fault`, or heals them if `fault` is null. Each call is one
+   * *Undo* step.
    */
   'link.fault': call(
     z.object({
@@ -185,7 +185,7 @@ export const requests = {
     true,
   ),
   'data.pause': call(z.object({ paused: z.boolean() }), nothing, true),
-  /** For each of the last 60 seconds: how many of that second's sample points each member has accepted. */
+  /** Returns the number of sample points that each member has accepted, for each of the last 60 seconds. */
   'data.taken': call(
     nothing,
     z.array(z.object({ name: z.string(), taken: z.array(z.object({ second: z.number(), points: z.number() })) })),
@@ -209,8 +209,8 @@ export const requests = {
     true,
   ),
   /**
-   * What the members have received in the last `seconds`, oldest first. A lab keeps the last 15 minutes. For a remote
-   * cluster, the points come from its InfluxDB.
+   * Returns the data that the members have received in the last `seconds`, oldest first. A lab keeps the last 15
+   * minutes. For a remote cluster, the points are read from its InfluxDB.
    */
   'data.recent': call(
     z.object({ seconds: z.number().int().min(1).max(3_600) }),
@@ -303,7 +303,7 @@ export const requests = {
   'inbox.catch': call(z.object({ isOn: z.boolean() }), nothing, true),
   /** Hides all deliveries so far. If `isEmpty` is false, shows them again. */
   'inbox.empty': call(z.object({ isEmpty: z.boolean() }), nothing, true),
-  /** What has changed in a lab since it was copied from this cluster. Only GET requests are sent. */
+  /** Lists the changes made in a lab since it was copied from this cluster. Sends only GET requests. */
   'rollout.compare': call(
     z.object({ lab: z.string().min(1).max(64) }),
     z.object({ changes: z.array(rolloutChange) }),
@@ -358,8 +358,8 @@ export const requests = {
   'scenario.pause': call(z.object({ paused: z.boolean() }), nothing, true),
   'scenario.leave': call(z.object({ heal: z.boolean() }), nothing, true),
   /**
-   * Tests a connection before it is saved. This takes up to ten seconds. If a connection is being edited, `before` is
-   * its name, and its stored secrets fill in for missing ones.
+   * Tests a connection before it is saved. This takes up to ten seconds. When editing a connection, pass its name as
+   * `before`, so that its stored secrets are used for any omitted secrets.
    */
   'connections.probe': call(
     z.object({ settings: connectionSettings, secrets: connectionSecrets, before: connectionName.nullable() }),
@@ -390,7 +390,7 @@ export const requests = {
     z.object({ connections: z.array(connectionSettings) }),
     false,
   ),
-  /** What could be copied from this connection into a lab. Only GET requests are sent. */
+  /** Lists the items that can be copied from this connection into a lab. Sends only GET requests. */
   'connections.contents': call(z.object({ name: connectionName }), clusterContents, false),
   /**
    * Starts the lab, redirects all its alerts to its own inbox, and copies these definitions into it. If `into` is null,
@@ -402,7 +402,8 @@ export const requests = {
     true,
   ),
   /**
-   * Reserves a name for a new lab. The lab is planned on its start screen. Nothing is written to disk until it starts.
+   * Reserves a name for a new lab. The user then configures the lab on its start screen. Nothing is written to disk
+   * until the lab starts.
    */
   'clusters.create': call(nothing, z.object({ name: z.string() }), false),
   /** Creates a lab from a profile file, without starting it. Returns the lab's name. */

@@ -1,15 +1,15 @@
 /**
- * Realistic CPU data for six hosts as line protocol. A given second always produces the same bytes, so every member and
- * every test run sees the same data. The host writes this data. The page draws both the data already written and the
- * data for the next minute. Pure.
+ * Generates realistic CPU data for six hosts as line protocol. A given second always produces the same bytes, so every
+ * member and every test run sees the same data. The host process writes this data to the members. The page plots the
+ * data written so far, plus the next minute. Has no side effects.
  */
 import { z } from 'zod';
 
 export const hosts: readonly string[] = ['web-01', 'web-02', 'web-03', 'web-04', 'web-05', 'web-06'];
 
 /**
- * `hot`: idle CPU is below all the sample tasks' thresholds. `gap`: sends nothing. `flapping`: alternates between hot
- * and calm every six seconds.
+ * `hot`: idle CPU is below all the sample tasks' thresholds. `gap`: the host sends no data. `flapping`: the host
+ * alternates between hot and normal every six seconds.
  */
 export const incident = z.enum(['hot', 'gap', 'flapping']);
 export type Incident = z.infer<typeof incident>;
@@ -131,7 +131,7 @@ function calmIdle(host: number, core: number, second: number): number {
   return 80 + 8 * Math.sin((second + 97 * host) / (41 + 7 * host)) + 12 * (noise(host, core, second) - 0.5);
 }
 
-/** A number from 0 to 1, always the same for the same arguments. */
+/** Returns a deterministic pseudo-random number between 0 and 1. */
 function noise(host: number, core: number, second: number): number {
   let hash = Math.imul(second, 0x9e3779b1) ^ Math.imul(host * 8 + core + 1, 0x85ebca6b);
   hash = Math.imul(hash ^ (hash >>> 15), 0x2c1b3c6d);

@@ -1,6 +1,7 @@
 /**
- * Implements `HostLinks` over a socket that reconnects as long as the page is open: the browser host's WebSocket, or
- * the preload's wrapper around Electron's IPC. The socket and the timer are passed in, so this file needs no library.
+ * Implements `HostLinks` over a socket that keeps reconnecting while the page is open. The socket is either the browser
+ * host's WebSocket or the preload's wrapper around Electron's IPC. The socket and the timer are injected, so this file
+ * has no library dependencies.
  */
 import type { HostLinks } from './bridge.ts';
 import { channelText, readChannelText } from './channels.ts';

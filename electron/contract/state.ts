@@ -1,6 +1,6 @@
 /**
- * The state that the host sends to the page: plain JSON, as a snapshot and then numbered notices (notices.ts). Only the
- * types defined here are shared by both sides. 64-bit integers are strings, missing values are null.
+ * The state that the host sends to the page as plain JSON: first a snapshot, then numbered notices (notices.ts). Only
+ * the types defined here are shared by both sides. 64-bit integers are sent as strings, and missing values as null.
  */
 import { z } from 'zod';
 import { linkSettings } from '../../member/api/link-settings.ts';
@@ -14,13 +14,13 @@ export const memberStatus = z.enum(['alive', 'suspect', 'dead', 'left']);
 export const processState = z.enum(['starting', 'running', 'frozen', 'stopped', 'crashed', 'failed', 'unreachable']);
 export const level = z.enum(['OK', 'INFO', 'WARNING', 'CRITICAL']);
 
-/** What one member (the observer) believes about another. */
+/** One member's status as seen by another member (the observer). */
 export const memberView = z.object({
   /** The member's name in the lab (`kapacitor-2`), or its member ID if it does not belong to the lab. */
   member: z.string(),
   status: memberStatus,
   incarnation: z.number(),
-  /** When the observer formed this belief, in milliseconds on its own wall clock. */
+  /** When the observer first saw this status, in milliseconds on its own wall clock. */
   since: z.number(),
   /** If the member is suspect: when the observer will declare it dead, in wall-clock milliseconds. Otherwise null. */
   deadAt: z.number().nullable(),
@@ -34,7 +34,7 @@ export const labMember = z.object({
   pid: z.number().nullable(),
   process: processState,
   processSince: z.number(),
-  /** Why the process failed or crashed. Otherwise null. */
+  /** Why the process failed or crashed. Null if it did neither. */
   reason: z.string().nullable(),
   /** True if the last crash, freeze or stop was requested through the lab. */
   byFault: z.boolean(),
@@ -45,7 +45,8 @@ export const labMember = z.object({
   clusterId: z.string().nullable(),
   views: z.array(memberView),
   /**
-   * When this member last responded, in wall-clock ms. Its views are as of that time. Null before the first response.
+   * When this member last responded, in wall-clock ms. Its views date from that response. Null before the first
+   * response.
    */
   seenAt: z.number().nullable(),
 });
@@ -110,7 +111,7 @@ export const alertRecord = z.object({
   /** Event properties that handlers can match on, besides level and task. Null if no member has reported them. */
   facts: z.object({ name: z.string(), duration: z.string(), tags: z.record(z.string(), z.string()) }).nullable(),
   inline: z.boolean(),
-  /** Names of the owners by rank, as the first publisher saw them. */
+  /** The owners' names in rank order, as seen by the first member that published the event. */
   owners: z.array(z.string()),
   deliveries: z.array(delivery),
   /** Time from the event to the first delivery, as `latencyOf` measures it. Null until delivered. */
@@ -146,9 +147,9 @@ export const labPlan = z.object({
   data: z.enum(['generator', 'none', 'url', 'spawn']),
   /** True if the members run the bundled program. Other programs cannot redirect their alerts. */
   isBundled: z.boolean(),
-  /** All alerts go to the inbox, regardless of their handlers. */
+  /** If true, all alerts go to the inbox, regardless of their handlers. */
   keepsAlerts: z.boolean(),
-  /** Alerts that would leave this computer go to the inbox instead. */
+  /** If true, alerts that would leave this computer go to the inbox instead. */
   catchesAlerts: z.boolean(),
   portNotes: z.array(portNote),
 });
@@ -162,7 +163,9 @@ export const dataSource = z.object({
   pointsPerSecond: z.number(),
   /** The hosts in the sample data, each with its current incident and its incidents from the last 15 minutes. */
   hosts: z.array(z.object({ host: z.string(), incident: z.string().nullable(), spans: z.array(incidentSpan) })),
-  /** When sample data was written. The last span is open-ended unless the generator is paused. */
+  /**
+   * The time spans during which sample data was written. The last span is open-ended unless the generator is paused.
+   */
   writing: z.array(span),
   lastPointAt: z.number().nullable(),
 });
@@ -196,7 +199,7 @@ export const commandLine = z.object({
 export const scenarioStep = z.object({
   title: z.string(),
   text: z.string(),
-  /** Only shown to the speaker. */
+  /** Speaker notes, shown only to the presenter. */
   notes: z.string(),
   state: z.enum(['ahead', 'acting', 'waiting', 'fulfilled', 'failed', 'past']),
 });
@@ -242,7 +245,10 @@ export const lab = z.object({
   status: z.enum(['planned', 'starting', 'running', 'stopping', 'stopped', 'failed']),
   plan: labPlan,
   steps: z.array(planStep),
-  /** Which startup step failed, and why. While the lab is running, this reports problems with its folder. */
+  /**
+   * Which startup step failed, and why. While the lab is running, this field reports problems with the lab's folder
+   * instead.
+   */
   error: z.object({ step: z.string(), message: z.string(), log: z.array(z.string()) }).nullable(),
   inbox: z.string().nullable(),
   deliveries: z.number(),
@@ -259,13 +265,15 @@ export const connectionState = z.object({
     z.object({ member: z.string(), url: z.string(), report: probeReport.nullable(), nextTryAt: z.number().nullable() }),
   ),
   /**
-   * Information that the responding members can't provide, for example because they run the original Kapacitor.
-   * `members` means which members they believe to be alive. `alerts` means what happened to each alert.
+   * The kinds of information that the responding members can't provide, for example because they run Kapacitor 1.5.4.
+   * `members` is their view of which members are alive. `alerts` is the outcome of each alert.
    */
   lacks: z.array(z.enum(['members', 'alerts'])),
   /** The latest rollout since this window was opened. */
   rollout: rolloutState.nullable(),
-  /** Why the SSH tunnel is closed, and the fingerprint to confirm if its host is unknown. */
+  /**
+   * Why the SSH tunnel is closed. If the SSH host is unknown, `hostKey` is the fingerprint that the user must confirm.
+   */
   tunnel: z.object({ text: z.string(), cause: z.string(), hostKey: z.string().nullable() }).nullable(),
 });
 
@@ -291,7 +299,7 @@ export const hostState = z.object({
   marks: z.array(mark).exactOptional(),
 });
 
-/** A cluster that the window can show in a tab. Its name identifies it everywhere. */
+/** A cluster that the window can show in a tab. The name is its unique ID throughout the app. */
 export const clusterSummary = z.object({
   name: z.string(),
   dir: z.string(),
@@ -336,8 +344,8 @@ export type ClusterSummary = z.infer<typeof clusterSummary>;
 export type ClusterList = z.infer<typeof clusterList>;
 
 /**
- * The ID of the members' cluster. Null before a member has reported it. Running members that have joined are the most
- * reliable source.
+ * Returns the cluster ID, or null if no member has reported it yet. Prefers running members that have joined the
+ * cluster, because they are the most reliable source.
  */
 export function clusterIdOf(members: readonly LabMember[]): string | null {
   const joined = members.find(({ clusterState, process }) => clusterState === 'initialized' && process === 'running');

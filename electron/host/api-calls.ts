@@ -1,6 +1,6 @@
 /**
- * Lets the page use the members' HTTP API directly, so the contract needs no separate call for each thing that can be
- * read or changed there.
+ * Lets the page use the members' HTTP API directly, so that the contract does not need a separate call for each
+ * endpoint.
  */
 import type { HttpAnswer } from '../clusters/http-call.ts';
 import type { ApiAnswer } from '../contract/requests.ts';

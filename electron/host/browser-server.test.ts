@@ -60,7 +60,7 @@ function get(path: string, headers: Record<string, string> = {}, method = 'GET',
     asked.end(body);
   });
 }
-/** Opens a session as the page does. `held` is the secret or token that the page has. */
+/** Opens a session as the page does. `held` is the page's secret or one-time token. */
 const ask = (held: string, headers: Record<string, string> = { Origin: server.origin }): Promise<Got> =>
   get('/session', headers, 'POST', held);
 const session = async (): Promise<string> => (await ask(new URL(server.newLink()).hash.slice(1))).body.trim();

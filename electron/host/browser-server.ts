@@ -77,7 +77,7 @@ export interface BrowserServerOptions {
   readonly wire: WireServer;
   /** Where sessions are stored, so that an open page can reconnect after its host restarts. */
   readonly home: string;
-  /** 0 means any free port. If missing, the lab's usual ports are tried first. */
+  /** The port to listen on, or 0 for any free port. If omitted, the lab's usual ports are tried first. */
   readonly port?: number | undefined;
 }
 
@@ -175,7 +175,7 @@ export class BrowserServer {
     say(response, 200, session);
   }
 
-  /** If saving fails, the page still works. It only needs a new link after a restart. */
+  /** Saves the sessions. If saving fails, open pages keep working, but they need a new link after a restart. */
   private async keepSessions(): Promise<void> {
     try {
       await mkdir(dirname(this.sessionFile), { recursive: true, mode: 0o700 });
@@ -231,7 +231,7 @@ function listen(server: Server, port: number): Promise<Result<number, string>> {
   });
 }
 
-/** Reads only up to the length of a secret. Anything longer can't be one. */
+/** Reads at most as much of the body as a secret needs. A longer body can't be a valid secret. */
 async function readShort(request: IncomingMessage): Promise<string> {
   let text = '';
   for await (const chunk of request) {

@@ -1,4 +1,6 @@
-/** Serves a single page from several hosts. Each string starts with its cluster's name (`contract/channels.ts`). */
+/**
+ * Connects a single page to several hosts. Each message is prefixed with its cluster's name (`contract/channels.ts`).
+ */
 import { channelText, readChannelText } from '../contract/channels.ts';
 import type { WireConnection, WireServer } from './wire-server.ts';
 

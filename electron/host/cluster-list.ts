@@ -1,4 +1,4 @@
-/** The labs on this computer as a page lists them: those opened here, and those in the user's lab home. */
+/** Lists the labs on this computer for the page: those opened by this process and those in the user's lab home. */
 import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { ClusterList, ClusterSummary } from '../contract/state.ts';
@@ -21,7 +21,7 @@ export class ClusterWatch {
 
   follow(listener: (list: ClusterList) => void): () => void {
     this.listeners.add(listener);
-    // Forget the last list sent, so that the new listener receives one too.
+    // Clear the cached list, so that the new listener receives the list even if it has not changed.
     this.told = '';
     this.timer ??= setInterval(() => void this.tell(), lookEveryMs);
     void this.tell();

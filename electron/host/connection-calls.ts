@@ -22,7 +22,7 @@ interface ConnectionCallOptions {
   /** Called with the names of connections that were changed or removed. */
   readonly onChanged: (names: readonly string[]) => void;
   readonly network?: ProbeNetwork;
-  /** Starts this lab, or a new one, unless it is running already. */
+  /** Starts the named lab unless it is already running. If `name` is null, starts a new lab. */
   readonly startLab: (name: string | null) => Promise<StartedLab>;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Gives the pages of this process access to one connection. The cluster is watched while a page shows it or a rollout
- * runs. A read-only connection refuses every call that changes something, whoever sends it.
+ * Gives this process's pages access to one connection. The cluster is watched while a page shows it or a rollout is
+ * running. A read-only connection rejects all modifying calls, regardless of the caller.
  */
 import { appendFile } from 'node:fs/promises';
 import type { Noticed } from '../clusters/cluster-watch.ts';
@@ -102,8 +102,8 @@ export class ConnectionDoor implements WireServer {
   }
 
   /**
-   * Rolls back an unfinished rollout, then disconnects all pages. They reconnect to the changed connection, or find
-   * that it was removed.
+   * Rolls back any unfinished rollout, then disconnects all pages. When they reconnect, they get the updated connection
+   * or find that it was removed.
    */
   async close(): Promise<void> {
     const { settings, onTrouble } = this.options;

@@ -15,7 +15,7 @@ export interface ControlClient {
   readonly bridge: LabBridge;
   /** Makes a call by name. The name and input are checked only by the host. */
   ask(name: string, input: unknown): Promise<Answer<unknown>>;
-  /** Calls that are not part of the contract, see ControlServer. */
+  /** Makes a call that is not part of the contract (see ControlServer). */
   control(name: 'quit' | 'link' | 'scenario', input: unknown): Promise<Answer<unknown>>;
   /** Resolves when the supervisor disconnects. */
   readonly closed: Promise<void>;

@@ -17,11 +17,11 @@ const controlFile = z.object({
 export type ControlFile = z.infer<typeof controlFile>;
 
 export async function readControlFile(dir: string): Promise<ControlFile | null> {
-  // In another user's folder, the file could point to a process that is impersonating the lab.
+  // Ignore the file if another user owns the folder, because it could point to a process that impersonates the lab.
   return (await foreignFolder(dir)) === null ? parsed(await textOf(labFiles.control(dir))) : null;
 }
 
-/** Empty if the file does not exist. */
+/** Returns an empty string if the file does not exist. */
 function textOf(file: string): Promise<string> {
   return readFile(file, 'utf8').catch(() => '');
 }
@@ -35,10 +35,9 @@ function parsed(text: string): ControlFile | null {
 }
 
 /**
- * Makes this process the supervisor of the folder. Returns null on success, or otherwise the process that already
- * supervises it. If several processes try at the same instant, exactly one succeeds, even if a killed supervisor left
- * its file behind. The socket in `content` must already be listening, because the other processes check it with
- * `isThere`.
+ * Makes this process the supervisor of the folder. Returns null on success. Otherwise returns the details of the
+ * current supervisor. If several processes try at once, exactly one succeeds, even if a killed supervisor left its file
+ * behind. The socket in `content` must already be listening, because the other processes check it with `isThere`.
  */
 export async function claimControlFile(
   dir: string,
@@ -89,7 +88,7 @@ async function replace(
   }
 }
 
-/** Unlike a rename, creating a link fails if the file exists. */
+/** Creates a hard link, and returns whether that succeeded. Unlike a rename, this fails if the target exists. */
 function isLinked(file: string, at: string): Promise<boolean> {
   return link(file, at).then(
     () => true,
@@ -104,7 +103,7 @@ async function removeSocket(of: ControlFile | null): Promise<void> {
   if (of !== null && process.platform !== 'win32') await rm(of.address, { force: true });
 }
 
-/** The supervisor itself calls this while its socket is still listening. */
+/** Removes the control file. The supervisor calls this while its socket is still listening. */
 export async function removeControlFile(dir: string, content: ControlFile): Promise<void> {
   if ((await readControlFile(dir))?.token === content.token) await rm(labFiles.control(dir), { force: true });
   await removeSocket(content);

@@ -39,7 +39,9 @@ export class ControlServer {
     server.on('connection', (socket) => this.connected(socket));
   }
 
-  /** The error says which process already supervises the lab. */
+  /**
+   * Opens the control socket. If another process already supervises the lab, returns an error that names that process.
+   */
   static async open(dir: string, host: Host, actions: ControlActions): Promise<Result<ControlServer, string>> {
     mkdirSync(dir, { recursive: true, mode: 0o700 });
     const file: ControlFile = { pid: process.pid, address: controlAddress(dir), token: freshSecret() };
@@ -69,7 +71,7 @@ export class ControlServer {
   private connected(socket: Socket): void {
     this.sockets.add(socket);
     let connection: WireConnection | null = null;
-    // Handles a client that is killed. Its close event follows.
+    // A killed client causes a socket error, followed by a close event.
     socket.on('error', () => socket.destroy());
     socket.on('close', () => {
       this.sockets.delete(socket);

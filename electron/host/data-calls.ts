@@ -1,4 +1,4 @@
-/** The lab's data: what the generator writes, what the user sends, and InfluxDB subscriptions. */
+/** Host calls for the lab's data: generated sample data, data that the user writes, and InfluxDB subscriptions. */
 import { ok, type Result } from '../../member/base/result.ts';
 import type { RecentWrite, RequestInput, RequestOutput } from '../contract/requests.ts';
 import { dropSubscriptions, readSubscriptions } from '../lab/data/influx-subscriptions.ts';

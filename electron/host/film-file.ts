@@ -1,4 +1,4 @@
-/** Saved films that are opened with the app. The page validates their contents. */
+/** Reads saved films that the user opens with the app. The page validates their contents. */
 import { createReadStream, existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { createGunzip } from 'node:zlib';
@@ -6,8 +6,8 @@ import { err, ok, type Result } from '../../member/base/result.ts';
 import { linkScheme } from '../contract/app-link.ts';
 
 /**
- * The film named on a command line, or null. npm changes the working directory, so the path is resolved from the user's
- * original one.
+ * Returns the film file named on the command line, or null. npm changes the working directory, so relative paths are
+ * resolved against the directory that the user ran it from.
  */
 export function filmAsked(words: readonly string[], environment = process.env): Result<string | null, string> {
   const word = words.find((each) => each.endsWith('.kapfilm') && !each.startsWith(linkScheme));

@@ -22,7 +22,7 @@ import { testCalls } from './test-calls.ts';
 export interface HostOptions extends ServeOptions {
   readonly lab: Lab;
   readonly player: ScenarioPlayer;
-  /** Where more labs may be created. Null if the user chose the folder. */
+  /** The folder in which new labs can be created. Null if the user chose this lab's folder. */
   readonly home: string | null;
 }
 

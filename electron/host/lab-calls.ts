@@ -7,7 +7,7 @@ import { saveProfile } from '../lab/profile/save-profile.ts';
 import type { CallGroup } from './call-group.ts';
 import { valueOf } from './host-failure.ts';
 
-/** `home` is where more labs may be created. Null if the user chose this lab's folder. */
+/** `home` is the folder in which new labs can be created. It is null if the user chose this lab's folder. */
 export function labCalls(lab: Lab, home: string | null): CallGroup<'lab'> {
   return {
     'lab.plan': async ({ members, redundancy, delayPerMemberMs, data, freshPorts }) => {
@@ -23,7 +23,7 @@ export function labCalls(lab: Lab, home: string | null): CallGroup<'lab'> {
     },
     'lab.past': async () => [...(await lab.past()).changes],
     'lab.start': async () => {
-      // Errors appear in the state, at the step that failed.
+      // No need to await: a startup error is reported in the state, along with the step that failed.
       void lab.start();
       return null;
     },

@@ -1,6 +1,6 @@
 /**
- * Gives this process's pages access to one lab. If another process runs the lab, such as `kapacitor-lab up`, pages are
- * connected to that process. When it exits, this process offers to start the lab.
+ * Gives this process's pages access to one lab. If another process, such as `kapacitor-lab up`, is running the lab,
+ * pages are connected to that process. After that process exits, the user can start the lab from this one.
  */
 import { ok, type Result } from '../../member/base/result.ts';
 import type { LabFolder } from '../lab/folder/lab-folder.ts';
@@ -107,14 +107,14 @@ export class LabDoor implements WireServer {
     };
   }
 
-  /** If another process has started this lab in the meantime, moves the waiting pages to it. */
+  /** If another process has started this lab in the meantime, hands the waiting pages over to that process. */
   private async followOther(): Promise<void> {
     const own = this.opened;
     if (own === null) return;
     const { dir, name } = own.lab.plan;
     const supervisor = await supervisorOf(dir);
     if (supervisor === null || supervisor === process.pid || this.opened !== own) return;
-    // Forget the opened lab and open it again when needed, because the other process may change the plan.
+    // Discard the opened lab, because the other process may change the plan. The lab is reopened when needed.
     this.place = { dir, name };
     this.opening = null;
     this.opened = null;

@@ -16,7 +16,7 @@ export interface HostSetup {
   readonly options: PlanOptions;
   readonly programs: Programs;
   readonly home: string;
-  /** The user chose the folder, so the page must not offer a different one. */
+  /** True if the user chose the folder, in which case the page must not offer a different one. */
   readonly isFolderFixed: boolean;
   readonly checksOutputs: boolean;
   /** Creates a new link to the page. Null if this host does not serve the page. */

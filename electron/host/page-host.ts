@@ -1,6 +1,6 @@
 /**
- * Shared by the browser host, the Electron host and `kapacitor-lab up`: serves a page that can show any lab on this
- * computer by name.
+ * Serves a page that can show any lab on this computer by name. Shared by the browser host, the Electron host and
+ * `kapacitor-lab up`.
  */
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -42,7 +42,7 @@ export interface PageHostOptions {
 }
 
 export class PageHost implements WireServer {
-  /** If another process was already running the lab, a message that says so. Otherwise null. */
+  /** A message telling the user that another process was already running the lab. Null if none was. */
   readonly following: string | null;
   private readonly options: PageHostOptions;
   private readonly home: string;

@@ -14,7 +14,9 @@ import { reviewedChanges, shownChange } from '../remote/rollout/review.ts';
 import { Rollout } from '../remote/rollout/rollout.ts';
 import { HostFailure } from './host-failure.ts';
 
-/** `resources` has the app's samples, which do not count as changes. `checkScripts` compiles the changed scripts. */
+/**
+ * `resources` contains the app's samples, which do not count as changes. `checkScripts` compiles the changed scripts.
+ */
 export type RolloutPrograms = Pick<Programs, 'resources' | 'checkScripts'>;
 
 interface RolloutsOptions {
@@ -77,8 +79,8 @@ export class Rollouts {
   }
 
   /**
-   * Rolls back an unfinished rollout, because nobody would monitor it any more. Returns a description of what could not
-   * be restored, or null.
+   * Rolls back any unfinished rollout, because it would otherwise be left unmonitored. Returns a description of
+   * anything that could not be restored, or null.
    */
   async close(): Promise<string | null> {
     const { current } = this;

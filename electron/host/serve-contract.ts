@@ -28,7 +28,7 @@ export interface Served {
 }
 
 export interface ServeOptions {
-  /** In development and tests, outputs are validated as well. */
+  /** Whether outputs are validated too. Enabled in development and tests. */
   readonly checksOutputs: boolean;
   readonly onTrouble: (message: string) => void;
   /** Why this call is not allowed here, or null if it is allowed. This is checked before the input is validated. */

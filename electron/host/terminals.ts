@@ -13,7 +13,7 @@ import { HostFailure } from './host-failure.ts';
 
 export interface TerminalRequest {
   readonly member: string;
-  /** `http://127.0.0.1:19092` */
+  /** The member's API URL, such as `http://127.0.0.1:19092`. */
   readonly api: string;
   readonly binFolder: string;
   /** The shell's working directory. It contains the samples. */
@@ -81,7 +81,7 @@ export class Terminals {
     if (terminal.exitCode === null) hangUp(terminal);
   }
 
-  /** Sends the earlier output, then everything new. A terminal that no longer exists is reported as exited. */
+  /** Replays the buffered output, then streams new output. A terminal that no longer exists is reported as exited. */
   follow(id: string, listener: (notice: TerminalNotice) => void): () => void {
     const terminal = this.terminals.get(id);
     if (terminal === undefined) {
@@ -105,7 +105,10 @@ export class Terminals {
   }
 }
 
-/** Kills the shell if it ignores the first signal. A shell that is busy or just starting may do that. */
+/**
+ * Signals the shell to exit, and kills it if it ignores the signal. A shell that is busy or still starting may ignore
+ * it.
+ */
 function hangUp(terminal: Terminal): void {
   terminal.pty.kill();
   if (process.platform === 'win32') return;

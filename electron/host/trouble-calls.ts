@@ -6,7 +6,9 @@ import type { CallGroup } from './call-group.ts';
 import { HostFailure } from './host-failure.ts';
 
 export function troubleCalls(lab: Lab): CallGroup<'trouble'> {
-  /** The last report shown to the user. This exact text is saved, because it is what the user reviewed. */
+  /**
+   * The last report shown to the user. Saving writes this exact text, so that the file matches what the user reviewed.
+   */
   let shown: string | null = null;
   return {
     'trouble.read': () => readTrouble(lab),

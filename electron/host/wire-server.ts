@@ -20,7 +20,7 @@ export interface WireConnection {
   close(): void;
 }
 
-/** Connects pages to a host, which runs in this process or, for some labs, in another one. */
+/** Connects pages to a host. The host may run in this process or in another process. */
 export interface WireServer {
   /** `hangUp` is called if the host behind this server shuts down on its own. */
   connect(send: (text: string) => void, hangUp: () => void): WireConnection;

@@ -73,7 +73,7 @@ export async function alignMember(
   return ok([...defined.value, ...options.map(({ kind, id }) => ({ kind, id, error }))]);
 }
 
-/** Returns the reason for a failure, or null. Restarts the member only once for all options. */
+/** Copies options, restarting the member only once for all of them. Returns an error message, or null on success. */
 async function copyOptions(
   running: RunningLab,
   items: readonly ComparedItem[],

@@ -67,14 +67,14 @@ export async function checkConfig(plan: Plan, name: string, text: string): Promi
 /** The command line that has the same effect as replacing the file. */
 export async function applyCommand(plan: Plan, name: string, text: string): Promise<string> {
   const changes = tomlChanges((await readMemberConfig(plan, name)) ?? '', text);
-  // Only comments in the file differ.
+  // The two versions of the file differ only in their comments.
   if (changes.length === 0) return `$EDITOR ${labFiles.memberConfig(plan.dir, name)}`;
   return configCommand(name, changes, (path) => optionAt(path)?.field.secret === true);
 }
 
 /**
- * Writes the file only if the member accepts it. If the member does not start with the new file, restores the old one. A
- * member that is not running stays as it is, and reads the file when it starts.
+ * Validates and writes the file. If the member fails to start with the new file, the old file is restored. A stopped
+ * member is not started; it reads the new file on its next start.
  */
 export async function applyConfig(
   running: RunningLab,
@@ -114,7 +114,9 @@ async function restart(running: RunningLab, name: string, observers: readonly st
   return isBack ? ok(undefined) : err(`the other members do not see ${name} alive`);
 }
 
-/** The members that currently see this member as alive. After it restarts, they must see it as alive again. */
+/**
+ * Returns the members that currently see this member as alive. They must all see it as alive again after its restart.
+ */
 function observersOf(context: LabContext, name: string): readonly string[] {
   return context.store.state.members
     .filter((member) => member.name !== name && member.process === 'running' && lists(member.views, name))

@@ -1,6 +1,6 @@
 /**
- * Forms one cluster from the running members by asking one member to add the others. Members that formed a cluster
- * before usually find each other, but not if all of them have new ports. Adding them again tells them the new
+ * Forms a cluster from the running members by asking one member to add the others. Members that were clustered before
+ * usually find each other again, unless all their ports have changed. Re-adding the members gives them the new
  * addresses.
  */
 import { execFile } from 'node:child_process';
@@ -20,7 +20,7 @@ export interface Formation {
 }
 
 /**
- * Resolves when all running members see each other as alive. A single member needs no others and stays uninitialized.
+ * Resolves when all running members see each other as alive. A lone member forms no cluster and stays uninitialized.
  */
 export async function formCluster({ context, watch, onJoined }: Formation): Promise<Result<void, string>> {
   await watch.readNow();
@@ -60,8 +60,8 @@ export async function addToCluster(
 }
 
 /**
- * If the members run a different Kapacitor implementation, only its own command-line tool can form a cluster. If that
- * tool is not installed next to the engine, the members stay separate.
+ * Forms a cluster from members that run a different Kapacitor implementation. This requires that implementation's own
+ * command-line tool. If the tool is not installed next to the engine, the members stay separate.
  */
 async function formForeign(
   context: LabContext,

@@ -1,4 +1,4 @@
-/** What the parts of one lab share: its plan, state, processes and journal. */
+/** The context shared by all parts of a lab: its plan, state, processes and journal. */
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { Change } from '../contract/notices.ts';
 import type { Lab as LabState, LabMember, LabPlan, PlanStep } from '../contract/state.ts';
@@ -37,7 +37,10 @@ export function apiOf(member: PlannedMember): string {
   return `http://127.0.0.1:${member.api}`;
 }
 
-/** An address with the lab's secret, which gives access even if the system can't identify the caller. */
+/**
+ * Returns a URL that includes the lab's secret, so it grants access even if the operating system can't identify the
+ * caller.
+ */
 export function ownerUrl({ secret }: Pick<Plan, 'secret'>, port: number): string {
   return `http://lab:${secret}@127.0.0.1:${port}`;
 }
@@ -63,7 +66,7 @@ export function runningMembers(context: Pick<LabContext, 'store' | 'plan'>): Pla
   return context.plan.members.filter(({ name }) => memberState(context, name)?.process === 'running');
 }
 
-/** A running member other than the named one, for requests that any member can answer. */
+/** Returns a running member other than the named one, for requests that any member can handle. */
 export function anotherMember(context: LabContext, name: string): Result<PlannedMember, LabError> {
   const running = runningMembers(context).filter((member) => member.name !== name);
   const best =

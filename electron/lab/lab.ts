@@ -1,7 +1,7 @@
 /**
- * The hosts' interface to one lab. A lab can be planned, started, changed, stopped and restarted. It owns the state
- * that pages and command-line programs subscribe to. Every action that changes something is recorded with its command
- * line.
+ * The interface that hosts use to control a lab. A lab can be planned, started, changed, stopped and restarted. It owns
+ * the state that pages and command-line programs subscribe to. Every modifying action is recorded along with its
+ * equivalent command line.
  */
 import { ok, type Result } from '../../member/base/result.ts';
 import type { HostState, LabMember, ScenarioResult } from '../contract/state.ts';
@@ -53,7 +53,10 @@ export interface LabSetup {
   readonly scenarios: HostState['scenarios'];
   /** The folder that records which lab was used last. Null in tests of a single lab. */
   readonly home: string | null;
-  /** Makes this process the folder's only supervisor until released. If there already is one, the error names it. */
+  /**
+   * Locks the folder, making this process its only supervisor until the lock is released. If the folder already has a
+   * supervisor, the error names that process.
+   */
   readonly claim: ((dir: string) => Promise<Result<Release, string>>) | null;
 }
 
@@ -128,7 +131,7 @@ export class Lab {
     return this.running?.context.guard ?? null;
   }
 
-  /** Plans the lab again while it is not running. `freshPorts` ignores the ports chosen earlier. */
+  /** Recomputes the plan while the lab is not running. If `freshPorts` is true, previously chosen ports are ignored. */
   async replan(options: Partial<PlanOptions>, freshPorts = false): Promise<Result<void, LabError>> {
     if (this.running !== null || this.starting !== null) {
       return failure('wrong-state', 'the lab is running; stop it before you plan it again');
@@ -181,7 +184,7 @@ export class Lab {
     if (this.setup.home !== null) await rememberLab(this.setup.home, this.current.dir);
     this.store.change(...restoring(await this.past(), this.store.state));
     let result = await this.startOnce();
-    // Another program may grab a port after it is checked but before it is used. The next plan then avoids that port.
+    // Another program may grab a port between checking and binding it. If so, retry with a plan that avoids that port.
     for (let again = 0; again < portRetries && !result.ok && result.error.code === 'port-taken'; again++)
       result = await this.startOnce();
     if (!result.ok) await this.release();
@@ -302,7 +305,7 @@ export class Lab {
     });
   }
 
-  /** Undoes the last active fault. Returns a sentence that describes it, or null if there is none. */
+  /** Undoes the most recent active fault. Returns a description of what was undone, or null if no fault is active. */
   async undo(): Promise<Result<string | null, LabError>> {
     const { running } = this;
     if (running === null) return ok(null);
@@ -345,7 +348,7 @@ export class Lab {
     return this.running?.context.supervisor.recentLog(name) ?? [];
   }
 
-  /** The running lab's data, or null. */
+  /** The lab's data source, or null if the lab is not running. */
   get data(): LabData | null {
     return this.running?.data ?? null;
   }
@@ -455,7 +458,10 @@ export class Lab {
     return applied;
   }
 
-  /** Measuring restarts the members, so their files must not be changed by anything else at the same time. */
+  /**
+   * Runs a measurement. This restarts the members, so nothing else may change their configuration files in the
+   * meantime.
+   */
   measure(order: MeasureOrder): Promise<Result<Measurement, LabError>> {
     const line = measureCommand(order.settings, order.keep);
     const measured = this.configuring.then(() => this.act(line, (running) => measure(running, order)));
@@ -492,7 +498,7 @@ export class Lab {
     });
   }
 
-  /** What the journal says about earlier runs of this lab. */
+  /** Reads the history of this lab's earlier runs from the journal. */
   past(): Promise<Past> {
     return readPast(labFiles.journal(this.plan.dir));
   }
@@ -558,7 +564,7 @@ export class Lab {
     const { running } = this;
     if (running === null || !this.isUp)
       return failure('wrong-state', `the lab is ${this.store.state.lab.status}, not running`);
-    // Commands are identified by timestamp, so two commands in the same millisecond need different timestamps.
+    // Commands are identified by timestamp, so bump the timestamp if two commands start in the same millisecond.
     const at = Math.max(Date.now(), this.lastCommandAt + 1);
     this.lastCommandAt = at;
     this.store.change({ part: 'command', value: { at, line, outcome: 'running', error: null } });

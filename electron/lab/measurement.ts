@@ -1,7 +1,7 @@
 /**
- * Measures how a lab behaves with other settings: how much traffic gossip causes while the cluster is idle, and what
- * happens when the first owner of a topic crashes just as an alert arrives. Afterwards the old settings are restored,
- * unless the caller wants to keep the new ones.
+ * Measures how a lab behaves with different settings: how much gossip traffic the idle cluster produces, and what
+ * happens when a topic's first owner crashes just as an alert arrives. The old settings are restored afterwards, unless
+ * the caller chooses to keep the new ones.
  */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -25,7 +25,7 @@ import type { RunningLab } from './running-lab.ts';
 const runs = 3;
 const agreeLimitMs = 60_000;
 const deadLimitMs = 60_000;
-/** After a restart, members still exchange updates for a moment. Wait this long before measuring idle traffic. */
+/** Members keep exchanging updates for a moment after a restart, so wait this long before measuring idle traffic. */
 const calmMs = 3_000;
 const restMs = 10_000;
 const keptMeasurements = 50;
@@ -67,7 +67,10 @@ export async function measure(running: RunningLab, order: MeasureOrder): Promise
   return failure('member-failed', [...(measured.ok ? [] : [measured.error.message]), ...stuck].join('; '));
 }
 
-/** Stops at the first member that fails. Adds the previous file of each changed member to `old`. */
+/**
+ * Applies the settings to each member, stopping at the first failure. Saves each changed member's previous file in
+ * `old`.
+ */
 async function applySettings(
   running: RunningLab,
   settings: readonly TomlChange[],

@@ -1,6 +1,6 @@
 /**
- * Represents a lab for the lifetime of its processes. It is started step by step as planned, then changed, and finally
- * stopped. Each start creates a new `RunningLab`. Whatever outlives it (plan, state, subscribers) belongs to `Lab`.
+ * Represents one run of a lab, from the first startup step until its processes have stopped. Each start creates a new
+ * `RunningLab`. Anything that outlives a run (plan, state, subscribers) belongs to `Lab`.
  */
 import { existsSync } from 'node:fs';
 import { err, ok, type Result } from '../../member/base/result.ts';
@@ -71,7 +71,7 @@ interface StartedWith {
 
 const folderEveryMs = 2_000;
 
-/** A failed step: what the page shows, with the last lines of the relevant log. */
+/** The details that the page shows for a failed step, including the last lines of the relevant log. */
 interface StepFailure {
   readonly step: string;
   readonly message: string;
@@ -305,7 +305,7 @@ export class RunningLab {
     updateLab(this.context, { deliveries: this.deliveries.count });
   }
 
-  /** Includes the ports of members that are down, so that no other lab takes them. */
+  /** Reserves all of the lab's ports, including those of members that are down, so that no other lab takes them. */
   private reservePorts(): void {
     const { plan, journal } = this.context;
     const reserved = reservePorts(
@@ -363,7 +363,7 @@ export class RunningLab {
     return formed.ok ? ok(clusterIdOf(this.context.store.state.members) ?? '') : formed;
   }
 
-  /** Runs one startup step. `process` names the process whose log explains a failure. */
+  /** Runs one startup step. If the step fails, the log of `process` is shown with the error. */
   private async step(
     id: string,
     work: () => Promise<Result<string, string>>,

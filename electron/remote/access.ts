@@ -1,4 +1,4 @@
-/** How requests reach a member and authenticate: certificates, credentials, and the route through a tunnel. */
+/** Connection and authentication settings for requests to a member: certificates, credentials and tunnel routing. */
 import { Agent as HttpAgent } from 'node:http';
 import { Agent as HttpsAgent } from 'node:https';
 import type { Access } from '../clusters/http-call.ts';

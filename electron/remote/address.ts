@@ -1,8 +1,8 @@
-/** Parses an address as people paste it: in any format that KAPACITOR_URL allows, or just a host and a port. */
+/** Parses an address entered by the user: either any format that KAPACITOR_URL allows, or just a host and port. */
 import { err, ok, type Result } from '../../member/base/result.ts';
 
 export interface Address {
-  /** Without credentials, parameters or a trailing slash. */
+  /** The URL, without credentials, query parameters or a trailing slash. */
   readonly url: string;
   readonly user: string | null;
   readonly password: string | null;

@@ -1,6 +1,7 @@
 /**
- * Copies the configuration of alert services into a lab, so that copied scripts find their endpoints and workspaces.
- * No other section is copied: with those for InfluxDB, scrapers or autoscaling, the lab would reach production.
+ * Copies the configuration of alert services into a lab, so that copied scripts find their endpoints and workspaces. No
+ * other sections are copied, because the InfluxDB, scraper and autoscaling settings would connect the lab to
+ * production.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { secretNames } from '../../member/base/hide-passwords.ts';
@@ -22,7 +23,7 @@ export interface AlertService {
   readonly isUsed: boolean;
   /** Excludes secrets, file paths and the element's name. */
   readonly options: Readonly<Record<string, WireValue>>;
-  /** The options that contained a secret. */
+  /** The names of the options that contained a secret. */
   readonly secrets: readonly string[];
 }
 
@@ -76,7 +77,8 @@ function cleanOptions(section: string, given: readonly (readonly [string, WireVa
       options[name] = cleanValue(hideIn(value));
       if (!isDeepStrictEqual(options[name], value)) secrets.push(name);
     } else if (value !== false && value !== '') {
-      // The API only says whether a secret is set. An enabled service needs some valid value in its place.
+      // The API reports only whether a secret is set. An enabled service still needs a valid value, so use a
+      // placeholder.
       secrets.push(name);
       if (field.kind === 'string') options[name] = placeholderFor(section, name);
     }

@@ -1,6 +1,6 @@
 /**
- * Copies definitions and alert services, without their secrets, from a cluster that runs elsewhere into a lab. The lab
- * sends all its alerts to its own inbox.
+ * Copies definitions and alert services, without their secrets, from a remote cluster into a lab. The lab sends all its
+ * alerts to its own inbox.
  */
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { ClusterContents, CopyName, CopyResult } from '../contract/connections.ts';
@@ -71,7 +71,7 @@ export async function copyIntoLab(
   lab: LabFolder,
   from: string,
   setup: ClusterSetup,
-  /** A new lab contains only samples, which may be overwritten. */
+  /** Whether the lab is new. A new lab contains only samples, which are safe to overwrite. */
   isNew: boolean,
 ): Promise<Result<CopyResult['items'], string>> {
   const control = await connectControl(lab.dir);
@@ -88,7 +88,7 @@ export async function copyIntoLab(
   const [first, ...others] = targets;
   if (first === undefined) return err('this lab has no members');
   const items: CopyResult['items'] = [];
-  // Services come first, because a task looks up its endpoints and the global services when it starts.
+  // Copy the services first, because a task looks up its endpoints and the global services when it starts.
   for (const service of servicesOf(setup))
     items.push({ ...configName(service.id), ...(await copyService(service, targets)) });
   const copied = await copyDefinitions(withoutSecrets(setup).definitions, {

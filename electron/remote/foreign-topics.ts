@@ -1,6 +1,6 @@
 /**
- * Topics on members without cluster routes, such as original Kapacitors. Each such member has its own topics, which
- * have no owners. The list therefore merges all members' topics, and shows the worst level for each.
+ * Lists the topics of members without cluster routes, such as Kapacitor 1.5.4. Each such member has its own topics,
+ * which have no owners. The list therefore merges all members' topics and shows the worst level for each.
  */
 import { z } from 'zod';
 import { levelOf } from '../clusters/alert-log.ts';

@@ -1,4 +1,4 @@
-/** Short names for members that are known by their addresses. */
+/** Derives short member names from member addresses. */
 
 /** Shortens `kapacitor-1.eu.example.com` to `kapacitor-1`, unless another member already has that name. */
 export function nameFor(url: string, taken: readonly string[]): string {

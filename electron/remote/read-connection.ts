@@ -1,6 +1,5 @@
 /**
- * Reads the definitions and alert services of a cluster that runs elsewhere, from the first member that responds.
- * Sends only GET requests.
+ * Reads a remote cluster's definitions and alert services from the first member that responds. Sends only GET requests.
  */
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { ConnectionSecrets, ConnectionSettings } from '../contract/connections.ts';

@@ -24,7 +24,7 @@ import type { RemoteLogs } from './remote-logs.ts';
 import { TunnelKeeper } from './ssh/tunnel-keeper.ts';
 import { vendorList } from './vendor-list.ts';
 
-/** How often to check whether a member without cluster routes, such as an original Kapacitor, still responds. */
+/** How often to check whether a member without cluster routes, such as Kapacitor 1.5.4, still responds. */
 const foreignEveryMs = 5_000;
 const [firstRetryMs, lastRetryMs] = [1_000, 30_000];
 /**
@@ -49,13 +49,13 @@ interface Reached {
   access: Required<Access> | null;
   detour: Detour;
   report: ProbeReport | null;
-  /** True if the member responds but has no member list, like the original Kapacitor. Null until this is known. */
+  /** True if the member responds but has no member list, like Kapacitor 1.5.4. Null until this is known. */
   isForeign: boolean | null;
   /** False once the vendor's `kapacitorctl` has also failed to return a member list for this member. */
   hasVendorList: boolean;
   /** The latest member list that this member returned. Null while the member is not responding. */
   view: ClusterView | null;
-  /** The ID of the cluster in which another member has listed this member. Null if no other member has listed it. */
+  /** This member's cluster ID, according to another member that lists it. Null if no other member has listed it. */
   listedIn: string | null;
   failures: number;
   nextTryAt: number | null;
@@ -113,9 +113,7 @@ export class RemoteCluster {
     return member === undefined ? null : new MemberClient(member.url, member.access ?? {});
   }
 
-  /**
-   * Gives access to the members for comparing or changing them. `onChange` is called for each request other than GET.
-   */
+  /** Returns the members so that they can be compared or changed. `onChange` is called for every non-GET request. */
   reached(onChange: (name: string, change: SentChange) => void): RemoteMembers {
     const known = this.options.store.state.members;
     const running = known.filter(({ process }) => process === 'running');
@@ -269,7 +267,7 @@ export class RemoteCluster {
     // Two addresses point to the same member, so drop the one that was found later.
     if (double !== undefined) return this.drop(name);
     const { protocol } = new URL(url);
-    // Members list each other in random order, but people and rollouts need the same order every time.
+    // Members list each other in random order, but the UI and rollouts need a stable order.
     for (const { id, api } of view.members.toSorted((a, b) => a.api.localeCompare(b.api, 'en', { numeric: true }))) {
       const found = `${protocol}//${api}`;
       const isKnown =

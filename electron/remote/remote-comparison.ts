@@ -18,7 +18,7 @@ export interface RemoteMembers {
   /** The members that respond. */
   readonly reached: readonly ReachedMember[];
   readonly away: readonly string[];
-  /** False for original Kapacitors. They are unaware of each other, and each has its own handlers. */
+  /** False for Kapacitor 1.5.4 servers, which are unaware of each other and don't share handlers. */
   readonly isCluster: boolean;
 }
 
@@ -57,14 +57,14 @@ async function contentOf({ name, api }: ReachedMember): Promise<Result<MemberCon
   const definitions = await readDefinitions(api, AbortSignal.timeout(readLimitMs));
   if (!definitions.ok) return definitions;
   const values = await valuesOf(api);
-  // This option is the hostname that InfluxDB sends a member's data to, so it differs for each member.
+  // This option is the hostname at which InfluxDB reaches the member, so it differs for each member.
   const isOwn = (path: string): boolean => path.endsWith('.kapacitor-hostname');
   return ok({ name, definitions: definitions.value, values, isOwn });
 }
 
 /**
- * Only the options that can be changed through the API. Null if the member does not allow such changes. Secrets are
- * omitted.
+ * Returns the options that can be changed through the API, without secrets. Returns null if the member does not allow
+ * such changes.
  */
 export async function valuesOf(api: KapacitorApi): Promise<Readonly<Record<string, ConfigValue>> | null> {
   const answer = await api.call('GET', '/config');

@@ -32,7 +32,7 @@ export class RemoteLogs {
     this.sources.delete(name);
   }
 
-  /** Log lines from one member, or from all members with `*`. */
+  /** Subscribes to one member's log lines. Pass `*` for all members. */
   follow(member: string, listener: (line: LogLine) => void): () => void {
     const wanting = (line: LogLine): void => {
       if (member === '*' || line.member === member) listener(line);

@@ -1,7 +1,7 @@
 /**
  * Uses the vendor's `kapacitorctl` to get the member list from a member without cluster routes. That program has no
- * option for a private CA, and its URL would expose the password to other programs. It is therefore pointed at a relay
- * on loopback, with a password valid only for this call. The relay forwards only GET requests.
+ * option for a private CA, and passing it the URL would expose the password to other programs. It therefore connects to
+ * a loopback relay, with a password valid only for this call. The relay forwards only GET requests.
  */
 import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';

@@ -9,7 +9,7 @@ import { createRequire } from 'node:module';
 import { dirname } from 'node:path';
 import { ReadableStream } from 'node:stream/web';
 
-/** Sent after each chunk. `total` is null if the server does not report the size. */
+/** The progress report sent after each chunk. `total` is null if the server does not report the size. */
 export interface Arrived {
   readonly bytes: number;
   readonly total: number | null;
@@ -66,7 +66,7 @@ function tell(arrived: Arrived): void {
   process.send?.(arrived, () => undefined);
 }
 
-/** `fetch` itself says only "fetch failed" or "terminated". */
+/** Surfaces the underlying cause, because `fetch` itself reports only "fetch failed" or "terminated". */
 function withCause(error: unknown): unknown {
   return error instanceof Error && error.cause instanceof Error ? error.cause : error;
 }

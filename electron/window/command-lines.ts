@@ -47,7 +47,7 @@ export async function hasCommands(folder: string, launchers: readonly Launcher[]
   return ours.includes(true);
 }
 
-/** False if there is a file or a link that isn't ours. */
+/** Returns false if the path is occupied by a file or link that we did not create. */
 async function install(file: string, text: string): Promise<boolean> {
   if (await isOurs(file)) {
     await writeWhole(file, text, 0o755);

@@ -1,6 +1,6 @@
 /**
- * The application menu, built from the command palette actions that the page sends. Pure: the template is data, and the
- * `on` argument holds the menu items' callbacks.
+ * Builds the application menu from the command palette actions that the page sends. It has no side effects: the
+ * template is plain data, and the menu items' callbacks are passed in `on`.
  */
 import type { MenuItemConstructorOptions } from 'electron';
 import type { DesktopAction } from '../contract/desktop.ts';
@@ -30,7 +30,7 @@ const menus = [
   { label: 'View', groups: ['Screens'], below: ['Settings'] },
 ] as const;
 
-/** Longer menus don't fit on a screen. The palette has the rest. */
+/** The maximum number of entries that fit on a screen. The remaining actions appear only in the command palette. */
 const longestMenu = 40;
 
 /** The Edit menu already has these shortcuts, so no other entry shows them. */
@@ -107,7 +107,7 @@ function entriesOf(actions: readonly DesktopAction[], group: string, on: MenuHan
     : [...entries, { label: `${left} more in the command palette`, click: () => on.run('palette') }];
 }
 
-/** `Ctrl` is the command key on macOS, as in the page. */
+/** On macOS, `Ctrl` maps to the Command key, as it does in the page. */
 function acceleratorOf(keys: string): string {
   return keys.replace('Ctrl', 'CommandOrControl').replaceAll(' ', '+');
 }

@@ -1,4 +1,4 @@
-/** Decides where the window opens. Pure: its inputs are the saved placement and the currently connected screens. */
+/** Decides where the window opens, based only on the saved placement and the currently connected screens. */
 import { z } from 'zod';
 
 const rectangle = z.object({ x: z.number(), y: z.number(), width: z.number(), height: z.number() });

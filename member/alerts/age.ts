@@ -13,7 +13,7 @@ export interface Leap {
   readonly toWallMs: number;
 }
 
-/** Smaller clock adjustments don't matter, because the retention time is an hour. */
+/** Smaller clock adjustments are ignored, because they are negligible compared with the one-hour retention time. */
 const smallestLeapMs = 1_000;
 
 export function ageMs({ wallMs, leaps }: AlertsState, sinceWallMs: number): Millis {

@@ -18,7 +18,7 @@ export interface AlertsOptions {
   readonly prepareHandler: PrepareHandler;
   /** `[alert] persist-topics`. If false, a standalone member keeps topic state in memory only. */
   readonly persistTopics: boolean;
-  /** `[alert] handler-retry-for` (rule D18). With 0, failed attempts are never retried, as in 1.5.4. */
+  /** `[alert] handler-retry-for` (rule D18). If 0, failed attempts are never retried, as in Kapacitor 1.5.4. */
   readonly handlerRetryForMs: Millis;
   /**
    * Limits for events that are waiting to be sent (rule D17): their age, their number and their total size. The
@@ -57,7 +57,7 @@ export interface MembersView {
    * (rule D20).
    */
   readonly ownersVersion: number;
-  /** 0 means every member. */
+  /** The number of owners per topic. 0 means that every member is an owner. */
   readonly redundancy: number;
   readonly delayPerMemberMs: Millis;
   readonly fullSyncIntervalMs: Millis;
@@ -67,8 +67,8 @@ export interface MemberSeen {
   readonly id: MemberId;
   readonly status: MemberStatus;
   /**
-   * False for a new member until it has the current state of the topics that it will own (rule D20). Its core reports
-   * this with `synced`.
+   * Whether the member may own topics. False for a new member until it has the current state of the topics that it will
+   * own (rule D20). Its core then emits `synced`.
    */
   readonly mayOwn: boolean;
 }
@@ -80,8 +80,8 @@ export type AlertsEvent =
    */
   | { readonly kind: 'publish'; readonly publication: Publication }
   /**
-   * An alert node did not publish an event, because the event's category is inhibited (rule D23). The core only reports
-   * this.
+   * An alert node did not publish an event, because the event's category is inhibited (rule D23). The core only records
+   * an observation.
    */
   | { readonly kind: 'inhibited'; readonly publication: Publication }
   /**
@@ -116,8 +116,8 @@ export type AlertsEvent =
   | { readonly kind: 'wake' };
 
 /**
- * The peer's validated response. `rejected` if the peer is running but can't accept this message, because it is too
- * large or unreadable. Null if no response came in time.
+ * The peer's validated response. `rejected` means that the peer is running but the message was too large or unreadable.
+ * Null means that the call timed out.
  */
 export type CallResult = PeerAnswer | 'rejected' | null;
 
@@ -128,7 +128,7 @@ export type AlertsOutput =
       readonly attempt: number;
       readonly handler: HandlerSpec;
       readonly event: AlertEvent;
-      /** Null means that only the handler's own limit applies. */
+      /** The timeout for this attempt. If null, only the handler's own timeout applies. */
       readonly limitMs: Millis | null;
     }
   | { readonly kind: 'persist'; readonly batch: StoreBatch }
@@ -145,15 +145,15 @@ export type AlertsOutput =
   /** This member has synced with all other live members, so it may now own topics (rule D20). */
   | { readonly kind: 'synced' }
   /**
-   * This member was removed. Save the data from its topics in `removed/` (rule D11). The tables themselves have been
-   * emptied.
+   * This member was removed from the cluster. The caller must save these rows in `removed/` (rule D11). The tables have
+   * already been emptied.
    */
   | {
       readonly kind: 'set-aside';
       readonly rows: readonly (readonly [table: AlertsTable, key: string, value: JsonValue])[];
     };
 
-/** What a topic stores about one event ID. */
+/** The state that a topic stores for one event ID. */
 export interface EventState {
   readonly level: Level;
   readonly timeNs: bigint;

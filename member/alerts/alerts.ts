@@ -3,8 +3,8 @@
  * handles an event.
  *
  * The core makes these guarantees (see resources/docs/cluster.md):
- * - An uninitialized member handles every event itself and at once, as in 1.5.4. In a cluster, the same applies to
- *   topics that belong to tasks.
+ * - An uninitialized member handles every event itself, immediately, as in Kapacitor 1.5.4. In a cluster, the same
+ *   applies to topics that belong to tasks.
  * - In a cluster, one of the owners handles each event in a shared topic. Without faults, the first owner handles it
  *   exactly once, and does not wait for a disk write. With faults, the event is handled at least once unless all owners
  *   fail, and the cause of every duplicate is recorded.
@@ -72,9 +72,9 @@ import { fromWirePublication } from './wire.ts';
 /** How often a cluster member wakes up to check whether the event loop was blocked. */
 const heartbeatMs = 200;
 /**
- * If the event loop was blocked for longer than this, copies may be stale, so the owner checks with the others before
- * handling them (rule D19). Shorter pauses are harmless, because no member takes over from one that responds within a
- * quarter of `delayPerMemberMs`.
+ * If the event loop was blocked for longer than this, copies may be stale, so the owner checks with the other owners
+ * before handling them (rule D19). Shorter pauses are harmless, because there is no takeover as long as a member
+ * responds within a quarter of `delayPerMemberMs`.
  */
 function stallLimitMs({ view }: AlertsState): number {
   return Math.max(500, view.delayPerMemberMs / 4);
@@ -259,7 +259,10 @@ function publish(context: HandlingContext, publication: Publication, origin: Ori
   if (copy !== null) receiveCopy(context, copy, state.options.self, state.wallMs);
 }
 
-/** As in 1.5.4, the last event to arrive determines the topic's state, and every handler gets the event immediately. */
+/**
+ * As in Kapacitor 1.5.4, the last event to arrive determines the topic's state, and every handler gets the event
+ * immediately.
+ */
 function handleHere(
   context: HandlingContext,
   publication: Publication,
@@ -267,7 +270,7 @@ function handleHere(
 ): void {
   const { state, out } = context;
   const topic = ensureTopic(state, publication.topic);
-  // If the event ID is new to the topic, the event's own previous level is used, as in 1.5.4.
+  // If the event ID is new to the topic, the event's own previous level is used, as in Kapacitor 1.5.4.
   const previousLevel = topic.events.get(publication.event)?.level ?? givenLevel;
   const key = eventKey(publication, trail.ordinal);
   // In a cluster, events from a replay do not change the shared state (rule D22).
@@ -372,7 +375,9 @@ function takeMembers(context: HandlingContext, view: MembersView): void {
   }
 }
 
-/** A task with inline handlers starts. Restores the state of its topic, and resets the topic's count to 0. */
+/**
+ * Called when a task with inline handlers starts. Restores the state of its topic and resets the topic's count to 0.
+ */
 function openInline(context: HandlingContext, id: string, handlers: readonly HandlerSpec[]): void {
   const { state } = context;
   closeInline(state, id);
@@ -398,9 +403,9 @@ function deleteInline({ state, out }: HandlingContext, id: string): void {
 }
 
 /**
- * Deletes events and state, but keeps the handler definitions. On an uninitialized member these handlers get no events
- * until they are replaced, as in 1.5.4. In a cluster they continue to work, because otherwise owners would behave
- * differently.
+ * Deletes the topic's events and state, but keeps its handler definitions. On an uninitialized member, these handlers
+ * get no events until they are replaced, as in Kapacitor 1.5.4. In a cluster they keep working, so that all owners
+ * behave the same.
  */
 function deleteTopic(context: HandlingContext, id: string): void {
   const { state, out } = context;

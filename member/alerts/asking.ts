@@ -26,7 +26,7 @@ export function wait(context: HandlingContext, pending: Pending, waitMs: Millis)
     out.observe({ kind: 'owner-waiting', ...eventRef(pending.key, pending.publication), rank: pending.rank, waitMs });
 }
 
-/** How many owners come before this member. Owners that were declared dead are not counted (rule D18). */
+/** The number of owners ranked ahead of this member, excluding those declared dead (rule D18). */
 function turnsBefore(state: AlertsState, { union, rank }: Pending): number {
   return [...union].slice(0, rank).filter((id) => {
     const peer = state.peers.get(id);
@@ -39,7 +39,7 @@ export function untilTurnMs(state: AlertsState, pending: Pending): Millis {
   return turnsBefore(state, pending) * state.view.delayPerMemberMs;
 }
 
-/** An owner was declared dead, so other owners no longer wait for it. */
+/** Called when an owner is declared dead, so that pending events stop waiting for it. */
 export function skipDead({ state }: HandlingContext): void {
   for (const pending of state.pending.values())
     if (pending.phase === 'waiting' && !pending.hasYielded)
@@ -136,7 +136,7 @@ function stateOf(state: AlertsState, key: string): AskedState {
   return { key, state: 'unknown' };
 }
 
-/** After `delayPerMemberMs`, any copy that arrives counts as old anyway, so the entry is no longer needed. */
+/** Removes entries older than `delayPerMemberMs`. Any copy that arrives later is treated as stale anyway. */
 export function pruneDisclaimed({ disclaimed, nowMs, view }: AlertsState): void {
   for (const [key, atMs] of disclaimed) if (nowMs - atMs >= view.delayPerMemberMs) disclaimed.delete(key);
 }
@@ -169,7 +169,7 @@ function hasBetterClaim(state: AlertsState, pending: Pending, other: MemberId, o
   return otherRank < pending.rank || (otherRank === pending.rank && other < state.options.self);
 }
 
-/** An ask request got no response. It is retried if there is time left and the member may still respond. */
+/** Called when an ask request gets no response. Retries if there is time left and the member may still respond. */
 export function askFailed(context: HandlingContext, from: MemberId, keys: readonly string[]): void {
   const { state } = context;
   const peer = state.peers.get(from);
@@ -200,9 +200,9 @@ function notAsked(context: HandlingContext, pending: Pending, id: MemberId): voi
 }
 
 /**
- * The event loop was blocked. Meanwhile other owners may have handled events that this member had not begun to handle
- * (rule D19). Other owners wait for `delayPerMemberMs` before they take over, so events that have only just arrived are
- * safe.
+ * Called after the event loop was blocked. During the stall, other owners may have handled events that this member had
+ * not started on (rule D19). Events that have only just arrived are safe, because other owners wait for
+ * `delayPerMemberMs` before taking over.
  */
 export function doubtAll(context: HandlingContext): void {
   const { state } = context;

@@ -216,7 +216,7 @@ describe('the first owner', () => {
       return sent;
     };
     expect(take(change('CRITICAL', 1))).toEqual(['h cpu OK>CRITICAL']);
-    // The owner asks about the old copy, because another owner may already have sent this OK.
+    // The owner checks with the other owners first, because one of them may already have sent this old OK event.
     expect(take(change('OK', 2, 3000))).toEqual([]);
     expect(take(change('CRITICAL', 3))).toEqual(['h cpu CRITICAL>CRITICAL']);
     expect(take(change('CRITICAL', 5))).toEqual([]);

@@ -1,6 +1,6 @@
 /**
- * Handles an event and completes it. The event goes to the topic's handlers. Once each has made an attempt, the event
- * is complete, and all other members are notified.
+ * Handles and completes events. An event is passed to its topic's handlers, and is complete once each handler has made
+ * an attempt. All other members are then notified.
  */
 import { ageMs } from './age.ts';
 import { never, type Millis } from '../base/deadline.ts';
@@ -204,8 +204,8 @@ export function widenCompletion(context: HandlingContext, completion: Completion
 }
 
 /**
- * Another member reports that an event is complete. The report comes from the owner, from a response to an ask request,
- * or from a sync.
+ * Processes another member's report that an event is complete. The report can arrive directly from the owner, in the
+ * response to an ask request, or during a sync.
  */
 export function receiveCompletion(
   context: HandlingContext,

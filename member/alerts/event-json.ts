@@ -1,4 +1,4 @@
-/** The JSON that handlers send for an event. It is identical to the alert data that 1.5.4 sends. */
+/** The JSON that handlers send for an event. It is identical to the alert data that Kapacitor 1.5.4 sends. */
 import { byteOrder } from '../base/byte-order.ts';
 import { jsonFloat, jsonText } from '../base/json-text.ts';
 import { err, ok, type Result } from '../base/result.ts';
@@ -18,8 +18,8 @@ import {
 } from './template/value.ts';
 
 /**
- * One JSON object without a newline. Fails only if a float can't be represented in JSON, with the same error message as
- * in Go.
+ * Returns a single JSON object without a newline. Fails only if a float can't be represented in JSON, in which case the
+ * error message matches Go's.
  */
 export function eventJson(event: AlertEvent): Result<string, string> {
   const data = seriesJson(event.series);

@@ -2,7 +2,7 @@ import type { JsonValue } from '../base/store.ts';
 import type { Result } from '../base/result.ts';
 import type { DataSeries, DataValue, Level } from './publication.ts';
 
-/** An event as handlers see it: a publication, and what the topic already knew about the event ID. */
+/** An event as passed to handlers: a publication plus the topic's previous state for that event ID. */
 export interface AlertEvent {
   readonly topic: string;
   readonly id: string;
@@ -52,11 +52,11 @@ export interface HandlerSpec {
   readonly kind: string;
   /** Null if none were given. */
   readonly options: { readonly [name: string]: JsonValue } | null;
-  /** A lambda as text. If empty, every event matches. */
+  /** The source text of the match lambda. If empty, every event matches. */
   readonly match: string;
 }
 
-/** What a `match` expression can use. Levels are numbers: OK 0, INFO 1, WARNING 2, CRITICAL 3. */
+/** The values available to a `match` expression. Levels are numbers: OK 0, INFO 1, WARNING 2, CRITICAL 3. */
 export interface MatchContext {
   readonly level: number;
   readonly changed: boolean;

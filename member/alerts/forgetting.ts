@@ -10,8 +10,8 @@ import type { AlertsState, Register, Topic } from './state.ts';
 import { dropOtherGroups, uncount } from './topics.ts';
 
 /**
- * A fraction of the memory limit, used in two ways. Memory use is checked each time this fraction has been added. If
- * the limit is exceeded, states are evicted until this fraction is free.
+ * A fraction of the memory limit. Memory use is checked whenever this much new state has been added. If the limit is
+ * exceeded, states are evicted until this much is free.
  */
 const slack = 0.1;
 

@@ -1,6 +1,6 @@
 /**
- * Runs a topic's handlers for an event. As in 1.5.4, each handler processes one event at a time, in order, from a
- * bounded queue. The next attempt starts when the previous one finishes.
+ * Runs a topic's handlers for an event. As in Kapacitor 1.5.4, each handler processes one event at a time, in order,
+ * from a bounded queue. The next attempt starts when the previous one finishes.
  */
 import { assert } from '../base/assert.ts';
 import type { Millis } from '../base/deadline.ts';
@@ -20,7 +20,7 @@ const maxHops = 16;
 const firstRetryMs = 1000;
 const longestRetryMs = 60_000;
 
-/** What this file needs from the rest of the core. */
+/** This module's dependencies on the rest of the core. */
 export interface HandlingContext {
   readonly state: AlertsState;
   readonly out: Outgoing;
@@ -83,7 +83,7 @@ export function removeHandlers(state: AlertsState, topic: string): void {
 }
 
 function retire(state: AlertsState, runtime: HandlerRuntime): void {
-  // Events that are already in the handler's queue are still sent, as in 1.5.4.
+  // Events that are already in the handler's queue are still sent, as in Kapacitor 1.5.4.
   state.deaf.delete(runtime.spec);
   state.timers.clear(aggregateTimer(runtime.spec));
 }
@@ -152,8 +152,7 @@ export function dispatch(
         previousLevel: facts.previousLevel,
       });
     else if (effect.kind === 'aggregate') {
-      // An event that was withdrawn from other handlers' queues arrives here a second time. It must not be collected
-      // again.
+      // An event that was withdrawn from other handlers' queues is dispatched again. Don't collect it twice.
       if (round === 0) runtime.gathered.push(publication);
     } else
       enqueue(context, runtime, {
@@ -185,7 +184,7 @@ function doesMatch(context: HandlingContext, runtime: HandlerRuntime, event: Ale
 /**
  * Forwards an event to other topics, which have their own state, owners and handlers. The key is the same no matter
  * which owner forwards the event, because it is derived from the ordinal and previous topics. An event is never
- * forwarded to a topic it has already passed through; 1.5.4 would loop forever.
+ * forwarded to a topic it has already passed through; Kapacitor 1.5.4 would loop forever.
  */
 function forward(
   context: HandlingContext,
@@ -208,7 +207,7 @@ function forward(
 /**
  * An event that this member has acknowledged as an owner is always queued, regardless of queue length. It stays pending
  * until every handler has made an attempt, and the total size of such events is limited (rule D18). Other events are
- * rejected when the queue is full, as in 1.5.4.
+ * rejected when the queue is full, as in Kapacitor 1.5.4.
  */
 function enqueue(context: HandlingContext, runtime: HandlerRuntime, item: QueuedEvent): void {
   const isKept = item.work !== null || item.retry !== null;
@@ -249,7 +248,7 @@ export function hasProgress({ handlers, nowMs, view }: AlertsState, topic: strin
   return runtimes.every(({ running, movedMs }) => running === null || nowMs - movedMs < view.delayPerMemberMs);
 }
 
-/** The executor has finished an attempt. */
+/** Called when the executor has finished an attempt. */
 export function attemptEnded(
   context: HandlingContext,
   attempt: number,

@@ -1,12 +1,12 @@
 import { ownOf } from '../base/own-members.ts';
 /**
- * Suppresses categories of alerts for certain tags (`.inhibit`, `.category`). Each member has one list for all its
- * tasks. The list is never stored or sent to peers. An inhibited event is not published at all, so it can't complete an
- * event that is not inhibited (rule D23).
+ * Suppresses a category of alerts for certain tags (`.inhibit`, `.category`). Each member keeps one list of inhibitors
+ * for all its tasks, and never stores the list or sends it to peers. An inhibited event is never published, so it can't
+ * cause another member's uninhibited copy to be marked complete (rule D23).
  */
 export interface Inhibitor {
   readonly category: string;
-  /** If the inhibiting group lacks a tag, the value is an empty string, as in 1.5.4. */
+  /** If the inhibiting group lacks a tag, the value is an empty string, as in Kapacitor 1.5.4. */
   readonly tags: Readonly<Record<string, string>>;
   isInhibiting: boolean;
 }
@@ -15,7 +15,8 @@ export class Inhibitors {
   readonly #byCategory = new Map<string, Set<Inhibitor>>();
 
   /**
-   * An alert node creates one inhibitor for each `.inhibit` and group. It has no effect until `isInhibiting` is set.
+   * An alert node creates one inhibitor per `.inhibit` call and group. An inhibitor has no effect until `isInhibiting`
+   * is set.
    */
   add(category: string, tags: Readonly<Record<string, string>>): Inhibitor {
     const inhibitor: Inhibitor = { category, tags, isInhibiting: false };

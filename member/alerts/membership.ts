@@ -57,7 +57,7 @@ function addPeer(state: AlertsState, id: MemberId): ReturnType<typeof newPeer> {
   return peer;
 }
 
-/** This member was removed. Outputs its cluster data so that it can be saved, and deletes the data here (rule D11). */
+/** Called when this member is removed. Outputs its cluster data for saving, then deletes the local copy (rule D11). */
 function setAside({ state, out }: HandlingContext): void {
   const rows: [AlertsTable, string, JsonValue][] = [];
   for (const topic of state.topics.values()) {

@@ -89,7 +89,7 @@ const publication = message<WirePublication>({
   replay: [18, nullable(text)],
 });
 
-/** Members running earlier versions don't send the group, and their stores don't contain it. */
+/** This field is optional, because earlier versions neither send nor store the group. */
 const group = written({ optional: 'text' }, (value, at) => (value === undefined ? null : nullable(text)(value, at)));
 
 const cause = words('first-owner', 'delay-ran-out', 'owner-failed', 'membership-change');

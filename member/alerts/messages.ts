@@ -10,7 +10,7 @@ import type { Level } from './publication.ts';
 export type PeerRequest = PublicationsRequest | CompletionsRequest | AskRequest | DeletionRequest | SyncRequest;
 export type PeerAnswer = AcceptedAnswer | BusyAnswer | AskAnswer | SyncAnswer;
 
-/** From a publisher to an owner, in the order of publication. The response is sent once the events are on disk. */
+/** Sent by a publisher to an owner, in publication order. The owner responds once the events are on disk. */
 export type PublicationsRequest = {
   readonly kind: 'publications';
   /**
@@ -32,9 +32,7 @@ export type PublicationCopy = {
   readonly publication: WirePublication;
 };
 
-/**
- * From the owner that handled the events to all other members. The response is sent once the completions are on disk.
- */
+/** Sent to all other members by the owner that handled the events. Each responds once the completions are on disk. */
 export type CompletionsRequest = {
   readonly kind: 'completions';
   readonly completions: readonly (Completion & { readonly register: WireRegister | null })[];
@@ -60,14 +58,11 @@ export type Completion = {
   readonly group?: string | null;
 };
 
-/** From an owner to the other owners, before it handles an event that one of them may be handling (rule D19). */
+/** Sent by an owner to the other owners before it handles an event that one of them may be handling (rule D19). */
 export type AskRequest = {
   readonly kind: 'ask';
   readonly keys: readonly string[];
-  /**
-   * Events that are reported only when their level changes. For these, the owner also needs to know the last level
-   * (rule D16).
-   */
+  /** The events that are reported only on a level change. The owner also needs their last known level (rule D16). */
   readonly events: readonly AskedEvent[];
 };
 
@@ -77,7 +72,7 @@ export type AskedEvent = {
   readonly group: string;
 };
 
-/** A topic was deleted at this wall-clock time (rule D23). */
+/** Announces that a topic was deleted at the given wall-clock time (rule D23). */
 export type DeletionRequest = {
   readonly kind: 'deletion';
   readonly deletion: TopicDeletion;
@@ -129,7 +124,7 @@ export type BusyAnswer = {
 export type AskAnswer = {
   readonly kind: 'states';
   readonly states: readonly AskedState[];
-  /** This member's last known states for the requested events, without their messages. */
+  /** The responding member's last known states for the requested events, without their messages. */
   readonly registers: readonly WireRegister[];
 };
 
@@ -168,7 +163,7 @@ export type WireRegister = {
   readonly key: string;
   /** The event ID's level before this event. */
   readonly previousLevel: Level;
-  /** The wall clock when the event was handled. Deleting a topic affects everything up to the time of deletion. */
+  /** The wall-clock time when the event was handled. Deleting a topic removes the states updated up to that point. */
   readonly updatedWallMs: number;
   /** The event's measurement and group. Members running earlier versions neither send nor store it. */
   readonly group?: string | null;

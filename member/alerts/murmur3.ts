@@ -32,7 +32,7 @@ function byteAt(bytes: Uint8Array, index: number): number {
 
 const encoder = new TextEncoder();
 
-/** 64-bit hash of a string as 16 hexadecimal digits, from two hashes with different seeds. */
+/** Returns a 64-bit hash of a string as 16 hex digits, made by combining two hashes with different seeds. */
 export function textHash(text: string): string {
   const bytes = encoder.encode(text);
   return hex8(murmur3(bytes, 0)) + hex8(murmur3(bytes, 0x9747b28c));

@@ -21,7 +21,7 @@ export class Outgoing {
     this.#before.push({ kind: 'observe', observation });
   }
 
-  /** For outputs that must wait until this step's writes are on disk. */
+  /** Adds an output that must wait until this step's writes are on disk. */
   afterDisk(output: AlertsOutput): void {
     this.#after.push(output);
     this.#mustSync = true;

@@ -1,7 +1,7 @@
 /**
- * Owner logic (rules D18 to D20 in resources/docs/cluster.md). The rank 0 owner handles an event immediately. The
- * others wait for its completion. If none arrives, they ask the other owners, and take over if nobody is working on the
- * event.
+ * Owner logic (rules D18 to D20 in resources/docs/cluster.md). The rank 0 owner handles an event immediately, while the
+ * other owners wait for its completion. If no completion arrives, they check with each other and take over if no owner
+ * is working on the event.
  */
 import type { MemberId } from '../base/ids.ts';
 import { ageMs } from './age.ts';

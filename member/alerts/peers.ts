@@ -1,6 +1,6 @@
 /**
- * Sends other members everything queued for them, in batches and in order. Retries with backoff until they respond.
- * Publications and ask requests are sent immediately, completions only once they are on disk (rule D21).
+ * Sends queued messages to the other members, in batches and in order, and retries with backoff until they respond.
+ * Publications and ask requests are sent immediately; completions are sent only once they are on disk (rule D21).
  */
 import { ageMs } from './age.ts';
 import type { MemberId } from '../base/ids.ts';
@@ -19,10 +19,10 @@ const batchBytes = 1_000_000;
 const callLimit = 8;
 const askCallLimit = 4;
 const askBatchLimit = 1_000;
-/** How many recent completions are kept for an unresponsive peer. It gets the rest through sync. */
+/** How many recent completions are kept for an unresponsive peer. The peer receives older ones when it syncs. */
 const tellLimit = 10_000;
 const firstBackoffMs = 100;
-/** A link that transfers less than 200 kB/s is too slow for a cluster. */
+/** The lowest link speed that a cluster supports: 200 kB/s. */
 const slowestBytesPerMs = 200;
 const mostHalvings = 8;
 
@@ -215,7 +215,7 @@ export function tell(peer: Peer, key: string): void {
   if (peer.tells.length > tellLimit) peer.tells.shift();
 }
 
-/** The peer has responded, so queued entries can be sent immediately. */
+/** Called when the peer responds. Queued entries can then be sent immediately. */
 export function peerAnswered(peer: Peer, answered: Call): void {
   peer.silence = null;
   peer.backoffMs = firstBackoffMs;
@@ -275,7 +275,7 @@ export function hear(state: AlertsState, peer: Peer): boolean {
 }
 
 /**
- * The peer did not accept a message. After a delay, the same entries are resent first, in smaller batches. An entry
+ * Called when a call to the peer fails. After a delay, the same entries are resent first, in smaller batches. An entry
  * that is rejected even when sent alone moves to the back of the queue.
  */
 export function peerFailed(state: AlertsState, peer: Peer, failed: Call, isRejected: boolean): void {
@@ -283,7 +283,7 @@ export function peerFailed(state: AlertsState, peer: Peer, failed: Call, isRejec
   peer.backoffMs = Math.min(peer.backoffMs * 2, 5000, Math.max(firstBackoffMs, state.view.delayPerMemberMs / 2));
   if (failed.kind === 'deletion') peer.deletions.add(failed.topic);
   if (failed.kind !== 'publications' && failed.kind !== 'completions') return;
-  // Failures of concurrent calls count only once.
+  // If several concurrent calls fail, count them as one failure.
   if (failed.halvings === peer.halvings) peer.halvings = Math.min(mostHalvings, peer.halvings + 1);
   if (failed.kind === 'publications') {
     const isAlone = isRejected && failed.sequences.length === 1;

@@ -8,7 +8,7 @@ import type { AlertsState, AskReason, Pending } from './state.ts';
 import { askedEvent } from './topics.ts';
 import { toWirePublication } from './wire.ts';
 
-/** `union` contains the owners that other copies listed before a restart. */
+/** After a restart, `union` holds the owners listed in the previously received copies of the event. */
 export function newPending(
   state: AlertsState,
   copy: ReceivedCopy,

@@ -36,7 +36,7 @@ export interface Publication {
   readonly task: string;
   readonly category: string;
   readonly recoverable: boolean;
-  /** The alert node's setting. If true, owners drop events that are not state changes (rule D16). */
+  /** The alert node's `stateChangesOnly` setting. If true, owners drop events that are not state changes (rule D16). */
   readonly stateChangesOnly: boolean;
   /** 0 if the node has no interval. */
   readonly stateChangesIntervalNs: bigint;

@@ -32,7 +32,7 @@ function findOwners({ view }: AlertsState, topic: string): readonly MemberId[] {
   ).map(({ id }) => id);
 }
 
-/** What an owner needs to know about a copy, whether the copy came from a peer or from one of the owner's own tasks. */
+/** An event copy as received by an owner, either from a peer or from one of the owner's own tasks. */
 export interface ReceivedCopy {
   readonly key: string;
   readonly trail: Trail;
@@ -41,7 +41,10 @@ export interface ReceivedCopy {
   readonly ownersVersion: number;
 }
 
-/** An owner accepts events only up to a total size. Publishers keep the rest in their outboxes. */
+/**
+ * Whether this owner is still below its size limit for pending events. If not, publishers keep new events in their
+ * outboxes.
+ */
 export function hasRoom({ pendingBytes, options }: AlertsState): boolean {
   return pendingBytes < options.queueBytesLimit;
 }
@@ -130,7 +133,7 @@ function dropEntry(state: AlertsState, out: Outgoing, entry: OutboxEntry): void 
   out.write('alert-outbox', outboxRowKey(entry.sequence), null);
 }
 
-/** The outbox can hold a limited number of publications and bytes (rule D17). */
+/** Drops the oldest entries until the outbox is within its count and size limits (rule D17). */
 function dropOldest(state: AlertsState, out: Outgoing): void {
   const { outboxLimit, outboxBytesLimit } = state.options;
   let count = 0;
@@ -142,7 +145,7 @@ function dropOldest(state: AlertsState, out: Outgoing): void {
   if (count > 0) out.observe({ kind: 'publications-dropped', reason: 'queue-limit', count });
 }
 
-/** An owner has stored these publications on disk. */
+/** Called when an owner acknowledges that it has stored these publications on disk. */
 export function acknowledged(state: AlertsState, out: Outgoing, from: MemberId, sequences: readonly number[]): void {
   for (const sequence of sequences) {
     const entry = state.outbox.get(sequence);
@@ -153,9 +156,9 @@ export function acknowledged(state: AlertsState, out: Outgoing, from: MemberId, 
 }
 
 /**
- * The set of owners has changed. If an owner was removed before it acknowledged an entry, the topic's current owners
- * get the entry too. The entry keeps its original list of owners, so that new owners see that they were not on it (rule
- * D20).
+ * Called when the set of owners changes. If an owner was removed before acknowledging an entry, the entry is also sent
+ * to the topic's current owners. It keeps its original owner list, so that new owners can see that they were not on
+ * that list (rule D20).
  */
 export function reassignOutbox(state: AlertsState, out: Outgoing): void {
   const present = new Set(state.view.members.map(({ id }) => id));

@@ -27,7 +27,7 @@ export function topic(state: AlertsState, id: string): TopicSummary | undefined 
 
 /**
  * Topics at or above the given level whose ID matches a shell pattern, sorted by ID. An empty pattern matches all
- * topics. Error messages match those in 1.5.4.
+ * topics. Error messages match those in Kapacitor 1.5.4.
  */
 export function topics(
   state: AlertsState,
@@ -60,7 +60,7 @@ export function topicEvents(
     .sort((a, b) => levelRank(b.level) - levelRank(a.level) || (a.id < b.id ? -1 : 1));
 }
 
-/** What a topic knows about an event ID. An alert node uses this to restore its level when it first sees a group. */
+/** Returns the topic's state for an event ID. An alert node uses it to restore its level when it first sees a group. */
 export function eventState(state: AlertsState, topicId: string, event: string): EventState | undefined {
   const register = state.topics.get(topicId)?.events.get(event);
   return register === undefined ? undefined : stateOf(register);
@@ -96,7 +96,7 @@ export function pendingCount(state: AlertsState, topicId: string): number {
   return count;
 }
 
-/** Events that this member has not finished. */
+/** Statistics about the events that this member has not finished processing. */
 export interface Waiting {
   /** Events that this member keeps as an owner until they are complete. */
   readonly owned: number;
@@ -116,7 +116,7 @@ export function waiting({ pending, outbox, handlers, nowMs }: AlertsState): Wait
   return { owned: pending.size, unsent: outbox.size, queued, oldestMs };
 }
 
-/** What a member must finish before it can leave its cluster without losing or duplicating an alert. */
+/** The work that a member must finish before it can leave its cluster without losing or duplicating an alert. */
 export interface Backlog {
   /** Events that are waiting for this member's handlers, and events from its tasks that no owner has received yet. */
   readonly undelivered: number;
@@ -129,7 +129,7 @@ export interface Backlog {
 
 export function backlog(state: AlertsState): Backlog {
   const alive = new Set(state.view.members.filter(({ status }) => status === 'alive').map(({ id }) => id));
-  // If a live owner comes before this member, that owner will send the event.
+  // If a live owner is ranked ahead of this member, that owner will send the event.
   const isOurs = ({ phase, owners, rank }: Pending): boolean =>
     phase === 'handling' || !owners.slice(0, rank).some((id) => alive.has(id));
   const isUnheard = ({ owners, unacknowledged }: OutboxEntry): boolean =>

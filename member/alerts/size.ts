@@ -4,7 +4,9 @@ import type { Register } from './state.ts';
 
 /** An event's size without its messages and data. */
 const frameBytes = 500;
-/** Messages between members are limited to 16 MiB, and a character may take three bytes. */
+/**
+ * This leaves enough headroom: messages between members are limited to 16 MiB, and a character can take three bytes.
+ */
 const largestEventBytes = 4_000_000;
 
 /** Approximate memory used by an event ID's state. */

@@ -28,7 +28,10 @@ export interface AlertsState {
   hasForgottenStates: boolean;
   readonly deletions: Map<string, number>;
   readonly handlers: Map<string, HandlerRuntime[]>;
-  /** Standalone handlers of deleted topics. As in 1.5.4, they are listed but get no events until they are replaced. */
+  /**
+   * Standalone handlers of deleted topics. As in Kapacitor 1.5.4, they are listed but get no events until they are
+   * replaced.
+   */
   readonly deaf: Set<HandlerSpec>;
 
   readonly outbox: Map<number, OutboxEntry>;
@@ -131,8 +134,8 @@ export interface Trail {
 }
 
 /**
- * What a forwarded event carries to its new topic: the topics it has already passed through, and the event ID's
- * previous level in the forwarding topic.
+ * The context that a forwarded event carries to its new topic: the topics it has already passed through, and the event
+ * ID's previous level in the forwarding topic.
  */
 export interface Origin {
   readonly trail: Trail;
@@ -160,7 +163,7 @@ export interface OutboxEntry {
  */
 export type AskReason = 'stale-copy' | 'stalled' | 'not-synced' | 'newer-owner' | 'same-level';
 
-/** An event in a shared topic. One of the topic's owners keeps it until it is complete. */
+/** An event in a shared topic that an owner holds until the event is complete. */
 export interface Pending {
   readonly key: string;
   readonly publication: Publication;
@@ -177,13 +180,15 @@ export interface Pending {
   /** Why all other owners must be asked before this event is handled. Null for a new copy. */
   askFirst: AskReason | null;
   readonly asked: Set<MemberId>;
-  /** Another owner is working on the event or has priority, so this member waits for another `delayPerMemberMs`. */
+  /**
+   * True if another owner is working on the event or has priority. This member then waits another `delayPerMemberMs`.
+   */
   mustYield: boolean;
   hasYielded: boolean;
   askUntilMs: Millis;
   /** Owners that could not be asked or did not respond. They may have sent a different level. */
   readonly unanswered: Set<MemberId>;
-  /** If other owners were asked: the newest register that they reported for this event ID and group. */
+  /** The newest register that the other owners reported for this event ID and group, if they were asked. */
   told: Register | null;
   cause: HandlingCause;
   /** The number of unfinished attempts, and whether any attempt has started. */
@@ -206,7 +211,7 @@ export interface HandlerRuntime {
 
 export interface QueuedEvent {
   readonly event: AlertEvent;
-  /** Created only once, because every observation about the event contains it. */
+  /** A reference to the event. It is created once and shared, because every observation about the event contains it. */
   readonly ref: EventRef;
   /** The pending event, if this member handles it as an owner in a cluster. Otherwise null. */
   readonly work: Pending | null;
@@ -229,10 +234,10 @@ export interface RunningAttempt {
   readonly item: QueuedEvent;
 }
 
-/** Calls and queues for one other member. */
+/** The call state and outgoing queues for one peer. */
 export interface Peer {
   readonly id: MemberId;
-  /** Outbox entries to send, in order. */
+  /** The outbox entries to send, in order. */
   publications: number[];
   publicationCalls: number;
   /** Keys of completions to report. */

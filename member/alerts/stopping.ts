@@ -1,7 +1,7 @@
 /**
- * A member that is about to stop finishes the events that it has begun to handle, and tells the other members about
- * them. It leaves all other events to the other owners, which take over as soon as they know that it is stopping (rule
- * D18).
+ * Graceful shutdown. A member that is about to stop finishes the events that it has begun to handle and reports them to
+ * the other members. It leaves all remaining events to the other owners, which take over as soon as they learn that it
+ * is stopping (rule D18).
  */
 import { isReachable } from './peers.ts';
 import type { AlertsState, Peer, Pending } from './state.ts';
@@ -24,8 +24,8 @@ export function mayStop({ pending, peers }: AlertsState): boolean {
 }
 
 /**
- * Whether nothing is left to send to this peer. Also true if the peer is unresponsive, because nothing waits for such a
- * peer.
+ * Whether nothing is left to send to this peer. Also true if the peer is unresponsive, because shutdown does not wait
+ * for unresponsive peers.
  */
 function isInformed({ silence, goneMs, publications, publicationCalls, tells, isTelling }: Peer): boolean {
   if (silence !== null || goneMs !== null) return true;

@@ -178,7 +178,7 @@ function addRegisters(parts: AnswerParts, topic: Topic): boolean {
   return true;
 }
 
-/** Merges what a peer sent. Then asks for the next part, or ends the round. */
+/** Merges a peer's sync response, then requests the next part or ends the round. */
 export function syncAnswered(context: HandlingContext, peer: Peer, answer: SyncAnswer): void {
   const { state, out } = context;
   const round = peer.sync;
@@ -210,7 +210,7 @@ function endRound(context: HandlingContext, peer: Peer, round: { registers: numb
   noteSynced(context);
 }
 
-/** This member is up to date once it has synced with all other live, responsive members. */
+/** Marks this member as up to date once it has synced with all other live, responsive members. */
 export function noteSynced({ state, out }: HandlingContext): void {
   if (state.syncedWallMs !== null || !state.view.isInitialized) return;
   const alive = state.view.members.filter(({ id, status }) => id !== state.options.self && status === 'alive');
@@ -222,7 +222,9 @@ export function noteSynced({ state, out }: HandlingContext): void {
   }
 }
 
-/** The peer did not respond. Tries again later if the peer seems to be alive, otherwise when it returns. */
+/**
+ * Called when a sync request gets no response. Retries later if the peer seems alive, or otherwise when it comes back.
+ */
 export function syncFailed({ state }: HandlingContext, peer: Peer): void {
   peer.sync = null;
   const isAlive = state.view.members.some(({ id, status }) => id === peer.id && status === 'alive');

@@ -72,8 +72,8 @@ export function compareRegisters(a: Register, b: Register): number {
 }
 
 /**
- * The last register for this event ID and group. Undefined if none is known. A register whose group is unknown does not
- * count.
+ * Returns the last register for this event ID and group, or undefined if there is none. Registers with an unknown group
+ * are ignored.
  */
 export function registerOfGroup(topic: Topic, event: string, group: string): Register | undefined {
   const newest = topic.events.get(event);
@@ -149,7 +149,7 @@ export function persistRegister(
   out.write(topic.isInline ? 'alert-inline' : 'alert-registers', rowKey(topic, event), row);
 }
 
-/** The topic, event ID and group that identify an event when asking for its last level. */
+/** The topic, event ID and group that identify an event in a request for its last level. */
 export function askedEvent(publication: Publication): AskedEvent {
   return { topic: publication.topic, event: publication.event, group: groupOf(publication) };
 }
@@ -215,7 +215,7 @@ export function registersHash(topic: Topic): string {
   return topic.hash;
 }
 
-/** Forgets a topic's events up to a wall-clock time (rule D23). Removes the topic if no events are left. */
+/** Deletes a topic's events up to a wall-clock time (rule D23). Removes the topic if no events are left. */
 export function forgetEvents(state: AlertsState, out: Outgoing, topicId: string, upToWallMs: number): void {
   const topic = state.topics.get(topicId);
   if (topic === undefined || topic.isInline) return;

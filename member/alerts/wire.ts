@@ -3,8 +3,8 @@ import type { WirePublication, WireSeries } from './messages.ts';
 import type { DataSeries, DataValue, Publication } from './publication.ts';
 
 /**
- * Converts a data value to JSON. Integers and special floats are marked, because JSON can't distinguish or represent
- * them.
+ * Converts a data value to JSON. Integers, NaN and infinities are tagged, because JSON can't distinguish integers from
+ * floats or represent non-finite numbers.
  */
 export function toWireValue(value: DataValue): JsonValue {
   if (typeof value === 'bigint') return { i: value.toString() };

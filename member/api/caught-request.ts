@@ -1,6 +1,6 @@
 /**
  * Describes a handler request that a member redirected to a lab's inbox. The member posts the event as JSON, with this
- * object in the `caught` property. Secrets are masked before the post leaves the member.
+ * object in the `caught` property. The member masks secrets before sending it.
  */
 import { z } from 'zod';
 
@@ -22,7 +22,7 @@ export const caughtRequest = z.object({
 
 export type CaughtRequest = z.infer<typeof caughtRequest>;
 
-/** The event ID of a handler's test alert. It tells receivers that this is only a test. */
+/** The event ID of a handler's test alert. Receivers can use it to recognize the alert as a test. */
 export function handlerTestId(topic: string, handler: string): string {
   return `testing ${topic}:${handler}`;
 }

@@ -11,7 +11,7 @@ export interface ClusterMemberView {
   readonly roles: readonly string[];
   readonly status: MemberStatus;
   readonly incarnation: number;
-  /** When this member first saw the other one in its current status, in RFC 3339 format. */
+  /** When the responding member first saw this member in its current status, in RFC 3339 format. */
   readonly since: string;
 }
 
@@ -40,7 +40,7 @@ export interface ClusterTopics {
   }[];
 }
 
-/** The response to `GET /cluster/traffic`: what gossip has sent since the member started. */
+/** The response to `GET /cluster/traffic`: the gossip traffic sent since the member started. */
 export interface ClusterTraffic {
   readonly packets: number;
   readonly 'packet-bytes': number;

@@ -2,7 +2,7 @@ import { z } from 'zod';
 
 /** The faults set on one direction of a link (rule D30). */
 export const linkSettings = z.object({
-  /** Packets are lost, streams stall, and new connections time out. No connection is refused. */
+  /** If true, packets are dropped, streams stall, and new connections time out instead of being refused. */
   cut: z.boolean(),
   delayMs: z.number().min(0).max(60_000),
   jitterMs: z.number().min(0).max(60_000),

@@ -43,7 +43,7 @@ export type FromMember =
 
 /**
  * A member that blocks its own main thread receives no messages. To thaw it, the lab creates a file with this name in
- * the system's temporary folder. A helper thread in the member looks for the file and removes it.
+ * the system's temporary folder. A helper thread in the member watches for the file and removes it.
  */
 export function thawFileName(pid: number): string {
   return `kapacitor-lab-thaw-${pid}`;

@@ -20,7 +20,7 @@ export interface CallerSystem {
 
 const root = 0;
 /**
- * The kernel shows this ID for every user that is unknown in this process's user namespace. So it never identifies a
+ * The kernel reports this ID for any user that is not mapped in this process's user namespace, so it can't identify a
  * caller.
  */
 const unmappedUser = 65_534;

@@ -7,8 +7,8 @@ import { parseGoDuration } from './duration.ts';
 export type FieldKind = 'string' | 'bool' | 'int' | 'float' | 'duration' | 'strings' | 'map' | 'tables';
 
 /**
- * Checks a value that already has the right type. Returns null if the value is allowed. Otherwise returns what the
- * value must be, such as "0 or more".
+ * Checks a value that already has the right type. Returns null if the value is allowed, or otherwise a description of
+ * the allowed values, such as "0 or more".
  */
 export type Check<T> = (value: T) => string | null;
 
@@ -24,15 +24,18 @@ export interface Field<T> {
   check(value: T): string | null;
   /** The values to offer in editors. Empty if there are too many, or if they are just true and false. */
   readonly choices: readonly string[];
-  /** The API shows only whether the option is set, not its value. */
+  /** If true, the API shows only whether the option is set, not its value. */
   readonly secret: boolean;
-  /** The option is required when its element is enabled, and must not be empty. */
+  /** If true, the option must be set to a non-empty value when its element is enabled. */
   readonly needed: boolean;
-  /** In a `[[list]]` element in the file, a zero or empty value is replaced with the option's default, as in 1.5.4. */
+  /**
+   * If true, a zero or empty value in one of the file's `[[list]]` elements is replaced with the option's default, as
+   * in Kapacitor 1.5.4.
+   */
   readonly zeroIsDefault: boolean;
   /** The allowed keys, if the option is a table with a fixed set of keys. */
   readonly keys: readonly string[];
-  /** The API prints an empty string as `null`, as 1.5.4 does. */
+  /** If true, the API prints an empty string as `null`, as 1.5.4 does. */
   readonly emptyIsNull: boolean;
   /** The benefit and cost of raising the value or turning the option on. Null if neither is worth mentioning. */
   readonly tradeOff: TradeOff | null;
@@ -130,7 +133,9 @@ export const map = (help: string, value: MapValue = unsetMap, options: FieldOpti
 /** Tables with names chosen by the user, as in `[udf.functions.NAME]`. */
 export const tables = (help: string): Field<MapValue> => field<MapValue>('tables', help, unsetMap, {});
 
-/** Nanoseconds, written as a Go duration. The default must be a valid duration string. */
+/**
+ * A duration option, written as a Go duration and stored in nanoseconds. The default must be a valid duration string.
+ */
 export function duration(help: string, value: string, options: FieldOptions<bigint> = {}): Field<bigint> {
   return field('duration', help, parseGoDuration(value) ?? 0n, options);
 }

@@ -27,16 +27,16 @@ interface SectionOptions {
 }
 
 /**
- * As in 1.5.4, options that are missing from an element get no default value if there are several elements. So each
- * element must set all the options that it needs.
+ * As in Kapacitor 1.5.4, defaults are not applied when a section has several elements, so each element must set all the
+ * options that it needs.
  */
 interface RepeatingOptions extends SectionOptions {
   readonly builtIn?: Readonly<Record<string, string | boolean>>;
-  /** If the file has only one element, it is merged with the built-in one and the defaults. */
+  /** If true and the file has only one element, that element is merged with the built-in element and the defaults. */
   readonly soleIsBuiltIn?: boolean;
   /**
-   * Also accepts `[name]`, which defines a single element. That syntax dates from before the section allowed multiple
-   * elements.
+   * If true, `[name]` is also accepted and defines a single element. That syntax dates from before the section allowed
+   * multiple elements.
    */
   readonly allowsTable?: boolean;
 }

@@ -1,6 +1,6 @@
 /**
  * A time in milliseconds on a monotonic clock, with fractions if the clock provides them. A core never reads a clock.
- * Every input includes the time, and the core says when it wants to be woken.
+ * Instead, every input includes the time, and the core reports its next wake-up deadline.
  */
 export type Millis = number;
 

@@ -1,4 +1,4 @@
-/** Writes strings and floats in JSON as Go does: `<`, `>`, `&`, U+2028 and U+2029 are escaped. */
+/** Encodes strings and floats as JSON the way Go does: `<`, `>`, `&`, U+2028 and U+2029 are escaped. */
 
 /** Characters that may need escaping. Most strings contain none. */
 const special = /["\\<>&\u2028\u2029\ud800-\udfff]|\p{Cc}/u;

@@ -101,7 +101,7 @@ export interface EventRef {
   readonly key: string;
 }
 
-/** The facts about an event, besides its level, that a handler's `match` can use. */
+/** The event properties, other than the level, that a handler's `match` expression can use. */
 export interface EventFacts {
   /** The measurement. */
   readonly name: string;

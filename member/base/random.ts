@@ -1,6 +1,6 @@
 /**
  * A random number generator. Each core keeps one in its state. The shell seeds it from the system, while the simulator
- * uses its own seed. The same seed and inputs always give the same outputs.
+ * uses its own seed. The same seed and inputs always produce the same outputs.
  */
 export interface Random {
   /** An unsigned 32-bit integer. */

@@ -18,7 +18,7 @@ function secondText(timeNs: bigint): string {
   const time = civilTime(timeNs);
   const date = [pad(time.year, 4), pad(time.month, 2), pad(time.day, 2)].join('-');
   const clock = [pad(time.hour, 2), pad(time.minute, 2), pad(time.second, 2)].join(':');
-  // `join` gives one flat string. With `+`, V8 would keep a tree of parts.
+  // `join` produces a flat string. With `+`, V8 would keep a tree of the concatenated parts.
   return [date, clock].join('T');
 }
 

@@ -16,7 +16,7 @@ export type Wire =
   /** An optional field, which is read as null if it is missing. */
   | { readonly optional: WirePart }
   | { readonly list: WirePart }
-  /** The fields of each entry, see `mapEntry`. */
+  /** A map, described by the fields of each entry (see `mapEntry`). */
   | { readonly map: WireFields };
 
 export type WirePart =
@@ -43,7 +43,7 @@ export function written(wire: Wire, check: Check): Check {
   return Object.assign((value: unknown, at: string) => check(value, at), { wire });
 }
 
-/** Attaches the wire format to a container's check. A list of lists gets none, because it can't be sent. */
+/** Attaches the wire format to a container's check. Nested lists have no wire format, because they can't be sent. */
 function within({ wire }: Check, wireOf: (part: WirePart) => Wire, check: Check): Check {
   return wire !== undefined && isPart(wire) ? written(wireOf(wire), check) : check;
 }

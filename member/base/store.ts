@@ -5,8 +5,7 @@
 export type JsonValue = null | boolean | number | string | readonly JsonValue[] | { readonly [key: string]: JsonValue };
 
 /**
- * One row. A null value deletes the row. Keys are limited to 1024 bytes of UTF-8. Cores replace longer ones with
- * hashes.
+ * A write to one row. A null value deletes the row. Keys are limited to 1024 bytes of UTF-8, so cores hash longer keys.
  */
 export interface StoreWrite {
   readonly table: string;

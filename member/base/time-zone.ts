@@ -13,9 +13,9 @@ const daySeconds = 86_400;
 const stepSeconds = 900;
 
 /**
- * This machine's time zone. `readNames` returns the zone's current abbreviations by offset, and is called when one is
- * first needed. If it returns none, the fallback is the JavaScript runtime, which knows only a few. Lambdas need the
- * offset for every point, so it is cached for the day around the requested time.
+ * This machine's time zone. `readNames` is called lazily and returns the zone's current abbreviations by offset. If it
+ * returns none, the JavaScript runtime's limited set of abbreviations is used instead. Lambdas need the offset for
+ * every point, so it is cached for the day around the requested time.
  */
 export function localZone(readNames: () => ReadonlyMap<number, string> = () => new Map()): TimeZone {
   let names: ReadonlyMap<number, string> | undefined;

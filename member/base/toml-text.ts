@@ -17,7 +17,10 @@ export interface TomlEntry {
   readonly valueFrom: number;
 }
 
-/** The new value, as written in TOML. Null removes the key or the whole table, so that defaults apply. */
+/**
+ * A change to one key or table. `value` is the new value in TOML syntax. Null removes the key or the whole table, so
+ * that defaults apply.
+ */
 export interface TomlChange {
   readonly path: string;
   readonly value: string | null;

@@ -1,14 +1,14 @@
 /** Keeps a byte order mark at the beginning, as Go does. By default `TextDecoder` would remove it. */
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
 
-/** Decodes any bytes. Invalid UTF-8 becomes U+FFFD, so encoding the text again may give different bytes. */
+/** Decodes arbitrary bytes. Invalid UTF-8 becomes U+FFFD, so the result may not round-trip. */
 export function decodeUtf8(bytes: Uint8Array): string {
   return decoder.decode(bytes);
 }
 
 /** For strings longer than this, `TextDecoder` is faster. */
 const longestShort = 32;
-/** A reusable list of character codes for each length. */
+/** Reusable arrays of character codes, one for each string length. */
 const scratch = Array.from({ length: longestShort + 1 }, (_, length) => new Array<number>(length).fill(0));
 
 /**

@@ -14,12 +14,9 @@ interface Allowance {
   startMs: number | undefined;
 }
 
-/** How much work is done between checks of the total and the clock. */
+/** The number of work units between checks of the budget and the clock. */
 const lookEvery = 1_000_000;
-/**
- * Work is also stopped if it takes longer than this many nanoseconds per allowed unit, in case its cost was
- * underestimated.
- */
+/** The time limit per budgeted work unit, in nanoseconds. It stops work whose cost was underestimated. */
 const slowestUnitNs = 2;
 /**
  * The time limit applies only once this fraction of the work budget has been spent. If time runs out earlier, the cause

@@ -1,4 +1,7 @@
-/** Flags for gossip-peer. They are the same as memberlist-peer's, in the style of Go's `flag` package. */
+/**
+ * The command-line flags of gossip-peer. They match those of memberlist-peer and follow the syntax of Go's `flag`
+ * package.
+ */
 import { parseGoDuration } from '../base/duration.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import type { Endpoint } from '../gossip/input.ts';

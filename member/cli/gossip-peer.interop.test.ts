@@ -1,6 +1,7 @@
 /**
- * Tests clusters that mix our gossip-peer with a program based on the real memberlist library. That program takes the
- * same flags and prints the same lines. We can't ship the library. Without it, the suite is skipped with a message.
+ * Tests clusters that mix our gossip-peer with a program based on the real memberlist library. That program accepts the
+ * same flags and prints the same lines. We can't ship the library, so the suite is skipped with a message if it is
+ * missing.
  */
 import { randomInt } from 'node:crypto';
 import { spawn, type ChildProcess } from 'node:child_process';
@@ -133,7 +134,7 @@ function named(peers: readonly Peer[], name: string): Peer {
   );
 }
 
-/** What each of these peers has printed about an event. */
+/** Returns the line that each peer printed for an event, or undefined for peers that printed none. */
 function found(
   peers: readonly Peer[],
   ev: string,

@@ -149,7 +149,7 @@ class GossipPeer {
     }
   }
 
-  /** If this peer does not announce that it is leaving, the others find out by probing. */
+  /** If this peer quits without announcing it, the other peers detect that by probing. */
   quit(isLeaving: boolean): void {
     if (!isLeaving) {
       this.#shutDown();

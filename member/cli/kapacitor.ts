@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 /**
- * kapacitor: the command-line client for one member. Commands, flags, tables and exit codes are the same as in 1.5.4
- * (command-lines.md#kapacitor).
+ * kapacitor: the command-line client for one member. Commands, flags, tables and exit codes are the same as in
+ * Kapacitor 1.5.4 (command-lines.md#kapacitor).
  */
 import { version } from '../base/version.ts';
 import type { Command } from './client/context.ts';

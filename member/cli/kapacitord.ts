@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-/** kapacitord: runs the program located next to this file, using its bytecode if available. */
+/** The kapacitord launcher. Runs kapacitord-main.js from the same folder, using its bytecode if available. */
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { tuneRuntime } from '../daemon/tune-runtime.ts';

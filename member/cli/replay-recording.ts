@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 /**
- * Runs one or two versions of a script on recorded data, and prints the alerts. `kapacitor-lab replay` starts this
- * program, because only members have the engine. It reads a `ReplayJob` from standard input.
+ * Runs one or two versions of a script on recorded data and prints the alerts. `kapacitor-lab replay` runs this as a
+ * separate program, because only the member code includes the engine. It reads a `ReplayJob` from standard input.
  */
 import { text } from 'node:stream/consumers';
 import { errorText } from '../base/error-text.ts';
@@ -21,7 +21,7 @@ interface ReplayJob {
   readonly dbrps: readonly Dbrp[];
   readonly vars: WireValue;
   readonly script: string;
-  /** The script version to compare with the task's own script. Null runs only the task's own script. */
+  /** The edited script to compare with the task's own script. If null, only the task's own script is run. */
   readonly edited: string | null;
   readonly data: Pick<RecordedData, 'writes' | 'queries'> & { readonly from: string | null };
   readonly isJson: boolean;

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 /**
- * Runs the tests in a folder: `script-tests.js FOLDER [--json]`. `kapacitor-lab test` starts this program, because only
- * members have the engine. The exit status is 0 if all tests passed, otherwise 1.
+ * Runs the tests in a folder: `script-tests.js FOLDER [--json]`. `kapacitor-lab test` runs this as a separate program,
+ * because only the member code includes the engine. The exit status is 0 if all tests passed, otherwise 1.
  */
 import { errorText } from '../base/error-text.ts';
 import { runTestsIn, type FinishedTest } from '../shell/script-tests/test-folder.ts';

@@ -24,7 +24,7 @@ export interface UserCommand {
   readonly readPassword: (name: string) => Promise<string>;
 }
 
-/** @throws Failure with one line that says why the change is not possible. */
+/** @throws Failure with a one-line reason if the change is not possible. */
 export async function changeUsers(
   { text, words }: ParsedFlags,
   environment: Readonly<Record<string, string | undefined>>,

@@ -53,8 +53,8 @@ export class Adder {
   }
 
   /**
-   * Whether an invitation to this new member is in flight. If so, only that call's result shows whether the new member
-   * accepts.
+   * Whether an invitation to this new member is in flight. If so, only the result of that call can determine whether
+   * the invitation was accepted.
    */
   isInviting(member: MemberId): boolean {
     return [...this.#addings].some((adding) => adding.member === member && adding.phase === 'invite');
@@ -169,7 +169,7 @@ export class Adder {
       return this.#error(adding, 'conflict', describeCopy(adding.address, `the member at ${record.rpc}`));
     const { departedEpoch, departedProof } = hello;
     if (record !== undefined && departedEpoch >= record.epoch) {
-      // The member being added has previously left this cluster, but the local member was never notified.
+      // The member being added left this cluster earlier, but the local member was never notified.
       if (context.isProvenEnd(record.id, departedEpoch, departedProof))
         this.#keeper.remove(
           context.removal({ id: record.id, epoch: departedEpoch, by: record.id, rpc: record.rpc, isTold: true }),
@@ -287,8 +287,8 @@ export class Adder {
   }
 
   /**
-   * The two members have invited each other, and the peer's cluster ID is lower, so this member waits until it has
-   * accepted the peer's invitation.
+   * Handles two members inviting each other when the peer has the lower cluster ID. This member yields, and waits until
+   * it has accepted the peer's invitation.
    */
   #yield(adding: Adding): void {
     const { member } = adding;

@@ -12,9 +12,9 @@ export interface ClockSeen {
 }
 
 /**
- * Handler changes are ordered by time, so a member whose clock is off must not change handlers. A clock counts as
- * correct if a majority of members, including this one, roughly agree with it. Returns undefined if this member's clock
- * is correct. Otherwise returns the closest of the clocks that disagree.
+ * Checks this member's clock. Handler changes are ordered by time, so a member whose clock is wrong must not change
+ * handlers. A clock counts as correct if a majority of members, including this one, roughly agree with it. Returns
+ * undefined if the clock is correct, or otherwise the closest of the clocks that disagree.
  */
 export function findClockFault(clocks: readonly ClockSeen[]): ClockSeen | undefined {
   const others = clocks

@@ -1,4 +1,4 @@
-/** Shared by all parts of the cluster core: the state, the current time, and the outputs of the current step. */
+/** The context shared by all parts of the cluster core: the state, the current time and the current step's outputs. */
 import { present } from '../base/assert.ts';
 import type { Millis } from '../base/deadline.ts';
 import { memberId, randomUuid, clusterId, type ClusterId, type MemberId } from '../base/ids.ts';
@@ -219,7 +219,7 @@ export class ClusterContext {
     this.#call(purpose, { address, request, credentials: null, joinSecret, timeoutMs });
   }
 
-  /** Undefined if nobody is waiting for this call's result any more. */
+  /** Removes and returns the purpose of a call. Returns undefined if its result is no longer needed. */
   takeCall(call: number): CallPurpose | undefined {
     const purpose = this.#calls.get(call);
     this.#calls.delete(call);
@@ -240,8 +240,9 @@ export class ClusterContext {
   }
 
   /**
-   * When this member leaves its cluster, the alerts core must empty its tables before the departure is stored. If the
-   * process crashes in between, the member is still in the cluster, and leaves after it restarts.
+   * Notifies the alerts core early when this member leaves its cluster, so that the core empties its tables before the
+   * departure is stored. If the process crashes in between, the member is still in the cluster and leaves after
+   * restarting.
    */
   membersLeftEarly(): void {
     this.#early.push({ kind: 'members-changed' }, { kind: 'handlers-changed' });

@@ -22,7 +22,10 @@ export interface ClusterOptions {
   readonly versions: VersionRanges;
   readonly redundancy: number;
   readonly delayPerMemberMs: Millis;
-  /** Members compare their data at least this often. Invariant 3 in resources/docs/cluster.md relies on it. */
+  /**
+   * The maximum interval between data comparisons with other members. Invariant 3 in resources/docs/cluster.md relies
+   * on this limit.
+   */
   readonly fullSyncIntervalMs: Millis;
   /** A secret that both the adding member and the new member must know (rule D28). Empty means none. */
   readonly joinSecret: string;
@@ -35,15 +38,13 @@ export interface ClusterOptions {
   readonly mac: (key: string, text: string) => string;
   /** True if the service listens on a non-loopback address. In that case an empty join secret warrants a warning. */
   readonly isReachableFromOutside: boolean;
-  /** How many alerts this member still has to send. Called when the member is about to be removed. */
+  /** Returns the number of alerts that this member still has to send. Called when the member is about to be removed. */
   readonly backlog: () => { readonly undelivered: number; readonly isDone: boolean };
   /** Why this member may not join a cluster, or null (rule D5). */
   readonly clusteringRefusal: string | null;
-  /**
-   * IDs imported from an installation of the original Kapacitor. Used only if the store has no identity yet (rule D1).
-   */
+  /** IDs imported from a Kapacitor 1.5.4 installation. Used only if the store has no identity yet (rule D1). */
   readonly importedIds: { readonly memberId: string; readonly clusterId: string } | null;
-  /** In production this must be the system's random source, because keys are created from it. */
+  /** In production this must be the system's random source, because it is used to generate keys. */
   readonly random: Random;
   /** The rows of a table when the process started. */
   readonly rows: (table: ClusterTable) => StoreRows;
@@ -87,7 +88,7 @@ export type ClusterReply =
   | { readonly kind: 'keys-rotated'; readonly waitingFor: readonly MemberId[] }
   | { readonly kind: 'handler-changed' };
 
-/** The code is machine-readable. The message is for people. */
+/** An error with a machine-readable code and a human-readable message. */
 export interface ClusterError {
   readonly code: 'bad-request' | 'not-found' | 'conflict' | 'unreachable' | 'failed';
   readonly message: string;
@@ -102,7 +103,7 @@ export type ClusterEvent =
       readonly kind: 'call';
       readonly token: number;
       readonly credentials: Credentials | null;
-      /** The caller has proved that it knows this member's join secret. */
+      /** True if the caller has proved that it knows this member's join secret. */
       readonly isAdder: boolean;
       readonly request: ClusterRequest;
     }
@@ -127,22 +128,22 @@ export type ClusterOutput =
       readonly request: ClusterRequest;
       readonly credentials: Credentials | null;
       /**
-       * For calls without credentials: the secret that the called member must know. Undefined if any member may
+       * The join secret that the called member must know, for calls without credentials. If undefined, any member may
        * respond.
        */
       readonly joinSecret?: string | undefined;
-      /** Opens a new connection, because the host name may now resolve to a different IP address. */
+      /** If true, the call uses a new connection, because the host name may now resolve to a different IP address. */
       readonly reconnects?: boolean;
       readonly timeoutMs: Millis;
     }
   | { readonly kind: 'answer-call'; readonly token: number; readonly answer: Result<ClusterResponse, Refusal> }
   | { readonly kind: 'reply'; readonly request: number; readonly result: Result<ClusterReply, ClusterError> }
-  /** Respond with `gossip-joined`. */
+  /** Join gossip through this address, then report the result with `gossip-joined`. */
   | { readonly kind: 'join-gossip'; readonly member: MemberId; readonly address: string }
   | { readonly kind: 'update-metadata'; readonly meta: Uint8Array }
   /** Leave gossip, then restart it with no known peers. */
   | { readonly kind: 'restart-gossip'; readonly meta: Uint8Array }
-  /** The keys that this member accepts, or the key that it uses, have changed. */
+  /** This member's accepted keys or its sending key have changed. */
   | { readonly kind: 'keys-changed' }
   /** The member list, a member's profile or a member's status has changed. */
   | { readonly kind: 'members-changed' }

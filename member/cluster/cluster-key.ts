@@ -17,8 +17,8 @@ export interface ClusterKey {
 export const originalKeyId = 'original';
 
 /**
- * Sorts the oldest keys first. If two members replace the key at the same moment, there are two keys with the same
- * generation.
+ * Orders keys from oldest to newest. Two keys can have the same generation if two members rotate the key at the same
+ * time.
  */
 export function compareKeys(a: ClusterKey, b: ClusterKey): number {
   if (a.generation !== b.generation) return a.generation - b.generation;

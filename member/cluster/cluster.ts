@@ -1,6 +1,6 @@
 /**
- * The cluster: who belongs to it, how members are added and removed (rules D8 to D12), and what all members share,
- * which is the member list and the standalone handlers.
+ * The cluster core. It tracks membership, adds and removes members (rules D8 to D12), and replicates the shared state:
+ * the member list and the standalone handlers.
  *
  * This core guarantees that an acknowledged change is durable and reaches every member, that a removed membership never
  * returns, and that two separate groups of members never keep the same cluster ID. It must not depend on sockets, gRPC,

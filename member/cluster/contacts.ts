@@ -77,7 +77,7 @@ export class Contacts {
     contact.dial.backoffMs = firstBackoffMs;
   }
 
-  /** A call has arrived from the peer, so it may be reachable again. */
+  /** Call this when a request arrives from the peer, which means that it may be reachable again. */
   heardFrom(member: MemberId): void {
     const contact = this.#contacts.get(member);
     if (contact !== undefined && contact.sync.backoffMs > firstBackoffMs) hurry(contact.sync, this.#context.nowMs);
@@ -87,7 +87,7 @@ export class Contacts {
     for (const settling of this.#settlings.values()) hurry(settling, this.#context.nowMs);
   }
 
-  /** This member's data may differ from the peer's, so a comparison is scheduled soon. */
+  /** Schedules an early comparison, because this member's data may differ from the peer's. */
   compareSoon(member: MemberId): void {
     const contact = this.#contacts.get(member);
     if (contact !== undefined)

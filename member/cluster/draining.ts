@@ -1,7 +1,7 @@
 /**
- * Before this member is removed, it sends the alerts in its queue. Meanwhile it owns no topics, so that it gets no new
- * alerts. The member that runs `member remove` keeps asking how many alerts are left. If these requests stop, this
- * member may own topics again.
+ * Drains this member's alert queue before the member is removed. While draining, it owns no topics, so it gets no new
+ * alerts. The member that runs `member remove` polls for the number of alerts left. If the polling stops, this member
+ * may own topics again.
  */
 import { never, type Millis } from '../base/deadline.ts';
 import type { ClusterContext } from './cluster-context.ts';
@@ -30,7 +30,7 @@ export class Drainer {
     return { kind: 'drain', ...this.#context.options.backlog() };
   }
 
-  /** The alerts core has the current state of the topics, so this member may own topics (rule D20). */
+  /** Called once the alerts core has the current state of the topics. This member may then own topics (rule D20). */
   synced(): void {
     if (this.#untilMs === never) this.#own(true);
     else this.#mayOwnAgain = true;

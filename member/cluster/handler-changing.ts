@@ -1,7 +1,7 @@
 /**
- * Creates, changes and deletes standalone handlers for a user. First, every owner of the topic must respond, and this
- * member's clock must be correct (rule D24). The change is then stored durably on this member and sent to the others.
- * This member waits briefly for the live members to confirm before responding to the user.
+ * Creates, changes and deletes standalone handlers on a user's request. A change requires that every owner of the topic
+ * responds and that this member's clock is correct (rule D24). It is then stored durably on this member and sent to the
+ * other members. This member waits briefly for the live members to confirm before responding to the user.
  */
 import { earliest, type Millis } from '../base/deadline.ts';
 import type { MemberId } from '../base/ids.ts';
@@ -99,7 +99,7 @@ export class HandlerChanger {
     this.#changings.clear();
   }
 
-  /** Why the change can't be made, using 1.5.4's error message. Null if the change is allowed. */
+  /** Why the change can't be made, using Kapacitor 1.5.4's error message. Null if the change is allowed. */
   #problem(change: HandlerChange): { readonly code: 'failed' | 'not-found'; readonly message: string } | null {
     const { handlers } = this.#context;
     if (change.kind === 'delete') return null;

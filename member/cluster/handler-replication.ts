@@ -19,8 +19,8 @@ export class HandlerReplication {
   readonly #context: ClusterContext;
   readonly #keeper: MembershipKeeper;
   /**
-   * How many times in a row this member has compared its entries with each peer. After too many, the next comparison
-   * waits for the regular sync.
+   * The number of consecutive comparisons with each peer. Once the limit is reached, further comparisons wait for the
+   * regular sync.
    */
   readonly #rounds = new Map<MemberId, number>();
 
@@ -29,7 +29,7 @@ export class HandlerReplication {
     this.#keeper = keeper;
   }
 
-  /** Stores a local change durably, applies it, and sends it to the others. */
+  /** Stores a local change durably, applies it, and sends it to the other members. */
   changeHere(entries: readonly HandlerEntry[], changing: HandlerChanging): void {
     for (const entry of entries) this.#put(entry);
     this.#context.handlersChanged();
@@ -180,7 +180,7 @@ export class HandlerReplication {
   }
 
   /**
-   * The peer has already dropped this tombstone, so every member must have acknowledged it. It can be dropped here too.
+   * Drops a tombstone that the peer has already dropped. This is safe, because every member must have acknowledged it.
    */
   #dropCollected(key: string): void {
     const held = this.#context.handlers.get(key);

@@ -10,8 +10,8 @@ import { compareStamps, type HybridClock, type Stamp } from './hybrid-clock.ts';
 /** The maximum size of the entries in one sync message, in bytes of JSON. */
 const chunkBytes = 1024 * 1024;
 /**
- * The latest tombstones are always kept, because a member that is restored from a backup may still have the deleted
- * handlers.
+ * The number of recent tombstones that are always kept, because a member restored from a backup may still have the
+ * deleted handlers.
  */
 const keptTombstones = 500;
 
@@ -87,8 +87,8 @@ export class HandlerTable {
   }
 
   /**
-   * Whether a tombstone may be dropped once all members have acknowledged it. The newest tombstones are always kept, so
-   * only older ones qualify.
+   * Returns a predicate for the tombstones that may be dropped once all members have acknowledged them. The newest
+   * tombstones are always kept, so only older ones qualify.
    */
   droppable(): (tombstone: { readonly stamp: Stamp }) => boolean {
     const stamps = this.tombstones().map(({ stamp }) => stamp);
@@ -120,8 +120,8 @@ export class HandlerTable {
   }
 
   /**
-   * Compares the entries with another member's summary. Returns the entries that the other member lacks, and the keys
-   * of those that it should send.
+   * Compares the local entries with a peer's summary. Returns the entries that the peer lacks, and the keys of the
+   * entries that the peer should send.
    */
   compare(summary: readonly HandlerSummary[]): {
     readonly newer: readonly HandlerEntry[];

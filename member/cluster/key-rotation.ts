@@ -1,7 +1,7 @@
 /**
  * Rotates the cluster's key without downtime (rule D28). Each member goes through three steps independently. It accepts
- * a new key as soon as the key arrives. It uses the new key once all others accept it. It drops the old key once all
- * others use the new one. So if a member is down, the others wait until it returns or is removed.
+ * a new key as soon as the key arrives. It starts using the new key once all peers accept that key. It drops the old
+ * key once all peers use the new one. If a member is down, the rotation therefore waits until it returns or is removed.
  */
 import { present } from '../base/assert.ts';
 import { earliest, never, type Millis } from '../base/deadline.ts';
@@ -10,7 +10,7 @@ import type { ClusterContext } from './cluster-context.ts';
 import { compareKeys, freshKey, originalKeyId, type ClusterKey } from './cluster-key.ts';
 import type { Identity } from './stored-state.ts';
 
-/** What another member has reported about its keys. */
+/** The key state that another member has reported. */
 export interface KeyState {
   /** IDs of all keys that the member accepts. */
   readonly heldKeys: readonly string[];

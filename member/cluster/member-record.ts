@@ -1,7 +1,7 @@
 import type { ClusterId, MemberId } from '../base/ids.ts';
 import type { VersionRanges } from './versions.ts';
 
-/** What a member announces about itself. This is part of its record and of its gossip metadata. */
+/** The details that a member announces about itself. They are part of its record and its gossip metadata. */
 export interface MemberProfile {
   /** The advertised `host:port` for each service. */
   readonly gossip: string;
@@ -12,7 +12,7 @@ export interface MemberProfile {
   /** The member's own settings. The effective values are calculated from all members' settings (rule D6). */
   readonly redundancy: number;
   readonly delayPerMemberMs: number;
-  /** The member has the current state of the topics that it will own (rule D20). */
+  /** True once the member has the current state of the topics that it will own (rule D20). */
   readonly mayOwn: boolean;
 }
 
@@ -45,7 +45,7 @@ export interface RemovedRecord {
   readonly proof: string;
 }
 
-/** The part of the state on which all members must agree: which members belong to the cluster. */
+/** The state that all members must agree on: which members belong to the cluster. */
 export interface MembershipState {
   readonly members: readonly MemberRecord[];
   readonly removed: readonly RemovedRecord[];

@@ -118,10 +118,10 @@ export class MembershipKeeper {
   }
 
   /**
-   * Call this when a peer does not know the key that this member uses. There are three possible causes: the peer has
-   * left the cluster; this member was removed while it was down, and the key has since been rotated; or this member's
-   * data is from an old backup. Asks the peer which one applies. The response can be trusted, because it contains a
-   * proof that only members can create.
+   * Call this when a peer does not recognize this member's key. There are three possible causes: the peer has left the
+   * cluster; this member was removed while it was down, and the key has since been rotated; or this member's data is
+   * from an old backup. This method queries the peer to find the cause. The response can be trusted, because it
+   * contains a proof that only members can create.
    */
   askWhetherOver(member: MemberId, rpc: string): void {
     const context = this.#context;

@@ -7,14 +7,14 @@ import { present } from '../base/assert.ts';
 import type { MemberId } from '../base/ids.ts';
 import { isNewerRecord, type MemberRecord, type MembershipState, type RemovedRecord } from './member-record.ts';
 
-/** What a merge has changed. */
+/** The changes made by a merge. */
 export interface MembershipChange {
   /** New members, and members that returned with a higher epoch. */
   readonly added: readonly MemberRecord[];
   readonly updated: readonly MemberRecord[];
   /** Newly discovered removals, including those of unknown members. */
   readonly removed: readonly RemovedRecord[];
-  /** Removed members that are now confirmed to know they were removed. */
+  /** Removed members that have now acknowledged their removal. */
   readonly told: readonly RemovedRecord[];
 }
 

@@ -36,7 +36,10 @@ import type { VersionRange, VersionRanges } from './versions.ts';
 const memberLimit = 16_384;
 const handlerLimit = 100_000;
 const maxEpoch = 2 ** 31;
-/** There are two keys during a rotation, and a few more if several members each started a rotation. */
+/**
+ * The maximum number of keys in a message. There are two during a rotation, or a few more if several members start
+ * rotations at once.
+ */
 const keyLimit = 64;
 
 const uuid = matching(isUuid, 'a UUID in lower case');

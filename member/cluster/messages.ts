@@ -76,7 +76,7 @@ export interface InviteReply {
     | InviteRefusal;
 }
 
-/** Asks: "Did you accept my invitation? If not, never accept it." */
+/** Checks whether an invitation was accepted. If it was not, the invited member must never accept it. */
 export interface SettleRequest {
   readonly kind: 'settle-invitation';
   /** The member that was invited. Its address may now belong to another member. */
@@ -144,7 +144,10 @@ export interface TellRemovedRequest {
   readonly by: MemberId;
 }
 
-/** Whether the called member is the removed one and now knows that it has left the cluster. */
+/**
+ * The response to a removal notice. `isKnown` is true if the called member is the removed member and now knows that it
+ * has left the cluster.
+ */
 export interface TellRemovedReply {
   readonly kind: 'tell-removed';
   readonly isKnown: boolean;
@@ -162,7 +165,7 @@ export interface DrainReply {
   readonly kind: 'drain';
   /** The number of alerts that the member still has to send. */
   readonly undelivered: number;
-  /** All alerts have been sent, and the other owners have been notified. */
+  /** True once all alerts have been sent and the other owners have been notified. */
   readonly isDone: boolean;
 }
 
@@ -199,7 +202,7 @@ export type ClusterResponse =
   | DrainReply
   | ProbeReply;
 
-/** Requests that outsiders may make. All others need the cluster's credentials. */
+/** Whether outsiders may make this request. All other requests need the cluster's credentials. */
 export function isOpenToStrangers(request: ClusterRequest): boolean {
   return request.kind === 'hello' || request.kind === 'invite' || request.kind === 'settle-invitation';
 }

@@ -1,5 +1,5 @@
 /**
- * What a member announces about itself in gossip. memberlist limits this to 512 bytes, so the format is binary: magic
+ * The metadata that a member announces in gossip. memberlist limits it to 512 bytes, so the format is binary: magic
  * bytes, cluster ID, epoch, revision, then the profile. Numbers use LEB128, and strings are length-prefixed. An RPC or
  * API host that equals the gossip host is omitted.
  */

@@ -1,8 +1,8 @@
 /**
- * Detects whether another member has this member's ID, which happens if a backup is restored on a second host while the
- * first is still running. The two members then advertise different addresses under one ID. The member that started
- * later calls the other address, gets a response, and stays out of the cluster. The earlier member learns about the
- * copy from that call, and keeps running with a warning.
+ * Detects another member with the same ID, which happens if a backup is restored on a second host while the first is
+ * still running. The two members then advertise different addresses under one ID. The member that started later calls
+ * the other address, gets a response, and refuses to join the cluster. That call also alerts the earlier member, which
+ * keeps running with a warning.
  */
 import type { Millis } from '../base/deadline.ts';
 import type { Result } from '../base/result.ts';
@@ -19,8 +19,8 @@ const askTimeoutMs = 5_000;
  */
 const rememberedMs = 120_000;
 /**
- * A member stays out of the cluster only if it finds a duplicate of its ID this soon after startup. After that, both
- * keep running.
+ * The startup window in which a member that finds a duplicate of its ID stays out of the cluster. If the duplicate is
+ * found later, both members keep running.
  */
 const startingMs = 60_000;
 
@@ -44,8 +44,8 @@ export class Namesake {
   }
 
   /**
-   * Checks who responds at `rpc`, an address found in this member's own record. If that is not the current address,
-   * either this member has moved or another member has the same ID.
+   * Checks which member responds at `rpc`, an address from this member's own record. If `rpc` is not the current
+   * address, either this member has moved or another member has the same ID.
    */
   ask(rpc: string): void {
     if (rpc === this.#context.options.addresses.rpc) return;

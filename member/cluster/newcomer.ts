@@ -1,6 +1,6 @@
 /**
- * Handles an invitation on the invited member. It stores the cluster ID, keys, member list and epoch in one transaction
- * before responding, so joining is atomic (rule D8).
+ * Handles an invitation on the invited member's side. The cluster ID, keys, member list and epoch are stored in one
+ * transaction before the response is sent, so joining is atomic (rule D8).
  */
 import { present } from '../base/assert.ts';
 import { clusterId as toClusterId } from '../base/ids.ts';
@@ -15,7 +15,7 @@ import { describeVersionMismatch, findVersionMismatch } from './versions.ts';
 /** An invitation is rejected as implausible if its epoch exceeds the member's last epoch by more than this. */
 const epochStep = 1_000;
 
-/** A member that has no join secret and nothing to protect can be added by anyone for this long after it starts. */
+/** How long after startup anyone may add a member that has no join secret and nothing to protect. */
 const openForMs = 3_600_000;
 
 const secretAdvice = 'Set [rpc] join-secret to the same text on both members and restart them';

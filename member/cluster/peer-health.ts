@@ -23,8 +23,8 @@ const silenceLimitMs = 5_000;
 /** Clocks may differ by this much without a warning. */
 const clockToleranceMs = 5_000;
 /**
- * A clock warning clears when the skew drops below this. The value is lower than the limit above, so that a clock near
- * the limit does not flood the log.
+ * A clock warning clears when the skew drops below this value. It is lower than the warning threshold, so that a clock
+ * near the threshold does not flood the log.
  */
 const clockRestoredMs = 3_000;
 const checkIntervalMs = 15_000;
@@ -79,7 +79,7 @@ export class PeerHealth {
   }
 
   /**
-   * If the address previously led to the wrong member, uses a new connection. An existing connection would still go to
+   * Uses a new connection if the address previously reached the wrong member. An existing connection would still go to
    * the wrong host even after the host name has been corrected.
    */
   #checkAddress(member: MemberId, rpc: string, wasWrong: boolean): void {
@@ -88,8 +88,8 @@ export class PeerHealth {
   }
 
   /**
-   * Forgets earlier failed calls to the member. They failed because it was down, so they don't show whether its port
-   * will be reachable once it is back.
+   * Clears the record of failed calls to a dead member. Those calls failed because it was down, so they don't show
+   * whether its port will be reachable once it is back.
    */
   died(member: MemberId): void {
     const peer = this.#peers.get(member);

@@ -19,7 +19,7 @@ function three(world: CoreWorld): { a: CoreBox; b: CoreBox; c: CoreBox } {
   return { a, b, c };
 }
 
-/** Makes the member an owner of topics. The returned function says whether the observer sees the member as an owner. */
+/** Makes the member a topic owner. The returned function checks whether the observer sees the member as an owner. */
 function ownsTopics(world: CoreWorld, observer: CoreBox, member: CoreBox): () => boolean | undefined {
   world.feed(member, { kind: 'topics-synced' });
   world.runFor(500);

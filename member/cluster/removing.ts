@@ -1,8 +1,8 @@
 /**
  * Runs `member remove`. If the target member is reachable, it first gets up to 10 s to send its queued alerts. The
- * removal is then stored durably on the member that received the command. It propagates like any other change, and the
- * removed member is notified repeatedly until it confirms. The member that received the command waits briefly for the
- * others before responding, so that all member lists are correct right afterwards.
+ * removal is then stored durably on the member that received the command, and propagates like any other change. The
+ * removed member is notified repeatedly until it confirms. The command waits briefly for the other members before
+ * responding, so that all member lists are up to date when it returns.
  */
 import { earliest, never, type Millis } from '../base/deadline.ts';
 import { isUuid, memberId, type MemberId } from '../base/ids.ts';
@@ -201,7 +201,7 @@ export class Remover {
     }
   }
 
-  /** This member has left its cluster, so it no longer notifies the members that it removed there. */
+  /** Called when this member leaves its cluster. Stops notifying the members that it removed from that cluster. */
   abort(): void {
     this.#tellings.clear();
     for (const removing of this.#removings) {

@@ -1,6 +1,6 @@
 /**
- * How members call each other. The cores decide what is sent and who may send it. An adapter only sends the request,
- * returns the response, and enforces the timeout.
+ * The interface for calls between members. The cores decide what is sent and who may send it. An adapter only sends the
+ * request, returns the response, and enforces the timeout.
  */
 import type { Millis } from '../base/deadline.ts';
 import type { Result } from '../base/result.ts';
@@ -13,11 +13,14 @@ export interface RpcCall<Request> {
   /** Null if the caller does not identify itself, because it is not yet a member. */
   readonly credentials: Credentials | null;
   /**
-   * For calls without credentials: the `[rpc] join-secret` that both sides must know. Undefined if any member may
+   * The `[rpc] join-secret` that both sides must know, for calls without credentials. If undefined, any member may
    * respond.
    */
   readonly joinSecret?: string | undefined;
-  /** Replaces open connections to this address, because the host name may now resolve to a different IP address. */
+  /**
+   * If true, open connections to this address are replaced, because the host name may now resolve to a different IP
+   * address.
+   */
   readonly reconnects?: boolean;
   readonly timeoutMs: Millis;
 }
@@ -46,14 +49,14 @@ export type RpcFailure =
   | { readonly kind: 'timeout' }
   /** The program at that address does not know the caller's key or join secret. The request was not sent. */
   | { readonly kind: 'untrusted' }
-  /** The called member has responded, but refuses to talk to the caller. */
+  /** The called member responded, but rejected the call. */
   | { readonly kind: 'refused'; readonly refusal: Refusal };
 
 export interface IncomingCall<Request> {
   readonly request: Request;
   /** Set if the caller has proved that it knows the cluster's key. */
   readonly credentials: Credentials | null;
-  /** The caller has proved that it knows this member's `[rpc] join-secret`, which may be empty. */
+  /** True if the caller has proved that it knows this member's `[rpc] join-secret`, which may be empty. */
   readonly isAdder: boolean;
   /** The caller's host and port, for use in diagnostic messages. */
   readonly from: string;
@@ -64,7 +67,7 @@ export type RpcAnswer<Response> = Result<Response, Refusal>;
 export interface RpcPort<Request, Response> {
   /** Calls `done` exactly once, no later than the timeout, and never before `call` has returned. */
   call(call: RpcCall<Request>, done: (result: Result<Response, RpcFailure>) => void): void;
-  /** From now on, passes incoming calls to `handler`. Each must be answered exactly once. */
+  /** Passes all subsequent incoming calls to `handler`, which must respond to each call exactly once. */
   serve(
     handler: (call: IncomingCall<Request>, answer: (answer: RpcAnswer<Response>) => void) => void,
     known: KnownSecrets,

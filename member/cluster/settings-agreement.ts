@@ -2,7 +2,7 @@ import { formatGoDuration } from '../base/duration.ts';
 import type { MemberRecord } from './member-record.ts';
 
 export interface AgreedSettings {
-  /** 0 means every member. */
+  /** The number of owners per topic. 0 means that every member is an owner. */
   readonly redundancy: number;
   readonly delayPerMemberMs: number;
 }
@@ -36,7 +36,10 @@ export function findSettingsMismatches(members: readonly MemberRecord[]): readon
   return mismatches;
 }
 
-/** One warning per setting that differs. Members are named by their RPC address, which tells an operator the host. */
+/**
+ * Returns one warning per setting that differs. Members are named by RPC address, so that operators can identify the
+ * host.
+ */
 export function settingsWarnings(members: readonly MemberRecord[]): string[] {
   return findSettingsMismatches(members).map(({ setting }) => {
     const values = members.map(({ rpc, redundancy, delayPerMemberMs }) => {

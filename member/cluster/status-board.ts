@@ -11,14 +11,17 @@ export interface StatusSeen {
   readonly incarnation: number;
   /** The wall-clock time at which the member entered this status. */
   readonly sinceWallMs: number;
-  /** Gossip has a record of the member and contacts it automatically. */
+  /** True if gossip has a record of the member and therefore contacts it automatically. */
   readonly isInGossip: boolean;
 }
 
 export class StatusBoard {
   readonly #seen = new Map<MemberId, StatusSeen>();
 
-  /** A member loaded from the store is suspect until it is heard from, unless it was dead or had left before. */
+  /**
+   * Restores a member from the store. Its status is suspect until it is heard from, unless it was stored as dead or
+   * left.
+   */
   restore(id: MemberId, stored: 'alive' | 'dead' | 'left' | undefined, wallMs: number): void {
     if (this.#seen.has(id)) return;
     const status = stored === undefined || stored === 'alive' ? 'suspect' : stored;

@@ -11,7 +11,7 @@ import type { MemberRecord, RemovedRecord } from './member-record.ts';
 import type { ClusterState } from './messages.ts';
 import { areClusterKeys, isHandlerEntry, isMemberRecord, isRemovedRecord } from './message-reader.ts';
 
-/** Who this member is, and which cluster it belongs to (rule D1). */
+/** This member's identity and the cluster that it belongs to (rule D1). */
 export interface Identity {
   readonly memberId: MemberId;
   readonly clusterId: ClusterId;
@@ -22,7 +22,7 @@ export interface Identity {
   /** Proofs that earlier keys were replaced, newest last (rule D28). */
   readonly replacedKeys: readonly string[];
   readonly state: ClusterState;
-  /** The highest epoch that this member has ever had or refused. */
+  /** The highest epoch that this member has ever held or refused in an invitation. */
   readonly lastEpoch: number;
 }
 

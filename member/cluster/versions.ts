@@ -6,7 +6,7 @@ export interface VersionRange {
   readonly max: number;
 }
 
-/** What members announce about their own versions (rule D7). */
+/** The protocol versions that a member announces (rule D7). */
 export interface VersionRanges {
   readonly rpc: VersionRange;
   readonly metadata: VersionRange;

@@ -1,7 +1,7 @@
 /**
- * The configuration file kapacitor.conf: its schema, and how it is read, checked and printed. Guarantees: every section
- * in the 1.5 and Enterprise 1.5 schema is accepted; a configuration that loads is valid as a whole; the output of
- * `printConfig` loads as the same configuration. Knows nothing about files or processes.
+ * Defines the schema of kapacitor.conf, and reads, validates and prints the file. It guarantees that every section in
+ * the Kapacitor 1.5 and Enterprise 1.5 schemas is accepted, that a configuration that loads is valid as a whole, and
+ * that the output of `printConfig` loads as the same configuration. It does not access files or processes.
  */
 export { loadConfig, type ConfigFlags, type ConfigSources, type LoadedConfig } from './load.ts';
 export { printConfig, tomlValue } from './print.ts';

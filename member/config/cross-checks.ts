@@ -1,7 +1,7 @@
 /**
- * Checks that involve several options. Each returns null, or a one-line error that names the options and says what is
- * allowed. There are three groups, as in 1.5.4: some checks run on every change to an element, some on every change to
- * a list, and some only when the file is read.
+ * Validation rules that involve several options. Each returns null, or a one-line error that names the options and says
+ * what is allowed. As in Kapacitor 1.5.4, there are three groups: checks that run on every change to an element, on
+ * every change to a list, and only when the file is read.
  */
 import { formatGoDuration } from '../base/duration.ts';
 import { isEmpty } from '../base/config-fields.ts';

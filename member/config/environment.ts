@@ -5,15 +5,15 @@ import { isTable, shown, valueFromText } from './value.ts';
 export type Environment = Readonly<Record<string, string | undefined>>;
 
 /**
- * The tables of a configuration before validation. Each section name has a table or a list of tables. Top-level keys
- * are included too.
+ * The configuration before validation. It maps each section name to a table or a list of tables, and also contains the
+ * top-level keys.
  */
 export type RawConfig = Record<string, unknown>;
 
 /**
  * Applies `KAPACITOR_<SECTION>_<KEY>` variables to the raw configuration. Lists need an index
- * (`KAPACITOR_INFLUXDB_0_URLS_0`), and only existing elements can be set, as in 1.5.4. Returns one line for each
- * invalid value.
+ * (`KAPACITOR_INFLUXDB_0_URLS_0`), and only existing elements can be set, as in Kapacitor 1.5.4. Returns one line for
+ * each invalid value.
  */
 export function applyEnvironment(raw: RawConfig, environment: Environment): string[] {
   const problems: string[] = [];
@@ -28,7 +28,7 @@ export function applyEnvironment(raw: RawConfig, environment: Environment): stri
         if (isTable(element)) applyFields(element, section.fields, `${prefix}_${index}`, environment, problems);
       }
       const sole: unknown = value.length === 1 ? value[0] : undefined;
-      // If there is only one `[[kubernetes]]` element, its variables may omit the index, as in 1.5.4.
+      // If there is only one `[[kubernetes]]` element, its variables may omit the index, as in Kapacitor 1.5.4.
       if (name === 'kubernetes' && isTable(sole)) applyFields(sole, section.fields, prefix, environment, problems);
     }
   }

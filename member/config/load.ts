@@ -79,7 +79,7 @@ function tomlMessage(error: unknown): string {
   return `line ${line + 1}, column ${column + 1}: not valid TOML: ${reason}`;
 }
 
-/** Key and section names are not case-sensitive, as in 1.5.4. */
+/** Key and section names are not case-sensitive, as in Kapacitor 1.5.4. */
 function inKnownCase(file: RawConfig): RawConfig {
   const raw = withKnownKeys(file, [...Object.keys(top), ...Object.keys(sections)]);
   for (const [name, section] of Object.entries(sections)) {
@@ -109,8 +109,8 @@ function withKnownKeys(table: RawConfig, known: readonly string[]): RawConfig {
 }
 
 /**
- * Adds the elements that 1.5.4 has by default. If the file has exactly one element in such a section, that element may
- * inherit the options it does not set from the default element (`soleIsBuiltIn`).
+ * Adds the default elements of Kapacitor 1.5.4. If the file has exactly one element in such a section, that element may
+ * inherit unset options from the default element (`soleIsBuiltIn`).
  */
 function withBuiltInElements(file: RawConfig): RawConfig {
   const raw: RawConfig = { ...file };
@@ -235,7 +235,7 @@ function readField(field: Field<unknown>, raw: unknown, start: unknown): Result<
   return checkValue(field, field.zeroIsDefault && isEmpty(value.value) ? field.default : value.value);
 }
 
-/** 1.5.4 accepts any string as a level, and logs everything if it doesn't recognize it. */
+/** Kapacitor 1.5.4 accepts any string as a level, and logs everything if it doesn't recognize it. */
 function unknownLevel({ logging: { level } }: MemberConfig): readonly string[] {
   const { choices } = sections.logging.fields.level;
   if (choices.includes(level.toUpperCase())) return [];

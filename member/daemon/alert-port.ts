@@ -1,11 +1,11 @@
-/** Connects the alert nodes of all pipelines to the member's alerts. */
+/** Connects the alert nodes of all pipelines to the member's alerts core. */
 import type { PrepareHandler } from '../alerts/event.ts';
 import { Inhibitors } from '../alerts/inhibitors.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import type { AlertPort, GlobalHandler } from '../pipeline/environment.ts';
 import type { Member } from './compose/member.ts';
 
-/** The error prefix that 1.5.4 uses when it rejects a handler in a script. */
+/** The error prefix that Kapacitor 1.5.4 uses when it rejects a handler in a script. */
 const inlineRefusals: ReadonlyMap<string, string> = new Map([
   ['alerta', 'failed to create Alerta handler: '],
   ['kafka', 'failed to create kafka handler: '],

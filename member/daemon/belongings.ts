@@ -3,7 +3,8 @@ import type { DurableStore } from '../shell/store/lmdb-store.ts';
 import { taskTable, templateTable } from '../tasks/task.ts';
 
 /**
- * What an outsider could gain access to by adding this member to another cluster (rule D28). Null if there is nothing.
+ * Describes what an outsider could gain access to by adding this member to another cluster (rule D28). Returns null if
+ * there is nothing to protect.
  */
 export function belongingsOf(store: Pick<DurableStore, 'rows'>, config: Pick<MemberConfig, 'http'>): string | null {
   const hasRows = (table: string): boolean => [...store.rows(table)].length > 0;

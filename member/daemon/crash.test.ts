@@ -7,7 +7,10 @@ const members = useMembers();
 const writes = 200;
 const script = "stream\n    |from()\n        .measurement('m')\n    |httpOut('out')\n";
 
-/** The n-th write, alternating between tasks and handlers. If it is acknowledged, `path` must exist afterwards. */
+/**
+ * Builds the nth write, alternating between tasks and handlers. If the write is acknowledged, the resource at `proves`
+ * must exist afterwards.
+ */
 function write(n: number): { readonly path: string; readonly body: object; readonly proves: string } {
   if (n % 2 === 0) {
     const id = `task-${n}`;

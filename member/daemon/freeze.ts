@@ -7,7 +7,10 @@ import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { thawFileName } from '../api/private-channel.ts';
 
-/** The blocked thread can't read the lab's channel, so the thaw command must arrive another way. */
+/**
+ * The helper thread's source code. The thaw command arrives as a file because the blocked main thread can't read the
+ * lab's channel.
+ */
 const helper = `
 const { workerData } = require('node:worker_threads');
 const { existsSync, rmSync } = require('node:fs');

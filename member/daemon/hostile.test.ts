@@ -1,6 +1,6 @@
 /**
- * Whatever users send, the member must continue to run. At most a task or a handler may fail. `npm run fuzz --
- * --hostile` runs more cases.
+ * Tests that the member keeps running no matter what users send. At worst, a task or a handler may fail. For more
+ * cases, run `npm run fuzz -- --hostile`.
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { until } from '../shell/testing/until.ts';

@@ -1,6 +1,6 @@
 /**
- * If the store has no identity yet, reads the `server.id` and `cluster.id` that the original Kapacitor left in the data
- * folder (rule D1).
+ * If the store has no identity yet, reads the `server.id` and `cluster.id` that Kapacitor 1.5.4 left in the data folder
+ * (rule D1).
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

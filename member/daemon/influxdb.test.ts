@@ -113,7 +113,8 @@ describe.skipIf(!hasInfluxd)('with a real influxd (skipped when none is on PATH)
     expect(await subscriptions()).toContain(name);
     await founder.api.post('/cluster/members', { rpc: next.listening.rpc });
     const steps = [`DROP SUBSCRIPTION \\"${name}`, 'msg="this member joined'];
-    // Until the subscription is dropped, every point arrives twice, and a member of a cluster would alert twice.
+    // The subscription must be dropped before the join. Until it is, every point arrives twice, so a clustered member
+    // would send duplicate alerts.
     const [droppedAt = 0, joinedAt = 0] = await until(
       () => steps.map((step) => next.log().indexOf(step)),
       (places) => !places.includes(-1),

@@ -31,7 +31,7 @@ bad line here now
 odd,name=x 2 1700000001
 `;
 
-/** The measurement, tags, field and value that 1.5.4 produces for each line with these settings. */
+/** The measurement, tags, field and value that Kapacitor 1.5.4 produces for each line with these settings. */
 const recorded = [
   '_lead dc=0 env=x value=1',
   'a__b dc=0 env=x value=1',

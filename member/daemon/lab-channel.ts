@@ -1,6 +1,6 @@
 /**
- * The member's end of the private channel to its lab. A member started manually has no channel, so nothing here has any
- * effect. If the channel closes, the lab is no longer running, and the member exits immediately.
+ * The member's end of the private channel to its lab. If the channel closes, the lab is no longer running, so the
+ * member exits immediately. A member started manually has no channel, in which case this module does nothing.
  */
 import type { AlertRedirect, FromMember, LinkFault, ToMember } from '../api/private-channel.ts';
 

@@ -1,4 +1,4 @@
-/** A member with a heap of 64 MB, and a task that groups by a tag whose values never repeat. */
+/** Tests a member with a 64 MB heap whose task groups by a tag with values that never repeat. */
 import { expect, test } from 'vitest';
 import type { MemberApi } from './testing/member-api.ts';
 import { useMembers } from './testing/use-members.ts';
@@ -14,7 +14,7 @@ const script = `stream
         .topic('requests')
 `;
 
-/** Writes until the task has been stopped. Without protection, 50,000 groups crash the member. */
+/** Writes points until the task is stopped. Without memory protection, 50,000 groups would crash the member. */
 async function writeUntilStopped(api: MemberApi): Promise<string> {
   for (let next = 0; next < 200_000; next += 2_000) {
     await api.write(Array.from({ length: 2_000 }, (_, i) => `m,request=r${next + i} v=1`).join('\n'));

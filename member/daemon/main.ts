@@ -151,7 +151,7 @@ class Life {
     });
   }
 
-  /** Call this when the member can't continue. Logs the reason, and exits. */
+  /** Logs the reason and exits. Call this when the member can't continue. */
   fail(reason: string, status = 1): void {
     this.log.error('cannot continue', ['err', reason]);
     process.stderr.write(`run: ${reason.split('\n')[0] ?? ''}\n`);
@@ -172,7 +172,7 @@ class Life {
     void this.end();
   }
 
-  /** Exits immediately with the same exit status as 1.5.4. */
+  /** Exits immediately, with the same exit status as Kapacitor 1.5.4. */
   private quit(): void {
     this.log.error('signal received, ending at once', ['signal', 'SIGQUIT']);
     process.exit(2);

@@ -2,10 +2,7 @@ import type { GossipSockets } from '../shell/gossip/gossip-sockets.ts';
 import { systemClock } from '../shell/time/system-clock.ts';
 import type { ClockPort } from './compose/ports.ts';
 
-/**
- * The system's clock and timers. Before a member checks a deadline, it must have read the gossip packets that have
- * arrived.
- */
+/** The system's clock and timers. Pending gossip packets must be read before the member checks a deadline. */
 export function memberClock(gossip: GossipSockets): ClockPort {
   return {
     nowMs: systemClock.nowMs,

@@ -66,8 +66,8 @@ function gossipSettings({ cluster }: MemberConfig): GossipSettings {
 }
 
 /**
- * Our members need no licence. But if the configuration names a licence file that can't be read, the member may not
- * join a cluster (rule D5).
+ * Members don't need a licence. However, if the configuration names a licence file that can't be read, the member is
+ * not allowed to join a cluster (rule D5).
  */
 function licenseProblem({ enterprise }: MemberConfig): string | null {
   const path = enterprise['license-path'];

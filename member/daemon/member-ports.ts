@@ -1,4 +1,4 @@
-/** Creates the real adapters for a member's ports. */
+/** Creates the production adapters that implement a member's port interfaces. */
 import type { HandlerPort } from '../alerts/handler-port.ts';
 import type { MemberPorts, StorePort } from './compose/ports.ts';
 import { nodeCipher } from '../shell/crypto/node-cipher.ts';

@@ -52,7 +52,7 @@ test('a member that has just started does not say that all are alive, since othe
     started.shows('/alerts/topics/cluster/events/members', new RegExp(`"level": "${wanted}"`));
   await write(1, 100);
   await levelIs('CRITICAL');
-  // Disabling and re-enabling the task clears its state, as if its member had been restarted.
+  // Disabling and re-enabling the task clears its state, just as restarting the member would.
   for (const status of ['disabled', 'enabled']) await started.patch('/tasks/members', { status });
   for (const second of [110, 160, 170]) await write(0, second);
   expect(await levelIs('OK')).toContain('1970-01-01T00:02:50Z');

@@ -1,6 +1,6 @@
 /**
- * Tests nodes that interact with things outside their task, on a real member: writing points back, using files, and
- * scaling a cluster.
+ * Uses a real member to test nodes with side effects outside their task: writing points back, accessing files and
+ * autoscaling.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -3,7 +3,7 @@ import { dirname } from 'node:path';
 import { errorText } from '../base/error-text.ts';
 import { err, ok, type Result } from '../base/result.ts';
 
-/** A member that restarts on a full disk must still send alerts, even if its pid can't be written to the file. */
+/** Tolerates a full disk, because a restarted member must still send alerts even if it can't write its pid file. */
 function writePid(path: string): void {
   try {
     writeFileSync(path, `${process.pid}`);

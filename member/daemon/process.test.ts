@@ -163,8 +163,8 @@ test('a write causes an alert and a post; everything is still there after a rest
   expect(received()).toMatchObject([{ member: member.listening.memberId, body: { id: 'a', level: 'CRITICAL' } }]);
   await api.shows('/tasks/t/out', /"a"/);
 
-  // A standalone member stores the state of its topics with a short delay (rule D21), but always before it acknowledges
-  // the next change. So defining another task makes sure that the state is on disk.
+  // A standalone member saves its topic state after a short delay (rule D21), but always before it acknowledges the
+  // next change. Defining another task therefore ensures that the state is on disk.
   await api.define({ id: 'later', script: 'stream|from()' });
   await member.end('SIGKILL');
   await members.start(folder);

@@ -31,9 +31,9 @@ export interface RunOptions {
   readonly log: Log;
   readonly isLabMember: boolean;
   readonly commandLine: readonly string[];
-  /** Called if the store has failed or the code has broken an invariant. The process must exit. */
+  /** Called if the store fails or an invariant is violated. The process must then exit. */
   readonly onFatal: (reason: string) => void;
-  /** Called if the member must not run with its stored data. Restarting would not help. */
+  /** Called if the member must not run because its ID is in use or its data is too old. A restart would not help. */
   readonly onStayOut: (reason: string) => void;
 }
 
@@ -42,9 +42,9 @@ export interface RunningDaemon {
   readonly clusterId: string;
   readonly addresses: { readonly api: string; readonly rpc: string; readonly gossip: string };
   setLinkFaults(faults: readonly LinkFault[]): void;
-  /** Sends requests from handlers to a lab's inbox from now on, instead of to their targets. */
+  /** Redirects all subsequent handler requests to a lab's inbox. */
   redirectAlerts(redirect: AlertRedirect): void;
-  /** Reloads everything that comes from files. */
+  /** Reloads the `[load]` folder and the sideload files. */
   reload(): void;
   stop(): Promise<void>;
 }
@@ -91,7 +91,7 @@ export async function runMember(options: RunOptions): Promise<Result<RunningDaem
     await closeAll(opened.value, 0);
     return services;
   }
-  // A new member's ID must be on disk before anyone else sees it.
+  // A new member's ID must be on disk before any other member sees it.
   await opened.value.store.commit({ durability: 'sync', writes: [] });
   begun.services = services.value;
   isReady();
@@ -230,7 +230,9 @@ async function stop(opened: Opened, services: Services, config: MemberConfig): P
   await closeAll(opened, 0);
 }
 
-/** The member has already closed gossip and RPC if it was running. Closing them again does nothing. */
+/**
+ * Closes every opened resource. A running member has already closed gossip and RPC, but closing them twice is harmless.
+ */
 async function closeAll(opened: Opened, limitMs: number): Promise<void> {
   await Promise.all([opened.api.close(limitMs), closeGossip(opened.gossip), closeRpc(opened.rpc)]);
   await opened.store.close();

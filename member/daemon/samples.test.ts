@@ -25,14 +25,14 @@ describe('stream samples', () => {
     expect(alerts).toEqual(sample.expectedAlerts);
   });
 
-  // Sends points at their original pace, because a deadman depends on the clock. If the machine paused for more than
-  // half the deadman's interval, a host would seem silent even though the data has no gap, so the test is retried after
-  // such a pause.
+  // Points are sent at their original pace, because a deadman depends on the clock. If the machine stalls for more than
+  // half the deadman's interval, a host appears silent even though the data has no gap. In that case the test is
+  // retried.
   test('deadman', async () => {
     const sample = readSample('deadman');
     let played = await playStream(api, sample, inbox, true);
     for (let again = 0; again < 2 && played.longestGapMs > 1_000; again++) {
-      // Uses a new member, because topics remember their state.
+      // Use a new member, because topic state would carry over from the previous attempt.
       const another = await members.startNew();
       played = await playStream(another.api, sample, inbox, true);
     }

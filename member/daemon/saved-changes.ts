@@ -3,8 +3,8 @@ import type { EnduringStore } from '../shell/store/enduring-store.ts';
 import type { Member, OperationError } from './compose/member.ts';
 
 /**
- * Wraps the operations that change a cluster and its handlers, rejecting them while data can't be saved. Otherwise, a
- * crash would undo the change on this member only. Alerting continues in the meantime.
+ * Wraps the operations that modify the cluster or its handlers so that they are rejected while data can't be saved.
+ * Otherwise, a crash would undo the change on this member only. Alerting is not affected.
  */
 export function savedChanges(
   member: Member,

@@ -120,12 +120,12 @@ export interface Services {
   readonly takeWrite: (query: Query, body: Buffer) => LaneOutcome;
   /** Redirects all subsequent handler requests to a lab's inbox. */
   redirectAlerts(redirect: AlertRedirect): void;
-  /** Reloads everything that comes from files. */
+  /** Reloads the `[load]` folder and the sideload files. */
   reload(): void;
   stop(): Promise<void>;
 }
 
-/** What is needed to serve the routes and to stop the member. */
+/** The components needed to serve the routes and stop the member. */
 interface Parts {
   readonly options: ServicesOptions;
   readonly live: LiveConfig;
@@ -181,7 +181,8 @@ export async function startServices(options: ServicesOptions): Promise<Result<Se
   const member = started.value;
   memberId = member.memberId;
   const clusterLog = new ClusterLog(member, log.with(['service', 'cluster']));
-  // If this member turns out to be a copy of another one, it must not take over that member's data or subscription.
+  // Wait until the member knows whether it is a copy of another member. A copy must not take over the other member's
+  // data or subscription.
   await member.settled;
   const outward = { sender, clusters, scaling, handlers, udfs: udfs.value };
   const base: Base = { options, live, ...outward, member, enduring, clusterLog };
@@ -379,7 +380,7 @@ function deadmanOf({ deadman }: MemberConfig): DeadmanSettings {
   };
 }
 
-/** Asks each user-defined function for its properties. */
+/** Queries each user-defined function for its properties. */
 async function openUdfs(config: MemberConfig, log: Log): Promise<Result<UdfService, string>> {
   const functions = udfFunctions(config);
   if (!functions.ok) return functions;
@@ -395,7 +396,7 @@ async function openUdfs(config: MemberConfig, log: Log): Promise<Result<UdfServi
   return started;
 }
 
-/** The inverse of `timing-sample-rate`: one in this many executions of a node is timed. */
+/** Returns the reciprocal of `timing-sample-rate`. A result of N means that every Nth execution of a node is timed. */
 function timingInterval({ stats }: MemberConfig): number {
   const rate = stats['timing-sample-rate'];
   return rate === 0 ? 0 : Math.round(1 / rate);

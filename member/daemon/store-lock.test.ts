@@ -7,8 +7,8 @@ import { useMembers } from './testing/use-members.ts';
 const members = useMembers();
 
 /**
- * A folder for another member with its own ports but the first member's store, as if both were started in the same
- * folder.
+ * Creates a folder for a second member that has its own ports but shares the first member's store, as if both had been
+ * started in the same folder.
  */
 async function onStoreOf(owner: MemberFolder): Promise<MemberFolder> {
   const second = await members.folder();

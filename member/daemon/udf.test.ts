@@ -60,7 +60,7 @@ test("a function's state survives when its task or the member stops", async () =
   expect(dot).toContain('from1 -> average2 [label="processed=2"];');
   expect(stats['node-stats']['average2']).toMatchObject({ collected: 2, emitted: 2, errors: 0 });
 
-  // Wait for the second log line about a snapshot. By then the UDF's first response has arrived.
+  // Wait for the second snapshot to be logged. By then, the UDF's response to the first has arrived.
   const told = (): number => member.log().split('snapshot of 1 groups').length - 1;
   await until(told, (count) => count >= 2);
   await api.patch('/tasks/t', { status: 'disabled' });

@@ -1,4 +1,4 @@
-/** Tests API authorization on a real member, and where its user accounts come from (rule D27). */
+/** Tests API authorization and the sources of user accounts on a real member (rule D27). */
 import { spawnSync } from 'node:child_process';
 import { chmodSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';

@@ -44,7 +44,10 @@ export function healthProblems({ enduring, memory }: Pick<WarningParts, 'endurin
   return [...enduring.warnings(), ...memory.warnings()];
 }
 
-/** In `cluster` mode, all members share one subscription, so each gets only a share of the points (rule D4). */
+/**
+ * Warns about subscription mode `cluster`. In that mode all members share one subscription, so each receives only some
+ * of the points (rule D4).
+ */
 function sharedSubscription(isInCluster: boolean, config: MemberConfig): readonly string[] {
   const shared = config.influxdb.filter((element) => element.enabled && element['subscription-mode'] === 'cluster');
   if (!isInCluster || shared.length === 0) return [];
@@ -55,8 +58,8 @@ function sharedSubscription(isInCluster: boolean, config: MemberConfig): readonl
 }
 
 /**
- * Finds mistakes in the cluster setup. A member with a join secret is assumed to be intended for a cluster, so it is
- * checked even before it has joined one.
+ * Finds mistakes in the cluster setup. A member with a join secret is presumably meant to join a cluster, so it is
+ * checked even before it does.
  */
 export function setUpMistakes({ config, addresses, gossip }: SetUp, isInCluster: boolean): readonly string[] {
   const secret = config.rpc['join-secret'];

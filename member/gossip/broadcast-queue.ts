@@ -1,12 +1,12 @@
 /**
- * Messages that piggyback on outgoing packets, each a limited number of times. Those sent the fewest times go first.
- * Ties go to the longest, to fill packets efficiently, and then to the newest.
+ * A queue of messages that piggyback on outgoing packets, each a limited number of times. The messages sent least often
+ * go first. Ties are broken by length (longest first, to fill packets efficiently) and then by age (newest first).
  */
 import { assert } from '../base/assert.ts';
 
 /**
- * Identifies a command that waits for a broadcast to finish. A broadcast finishes when it has been sent as many times
- * as the limit allows, or when a newer one replaces it.
+ * Identifies a command that is waiting for a broadcast to finish. A broadcast finishes when it reaches the transmit
+ * limit or is replaced by a newer one.
  */
 export type BroadcastToken = number;
 
@@ -34,8 +34,8 @@ export class BroadcastQueue {
   }
 
   /**
-   * Adds a message. If it has a name, it replaces the entry with the same name. Returns the replaced entry's token, if
-   * it has one.
+   * Adds a message. A named message replaces any queued entry with the same name. Returns the replaced entry's token,
+   * if any.
    */
   enqueue(name: string | null, message: Uint8Array, token: BroadcastToken | null = null): readonly BroadcastToken[] {
     const replaced = name === null ? [] : this.#entries.filter((entry) => entry.name === name);

@@ -62,7 +62,7 @@ export function expireBroadcastWaits(state: GossipState): void {
   }
 }
 
-/** If the member is already leaving, there is nothing more to do. */
+/** Announces that this member is leaving. If it is already leaving, the command succeeds immediately. */
 function leave(state: GossipState, request: number, timeoutMs: number): void {
   if (state.isLeaving) {
     replyOk(state, request, { kind: 'done' });

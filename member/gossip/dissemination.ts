@@ -1,5 +1,6 @@
 /**
- * Sends periodic gossip packets and direct messages. Broadcasts piggyback on direct messages in the remaining space.
+ * Sends periodic gossip packets and direct messages. Any space left in a direct message's packet is filled with
+ * broadcasts.
  */
 import type { BroadcastToken } from './broadcast-queue.ts';
 import type { Endpoint } from './input.ts';
@@ -19,8 +20,8 @@ import { broadcastBudget, writePacket } from './wire/packet-codec.ts';
 const userTypeBytes = 1;
 
 /**
- * Broadcasts a message keyed by the name of the member it is about, so that only the latest update for each member
- * spreads.
+ * Queues a broadcast about a member. It is keyed by that member's name, so only the latest update for each member is
+ * spread.
  */
 export function broadcast(
   state: GossipState,

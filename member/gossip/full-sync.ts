@@ -1,6 +1,6 @@
 /**
- * Exchanges the full state with one peer. The exchange fills in updates that gossip missed, and tells a new member
- * about all the others.
+ * Exchanges the full state with one peer. This recovers updates that gossip missed and gives a new member the complete
+ * member list.
  */
 import type { MemberStatus } from '../base/observation.ts';
 import { endpointOf } from './dissemination.ts';
@@ -12,12 +12,12 @@ import { findIncompatibility, parseVersions, versionBytes, type VersionedRecord 
 import type { FullSync, SyncRecord } from './wire/message.ts';
 import { writeStreamMessage } from './wire/message-codec.ts';
 
-/** Ordered by their numeric values in the protocol. */
+/** The statuses, indexed by their numeric value in the protocol. */
 const statuses: readonly MemberStatus[] = ['alive', 'suspect', 'dead', 'left'];
 
 const rangeByteCount = 5;
 
-/** Syncs with one random live member, unless another such sync is running. */
+/** Starts a full sync with a random live member, unless such a sync is already running. */
 export function syncWithSomebody(state: GossipState): void {
   for (const session of state.streams.values())
     if (session.kind === 'dialled' && session.purpose.kind === 'full-sync') return;
@@ -25,7 +25,7 @@ export function syncWithSomebody(state: GossipState): void {
   if (partner !== undefined) dialStream(state, endpointOf(partner), { kind: 'full-sync' }, ourState(state, false));
 }
 
-/** Returns a message with everything we know, including our own record. */
+/** Encodes our full state as a message, including our own record. */
 export function ourState(state: GossipState, isJoin: boolean): Uint8Array {
   const records = state.members.all().map((record): SyncRecord => {
     const { name, address, port, meta, incarnation } = record;

@@ -27,7 +27,7 @@ function allAlive(members: readonly VirtualMember[], size: number): boolean {
   });
 }
 
-/** Creates a stable cluster whose timers are at random phases. */
+/** Creates a stable cluster in which the members' timers are randomly offset from each other. */
 function settled(seed: number, size: number, loss = 0): { network: VirtualNetwork; members: readonly VirtualMember[] } {
   const network = new VirtualNetwork({ seed, loss });
   const members = network.startCluster(size);

@@ -46,11 +46,11 @@ import {
   handleStreamFailure,
 } from './streams.ts';
 
-/** The first input is `start`. */
+/** The gossip state machine. Its first input must be `start`. */
 export interface Gossip extends Core<GossipInput, GossipOutput> {
   /**
-   * All known records, sorted by name. They include our own, and those of members that died or left but have not been
-   * forgotten yet.
+   * Returns all known records, sorted by name. This includes our own record and those of dead or departed members that
+   * have not been removed yet.
    */
   members(): readonly GossipMember[];
   readonly name: string;
@@ -81,12 +81,12 @@ export function createGossip(options: GossipOptions): Gossip {
   };
 }
 
-/** If an input arrives this long after a deadline, the process was paused or got no CPU time. */
+/** If an input arrives this long after a deadline, the process must have been paused or starved of CPU time. */
 const stallMs = 500;
 
 /**
- * While this process was paused, it could not read responses, so they may still be in the socket's buffer. The
- * deadlines of active probes and suspicions are therefore extended by the length of the pause.
+ * Advances the clock. After a pause, the deadlines of active probes and suspicions are extended by the length of the
+ * pause, because responses may still be waiting unread in the socket's buffer.
  */
 function advanceClock(state: GossipState, nowMs: Millis): void {
   const heardMs = Math.max(state.nowMs, nextDeadline(state));
@@ -166,7 +166,7 @@ function nextTick(state: GossipState, intervalMs: number): Millis {
   return state.startedMs + intervalMs * (Math.floor((state.nowMs - state.startedMs) / intervalMs) + 1);
 }
 
-/** A member that knows no other members skips its probe and gossip ticks. Later ticks stay on the original schedule. */
+/** Skips the probe and gossip ticks while no other members are known. Later ticks keep their original schedule. */
 function skipIdleTicks(state: GossipState): void {
   if (!isAlone(state)) return;
   const { settings, nowMs } = state;

@@ -16,8 +16,8 @@ import { readPacket } from './wire/packet-codec.ts';
 type News = Alive | Suspect | Dead | UserMessage;
 
 /**
- * Two bounded stacks. Alive messages are handled before all other updates. In each stack, the latest message is handled
- * first.
+ * Queues membership updates in two bounded stacks: one for alive messages, which are handled first, and one for all
+ * other updates. Within each stack, the newest message is handled first.
  */
 class NewsQueue {
   readonly #alive: News[] = [];

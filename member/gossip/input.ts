@@ -5,26 +5,28 @@ export interface Endpoint {
 }
 
 /**
- * One stream (TCP connection). The state machine names the streams that it opens (`dialled-1`, …), and the shell names
- * those that it accepts (`accepted-1`, …). A name is never reused within an instance.
+ * Identifies a stream (TCP connection). The state machine assigns IDs to outgoing streams (`dialled-1`, …), and the
+ * shell assigns them to incoming streams (`accepted-1`, …). An ID is never reused within an instance.
  */
 export type StreamId = string;
 
 /** The commands that an application can give to gossip. Each command gets exactly one `reply` output. */
 export type GossipCommand =
   /**
-   * Each address is `host`, `host:port`, `[v6]:port` or `name/host:port`. Succeeds if at least one of them responded.
+   * Joins a cluster. Each address is `host`, `host:port`, `[v6]:port` or `name/host:port`. The command succeeds if at
+   * least one address responds.
    */
   | { readonly kind: 'join'; readonly addresses: readonly string[] }
   /**
-   * Finishes once other members have been notified, or after the timeout. This can't be undone: to rejoin, create a new
-   * instance.
+   * Leaves the cluster. The command finishes once other members have been notified or the timeout expires. Leaving
+   * can't be undone; to rejoin, create a new instance.
    */
   | { readonly kind: 'leave'; readonly timeoutMs: number }
   | { readonly kind: 'update-meta'; readonly meta: Uint8Array; readonly timeoutMs: number }
   /**
-   * Sent along with gossip packets. The message is sent only as many times as the transmit limit allows, so it may not
-   * reach every member, and may reach some more than once. A later message with the same name replaces a queued one.
+   * Broadcasts a message by piggybacking it on gossip packets. It is sent only up to the transmit limit, so some
+   * members may miss it and others may receive it more than once. A later message with the same name replaces a queued
+   * one.
    */
   | { readonly kind: 'broadcast-user-message'; readonly payload: Uint8Array; readonly name: string | null }
   | {
@@ -38,7 +40,7 @@ export type GossipCommand =
    * was created with encryption.
    */
   | { readonly kind: 'set-keys'; readonly keys: readonly Uint8Array[] }
-  /** The application's data, which is sent to the other side in every full sync. */
+  /** Sets the application data that is sent to the peer in every full sync. */
   | { readonly kind: 'set-user-state'; readonly state: Uint8Array };
 
 export type GossipInput =

@@ -58,7 +58,7 @@ export function concludeJoinAttempt(state: GossipState, request: number, to: End
   advance(state, operation);
 }
 
-/** Starts the next step. If there is none left, replies to the command. */
+/** Starts the next step of the join, or replies to the command if no steps remain. */
 function advance(state: GossipState, operation: JoinOperation): void {
   for (;;) {
     const target = operation.targets.shift();

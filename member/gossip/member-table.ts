@@ -1,4 +1,4 @@
-/** Stores all records, and the order in which members are probed. */
+/** Stores all member records and the order in which members are probed. */
 import type { Millis } from '../base/deadline.ts';
 import type { MemberStatus } from '../base/observation.ts';
 import { randomBelow, shuffle, type Random } from '../base/random.ts';

@@ -113,7 +113,7 @@ export function handleDead(state: GossipState, dead: Dead, token: BroadcastToken
   changeStatus(state, known, dead.node === dead.from ? 'left' : 'dead', dead.from);
 }
 
-/** Declares suspects dead when their time to refute has run out. */
+/** Declares a suspect dead if it has not refuted the suspicion in time. */
 export function expireSuspicions(state: GossipState): void {
   for (const [name, suspicion] of state.suspicions) {
     const known = state.members.get(name);
@@ -229,7 +229,10 @@ function refute(state: GossipState, accusedIncarnation: number): void {
   broadcast(state, { kind: 'alive', incarnation, node, address, port, meta, versions: versionBytes(ours.versions) });
 }
 
-/** Saturates at the largest 32-bit number. If it wrapped to 0, our messages would look outdated. */
+/**
+ * Returns the next incarnation number, capped at the largest 32-bit value. If it wrapped to 0, our messages would look
+ * outdated.
+ */
 function nextIncarnation(state: GossipState): number {
   state.incarnation = Math.min(maxIncarnation, state.incarnation + 1);
   return state.incarnation;

@@ -10,11 +10,13 @@ export type OfferedMember = Pick<
 >;
 
 export interface GossipOptions {
-  /** Unique in the cluster: the member ID. Not empty. */
+  /** The member ID. Must be non-empty and unique in the cluster. */
   readonly name: string;
   /** The address advertised to other members: an IP address as text and a port. */
   readonly advertise: { readonly host: string; readonly port: number };
-  /** Replaces port 0 in messages from others, and a missing port in join addresses. Default: the advertised port. */
+  /**
+   * The port to use when a received message has port 0 or a join address has no port. Defaults to the advertised port.
+   */
   readonly bindPort?: number;
   /** At most 512 bytes. */
   readonly meta: Uint8Array;
@@ -28,8 +30,8 @@ export interface GossipOptions {
    */
   readonly encryption?: { readonly keys: readonly Uint8Array[]; readonly aesGcm: AesGcm };
   /**
-   * Can reject an individual alive record, regardless of who sent it. Returns a reason, or null to accept. Must be
-   * pure. Not called when we start or update our own record.
+   * A filter for alive records, applied regardless of the sender. Returns a reason to reject the record, or null to
+   * accept it. Must be pure. It is not called for our own record at startup or on an update.
    */
   readonly aliveVeto?: (offered: OfferedMember) => string | null;
 }

@@ -4,7 +4,7 @@ import type { Result } from '../base/result.ts';
 import type { Endpoint, StreamId } from './input.ts';
 import type { ProtocolVersions } from './versions.ts';
 
-/** What we know about a member, including ourselves. */
+/** Our view of one member, which may be this member itself. */
 export interface GossipMember {
   readonly name: string;
   readonly host: string;
@@ -19,7 +19,7 @@ export interface GossipMember {
 }
 
 export type GossipEvent =
-  /** A new member, or one that has returned after it died or left. The first such event is about ourselves. */
+  /** A new member joined, or a member that had died or left came back. The first such event is for this member. */
   | { readonly kind: 'join'; readonly member: GossipMember }
   /** The member died or left; its status says which. */
   | { readonly kind: 'leave'; readonly member: GossipMember }
@@ -38,7 +38,7 @@ export type GossipReply =
   | { readonly kind: 'joined'; readonly contacted: number; readonly errors: readonly string[] }
   | { readonly kind: 'done' };
 
-/** Process the outputs of a step in order. */
+/** The outputs of a step must be processed in order. */
 export type GossipOutput =
   | { readonly kind: 'send-packet'; readonly to: Endpoint; readonly bytes: Uint8Array }
   | { readonly kind: 'dial-stream'; readonly stream: StreamId; readonly to: Endpoint }

@@ -1,6 +1,6 @@
 /**
- * Checks whether members are alive. In each interval it probes one member: first directly, then through other members
- * and over a stream. If there is no response, the member becomes suspect.
+ * Checks whether members are alive. One member is probed per interval: first directly, then through other members and
+ * over a stream. If it does not respond, it becomes suspect.
  */
 import type { Millis } from '../base/deadline.ts';
 import { scaleByAwareness } from './awareness.ts';
@@ -31,7 +31,7 @@ export interface Probe {
   hasStreamAnswered: boolean;
 }
 
-/** Does nothing while a probe is still running. */
+/** Starts a probe, unless the previous one is still running. */
 export function startProbe(state: GossipState): void {
   if (state.probe !== null) return;
   const isProbed = (record: MemberRecord): boolean => record.name !== state.name && !isDeadOrLeft(record);
@@ -62,7 +62,7 @@ function probe(state: GossipState, member: MemberRecord): void {
     sendMessage(state, endpointOf(member), ping);
     return;
   }
-  // Notifies the suspect, so that it can refute the suspicion immediately.
+  // Notify the suspect so that it can refute the suspicion immediately.
   const suspect: Suspect = { kind: 'suspect', incarnation: member.incarnation, node: member.name, from: state.name };
   sendToMember(state, member, [writePacketMessage(ping), writePacketMessage(suspect)]);
 }
@@ -99,7 +99,7 @@ export function handleStreamAck(state: GossipState, seqNo: number): void {
 }
 
 /**
- * The operating system refused to send to the member's address, so there is no point in waiting for a direct response.
+ * Handles a packet that the operating system refused to send. There is then no point in waiting for a direct response.
  */
 export function handlePacketFailure(state: GossipState, to: Endpoint): void {
   const current = state.probe;

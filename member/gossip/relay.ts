@@ -10,7 +10,8 @@ import type { IndirectPing } from './wire/message.ts';
 
 export interface Relay {
   /**
-   * The sequence number that the requester uses. The relayed ping has its own number, which is the key of this record.
+   * The requester's sequence number. The relayed ping has a separate sequence number, under which this record is
+   * stored.
    */
   readonly requestedSeqNo: number;
   readonly origin: Endpoint;
@@ -41,7 +42,7 @@ export function handleRelayAck(state: GossipState, seqNo: number): void {
   sendMessage(state, relay.origin, { kind: 'ack', seqNo: relay.requestedSeqNo, payload: nilBytes });
 }
 
-/** If there was no response, sends a nack. It tells the requester that at least the relay is working. */
+/** Sends a nack for each relayed ping that timed out. The nack shows the requester that the relay itself is working. */
 export function expireRelays(state: GossipState): void {
   for (const [seqNo, relay] of state.relays) {
     if (relay.deadlineMs > state.nowMs) continue;

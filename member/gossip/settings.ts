@@ -14,7 +14,7 @@ export interface GossipSettings {
   readonly retransmitMult: number;
   readonly awarenessMaxMultiplier: number;
   readonly gossipToTheDeadMs: number;
-  /** 0 means that a dead member's name can never move to another address. */
+  /** How long a member must be dead before its name can be reused at another address. 0 means never. */
   readonly deadNodeReclaimMs: number;
   readonly streamTimeoutMs: number;
   readonly packetSizeLimit: number;

@@ -54,7 +54,7 @@ export interface GossipState {
   isLeaving: boolean;
   incarnation: number;
   seqNo: number;
-  /** The last number used for streams, resolver queries and broadcast tokens. */
+  /** The most recently assigned serial number. Streams, DNS queries and broadcast tokens share this counter. */
   serial: number;
   awareness: Awareness;
   userState: Uint8Array;

@@ -1,4 +1,4 @@
-/** Handles the messages that arrived over streams. */
+/** Handles messages received over streams. */
 import { sourceEndpoint } from './dissemination.ts';
 import type { Endpoint, StreamId } from './input.ts';
 import { mergeState, ourState } from './full-sync.ts';
@@ -95,7 +95,9 @@ function concludeRequest(state: GossipState, to: Endpoint, purpose: StreamPurpos
   }
 }
 
-/** Uses memberlist's error text where there is one, because operators search for it. */
+/**
+ * Returns the error text for a rejection. Uses memberlist's wording where possible, because operators search for it.
+ */
 function rejectionText(reason: RejectReason): string {
   switch (reason) {
     case 'no-key':

@@ -1,6 +1,6 @@
 /**
- * Streams carry at most one message in each direction. Each has a deadline, and both the number of streams and their
- * buffer sizes are limited.
+ * Manages streams. Each stream carries at most one message in each direction and has a deadline. Both the number of
+ * streams and their buffer sizes are limited.
  */
 import type { Millis } from '../base/deadline.ts';
 import type { Endpoint, StreamId } from './input.ts';
@@ -55,8 +55,8 @@ export type StreamOutcome =
   | { readonly kind: 'failed'; readonly to: Endpoint; readonly purpose: StreamPurpose; readonly reason: string };
 
 /**
- * `message` is a complete message with its type byte. Without `deadlineMs`, the timeout in the settings applies to the
- * connection and the reply.
+ * Opens a stream and sends `message`, which must include its type byte. If `deadlineMs` is omitted, the timeout from
+ * the settings covers both connecting and the reply.
  */
 export function dialStream(
   state: GossipState,
@@ -121,7 +121,7 @@ export function handleStreamBytes(state: GossipState, stream: StreamId, bytes: U
   return { kind: 'reply', to, purpose, message: reading.message };
 }
 
-/** The other side will send no more data. If its message is not complete by now, it never will be. */
+/** Called when the peer has finished sending. A message that is still incomplete can no longer be completed. */
 export function handleStreamEnd(state: GossipState, stream: StreamId): StreamOutcome | null {
   const session = state.streams.get(stream);
   if (session === undefined) return null;
@@ -150,7 +150,7 @@ export function expireStreams(state: GossipState): readonly StreamOutcome[] {
   return outcomes;
 }
 
-/** Responds to a request. `message` is a complete message with its type byte. */
+/** Responds to a request with `message`, which must include its type byte. */
 export function answerStream(
   state: GossipState,
   stream: StreamId,

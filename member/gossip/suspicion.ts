@@ -11,12 +11,14 @@ export interface Suspicion {
   readonly wanted: number;
   readonly minMs: number;
   readonly maxMs: number;
-  /** The first accuser, and those that have confirmed the suspicion since. */
+  /** The first accuser and the members that have since confirmed the suspicion. */
   readonly accusers: ReadonlySet<string>;
   readonly deadlineMs: Millis;
 }
 
-/** `records` counts all known members, including ourselves and those that are dead or have left. */
+/**
+ * Starts a suspicion. `records` is the number of known members, including this one and any that are dead or have left.
+ */
 export function startSuspicion(settings: GossipSettings, records: number, accuser: string, nowMs: Millis): Suspicion {
   const peers = settings.suspicionMult - 2;
   const wanted = records - 2 < peers ? 0 : peers;
@@ -30,7 +32,10 @@ export function confirmationsOf(suspicion: Suspicion): number {
   return suspicion.accusers.size - 1;
 }
 
-/** Null if the accusation adds nothing, because the accuser is already known or there are enough confirmations. */
+/**
+ * Adds an accuser to the suspicion. Returns null if the accuser was already counted or there are already enough
+ * confirmations.
+ */
 export function confirmSuspicion(suspicion: Suspicion, accuser: string): Suspicion | null {
   if (confirmationsOf(suspicion) >= suspicion.wanted || suspicion.accusers.has(accuser)) return null;
   const accusers = new Set([...suspicion.accusers, accuser]);
@@ -47,7 +52,7 @@ export function suspicionTimeoutMs(mult: number, records: number, intervalMs: nu
   return (mult * Math.trunc(scale * 1000) * intervalMs) / 1000;
 }
 
-/** If the result is negative, the suspect's time has already run out. */
+/** Returns the time left for the suspect to refute the suspicion. A negative result means that the time has run out. */
 export function remainingSuspicionMs(
   confirmations: number,
   wanted: number,

@@ -1,4 +1,7 @@
-/** A member's six version bytes: which protocol and application versions it understands, and which it uses. */
+/**
+ * A member's six version bytes: the protocol and application versions that it supports, and the ones that it currently
+ * uses.
+ */
 export interface ProtocolVersions {
   readonly protocolMin: number;
   readonly protocolMax: number;
@@ -36,7 +39,7 @@ export function versionBytes(versions: ProtocolVersions): Uint8Array {
   );
 }
 
-/** Missing bytes count as zero. */
+/** Parses the version bytes. Missing bytes are treated as zero. */
 export function parseVersions(bytes: Uint8Array): ProtocolVersions {
   const [protocolMin = 0, protocolMax = 0, protocolCurrent = 0, delegateMin = 0, delegateMax = 0, delegateCurrent = 0] =
     bytes;
@@ -49,7 +52,8 @@ export interface VersionedRecord {
   readonly isAlive: boolean;
   readonly versions: ProtocolVersions;
   /**
-   * False if fewer than five version bytes arrived. Such a record does not narrow the range that all members support.
+   * Whether at least five version bytes were received. If not, the record does not narrow the version range that all
+   * members support.
    */
   readonly hasRange: boolean;
 }

@@ -1,4 +1,4 @@
-/** Shared by the handlers that send alerts to a configured service. */
+/** Code shared by the handlers that send alerts to a configured service. */
 import type { Fields } from '../base/config-fields.ts';
 import type { Section, SectionValue } from '../base/config-section.ts';
 import { parseGoDuration } from '../base/duration.ts';
@@ -21,7 +21,7 @@ type Service<S extends Section<Fields>> = SectionValue<S>;
 interface ServiceDefinition<Name extends string, S extends Section<Fields>, O extends Options> {
   readonly kind: Name;
   readonly section: S;
-  /** True if 1.5.4 does not have this handler. */
+  /** True if this handler does not exist in Kapacitor 1.5.4. */
   readonly isNew?: boolean;
   /** The options in the configuration section that specify the service's address. */
   readonly address: readonly (keyof S['fields'] & string)[];
@@ -29,7 +29,7 @@ interface ServiceDefinition<Name extends string, S extends Section<Fields>, O ex
   readonly example?: { readonly [Name in keyof S['fields']]?: JsonValue };
   readonly options: O;
   readonly form: FormText<NoInfer<O>>;
-  /** Set if the handler accepts any options and ignores them. */
+  /** True if the handler accepts arbitrary options and ignores them. */
   readonly ignoresOptions?: boolean;
   readonly script: ScriptHandler;
   /** Performs further checks on the options, and returns a function that creates the request for an event. */
@@ -38,24 +38,24 @@ interface ServiceDefinition<Name extends string, S extends Section<Fields>, O ex
     environment: HandlerEnvironment,
     service: Service<S>,
   ) => Result<RequestOf<S>, string>;
-  /** Set if the service does not accept INFO events. */
+  /** True if the service does not accept INFO events. */
   readonly ignoresInfo?: boolean;
   /**
-   * The service test's options and their defaults. They are mapped to handler options and event fields, and the event
-   * is then sent like any other.
+   * Returns the options for a service test, with their defaults. They are mapped to handler options and event fields to
+   * build a test event, which is sent like any other event.
    */
   readonly testOptions: (service: Service<S>) => TestOptions;
-  /** Test options that have a different name in the handler's options or in the event. */
+  /** Maps test options to handler options or event fields, where the names differ. */
   readonly testNames?: { readonly [option: string]: (keyof O & string) | keyof AlertEvent };
   /** Returns additional event fields that have to be converted from the test's options. */
   readonly testEvent?: (options: TestOptions) => Partial<AlertEvent>;
-  /** The error to report while the service is disabled, if the original has a specific message for that case. */
+  /** The error to report while the service is disabled, if Kapacitor 1.5.4 has a specific message for that case. */
   readonly notEnabled?: string;
   /** HTTP statuses that mean success. Default: 200. */
   readonly accepted?: readonly number[];
-  /** For services with their own error format. Returns the error, or null. */
+  /** Checks the response of a service that has its own error format. Returns the error, or null on success. */
   readonly judge?: (answer: Answer) => string | null;
-  /** For a section with several elements: returns the one whose `global` option applies. */
+  /** If the section has several elements, returns the element whose `global` option applies. */
   readonly global?: (service: Service<S>) => Element | undefined;
 }
 
@@ -109,7 +109,7 @@ export function alertService<const Name extends string, S extends Section<Fields
       const configured = serviceOf(config);
       const element = definition.global === undefined ? elementsOf(configured)[0] : definition.global(configured);
       if (element?.['enabled'] !== true || element['global'] !== true) return null;
-      // As in 1.5.4, if a section can have several elements, only state changes are sent, regardless of
+      // As in Kapacitor 1.5.4, if a section can have several elements, only state changes are sent, regardless of
       // `state-changes-only`.
       return { isStateChangesOnly: section.repeats || element['state-changes-only'] === true };
     },

@@ -1,6 +1,6 @@
 /**
- * Describes a request in any protocol as a request line, headers and a body, for display in the lab's inbox. Secrets
- * are masked.
+ * Renders a request of any protocol as a request line, headers and a body, for display in the lab's inbox. Secrets are
+ * masked.
  */
 import type { CaughtRequest } from '../api/caught-request.ts';
 import { hidePasswords } from '../base/hide-passwords.ts';

@@ -1,6 +1,6 @@
 import type { TimeZone } from '../base/time-zone.ts';
 
-/** Everything that handlers get from the member. Replaced as a whole when the configuration changes. */
+/** Everything that the member provides to handlers. The whole object is replaced when the configuration changes. */
 export interface HandlerEnvironment {
   /** The current configuration by section. Each handler reads its own section. */
   readonly config: Readonly<Record<string, unknown>>;
@@ -8,13 +8,13 @@ export interface HandlerEnvironment {
   /** The address of this member's API, for links in messages. */
   readonly apiUrl: string;
   /**
-   * Sent as `X-Kapacitor-Member` with posts, so that receivers know which member handled an event. Null omits the
-   * header.
+   * Sent in the `X-Kapacitor-Member` header of POST requests, so that receivers can tell which member handled an event.
+   * If null, the header is omitted.
    */
   readonly memberId: string | null;
   /** The member's time zone, for local times in body templates. */
   readonly zone: TimeZone;
-  /** Null means that all requests go to their targets. */
+  /** The inbox that intercepts requests. If null, all requests go to their real targets. */
   readonly inbox: Inbox | null;
 }
 
@@ -22,8 +22,8 @@ export interface HandlerEnvironment {
 export interface Inbox {
   readonly url: string;
   /**
-   * Checks whether a host is the local machine. Requests to local programs bypass the inbox. If null, everything goes
-   * to the inbox, regardless of kind or target.
+   * Checks whether a host is the local machine. Requests to local programs bypass the inbox. If this field is null,
+   * every request goes to the inbox, regardless of its kind or target.
    */
   readonly isHere: ((host: string) => boolean) | null;
 }
@@ -36,8 +36,8 @@ export interface HttpPostEndpoint {
   /** Used only when both the username and the password are set. */
   readonly username: string;
   readonly password: string;
-  /** The text of `alert-template`, or of the file that it names. Empty if there is none. */
+  /** The value of `alert-template`, or the contents of the template file. Empty if there is no template. */
   readonly alertTemplate: string;
-  /** Whether the template comes from a file. In 1.5.4, template files can't use the `json` function. */
+  /** Whether the template comes from a file. In Kapacitor 1.5.4, template files can't use the `json` function. */
   readonly isTemplateFile: boolean;
 }

@@ -7,7 +7,7 @@ export interface HandlerForm {
   readonly title: string;
   /** A short description of where the alerts go, such as `Slack, #ops`. */
   readonly about: (options: JsonObject) => string;
-  /** In the order they appear on the form. */
+  /** The fields, in the order they appear on the form. */
   readonly fields: readonly FormField[];
 }
 
@@ -16,7 +16,7 @@ export interface FormField {
   readonly name: string;
   readonly label: string;
   readonly help: string | null;
-  /** Most handlers do not need this option, so the form hides it by default. */
+  /** Whether the option is rarely needed. The form hides such options by default. */
   readonly isRare: boolean;
   readonly shape: OptionShape;
   readonly isSecret: boolean;
@@ -24,10 +24,10 @@ export interface FormField {
 
 type Label = string | { readonly label: string; readonly help?: string; readonly isRare?: boolean };
 
-/** Every option needs a label, or the definition does not compile. */
+/** The text on a handler's form. The type requires a label for every option. */
 export interface FormText<O extends Options> {
   readonly title: string;
-  /** Default: the title. */
+  /** Describes where the alerts go. Defaults to the title. */
   readonly about?: (options: JsonObject) => string;
   readonly labels: { readonly [Name in keyof O]: Label };
 }

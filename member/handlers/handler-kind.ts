@@ -16,8 +16,8 @@ import type { ScriptHandler } from './script.ts';
 export interface HandlerKind {
   readonly kind: string;
   /**
-   * Validates the options when a handler is defined, with the same rules and messages as in 1.5.4. Returns a runnable
-   * handler.
+   * Validates the options when a handler is defined, using the same rules and messages as Kapacitor 1.5.4. Returns a
+   * runnable handler.
    */
   readonly prepare: (spec: HandlerSpec, environment: HandlerEnvironment) => Result<RunnableHandler, string>;
   /** Null if the handler is only available on topics, not in scripts. */
@@ -26,7 +26,10 @@ export interface HandlerKind {
   readonly service?: AlertService;
 }
 
-/** A kind of handler with a configured service. `name` is the name of the section and of the service test. */
+/**
+ * A handler kind that sends to a configured service. `name` identifies both its configuration section and its service
+ * test.
+ */
 export interface ServiceKind<Name extends string, S extends Section<Fields>> extends HandlerKind {
   readonly service: AlertService & { readonly name: Name; readonly section: S };
 }
@@ -39,15 +42,17 @@ export interface AlertService {
   /** Example values for required options that have no useful default. */
   readonly example: Readonly<Record<string, JsonValue | undefined>>;
   /**
-   * Whether the service is in the list of service tests. Services that 1.5.4 lacks are listed only while they are
-   * enabled.
+   * Whether the service appears in the list of service tests. Services that don't exist in Kapacitor 1.5.4 are listed
+   * only while they are enabled.
    */
   readonly isListed: (config: HandlerEnvironment['config']) => boolean;
   /** The service test's options and their defaults, in the order the API prints them. */
   readonly testOptions: (config: HandlerEnvironment['config']) => TestOptions;
-  /** Creates the test message. Every option has a value of the right type. */
+  /** Creates the test message. `options` is guaranteed to hold a correctly typed value for every option. */
   readonly test: (options: TestOptions, environment: HandlerEnvironment, nowNs: bigint) => Result<Delivery, string>;
-  /** Set if the configuration adds this handler to every alert node (`global = true`), otherwise null. */
+  /**
+   * Returns the handler's settings if the configuration adds it to every alert node (`global = true`), otherwise null.
+   */
   readonly global: (config: HandlerEnvironment['config']) => { readonly isStateChangesOnly: boolean } | null;
 }
 
@@ -57,9 +62,9 @@ export interface TestOptions {
 
 /** How to interpret a response, or the lack of one. */
 export interface Verdict {
-  /** Returns the error that the response indicates, or null if the message counts as sent. */
+  /** Returns the error that the response indicates, or null if the message was sent successfully. */
   readonly judge: (answer: Answer) => string | null;
-  /** The error message if there was no response. It includes the reason. */
+  /** Builds the error message for a request that got no response. The message includes `reason`. */
   readonly failed: (reason: string) => string;
   /** Values that must be masked in error messages. */
   readonly secrets: readonly string[];
@@ -72,8 +77,8 @@ export interface Delivery extends Verdict {
 export interface RunnableHandler extends Verdict {
   readonly effect: HandlerEffect;
   /**
-   * Creates the request for an event. Pure. Returns null if the receiver does not accept such events. Called only if
-   * the effect is `send`.
+   * Creates the request for an event, without side effects. Returns null if the receiver does not accept this kind of
+   * event. Called only if the effect is `send`.
    */
   readonly render: (event: AlertEvent, environment: HandlerEnvironment) => Result<OutgoingRequest | null, string>;
 }

@@ -1,9 +1,9 @@
 /**
- * Alert handlers: which definitions are valid, what an event looks like to each receiver, and how it is sent.
+ * Validates alert handler definitions, formats events for each receiver, and sends them.
  *
- * Guarantees: definitions are accepted or rejected as in 1.5.4, with the same messages. Rendering is pure. Sending goes
- * through the ports, returns a string or null, and never throws. This module knows nothing about topics, owners or
- * queues. Those belong to the alerts core, which uses `prepareForCore`.
+ * Definitions are accepted or rejected with the same messages as in Kapacitor 1.5.4. Rendering is pure. Sending goes
+ * through the ports, returns an error string or null, and never throws. This module does not deal with topics, owners
+ * or queues. Those belong to the alerts core, which uses `prepareForCore`.
  */
 import { errorStack } from '../base/error-text.ts';
 import { err, ok, type Result } from '../base/result.ts';
@@ -75,7 +75,7 @@ export function prepareForCore(environment: () => HandlerEnvironment, compileMat
 export class HandlerRunner {
   readonly #ports: HandlerPorts;
   #usual: Preparation;
-  /** Fills in example values for services that are not configured. Used only for requests to the inbox. */
+  /** A preparation that uses example values for unconfigured services. Used only for requests to the inbox. */
   #trial: Preparation;
 
   constructor(ports: HandlerPorts, environment: HandlerEnvironment) {
@@ -90,7 +90,10 @@ export class HandlerRunner {
     this.#trial = trialOf(environment);
   }
 
-  /** Makes one attempt: renders the event, sends it and checks the response. Null means success. Never rejects. */
+  /**
+   * Makes one delivery attempt: renders the event, sends it and checks the response. Resolves to null on success and
+   * never rejects.
+   */
   async run(spec: HandlerSpec, event: AlertEvent, limitMs: number | null): Promise<string | null> {
     try {
       const deliveries = this.#deliveries(spec, event);
@@ -120,8 +123,8 @@ export class HandlerRunner {
       if (delivery === null) return ok([]);
       const way = wayOf(delivery.request, inbox);
       if (way === 'target') return ok([delivery]);
-      // Posts to the inbox first. If the inbox is unreachable, nothing is written to the log file, so that a retry does
-      // not write the line twice.
+      // Post to the inbox first. If the inbox is unreachable, the log file is left untouched, so a retry does not write
+      // the line twice.
       return ok([caught(delivery, false), ...(way === 'both' ? [delivery] : [])]);
     }
     const trial = this.#trial.deliveryOf(spec, event);
@@ -183,7 +186,7 @@ function shown(problem: string, secrets: readonly string[]): string {
   return text.length > longestProblem ? `${text.slice(0, longestProblem)} …` : text;
 }
 
-/** Prepares each definition once for one environment. */
+/** Caches the prepared handlers for one environment, so that each definition is prepared only once. */
 class Preparation {
   readonly environment: HandlerEnvironment;
   readonly #prepared = new WeakMap<HandlerSpec, Result<RunnableHandler, string>>();
@@ -192,7 +195,7 @@ class Preparation {
     this.environment = environment;
   }
 
-  /** Null if the receiver does not accept such events. */
+  /** Builds the delivery for an event. Returns null if the receiver does not accept this kind of event. */
   deliveryOf(spec: HandlerSpec, event: AlertEvent): Result<Delivery | null, string> {
     const runnable = this.#prepared.get(spec) ?? prepareHandler(spec, this.environment);
     this.#prepared.set(spec, runnable);

@@ -5,7 +5,7 @@ export function jsonPost(url: string, body: string): HttpRequest {
   return post(url, 'application/json', body);
 }
 
-/** Empty values are omitted. */
+/** Builds a form-encoded POST request. Empty values are omitted. */
 export function formPost(url: string, form: Readonly<Record<string, string>>): HttpRequest {
   const pairs = Object.entries(form)
     .filter(([, value]) => value !== '')

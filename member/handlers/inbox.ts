@@ -27,7 +27,10 @@ export function wayOf(request: OutgoingRequest, inbox: Inbox | null): Way {
   return hostsOf(request).every(isHere) ? 'target' : 'inbox';
 }
 
-/** `delivery` is the request that the handler would have sent. Null if it can't be created. */
+/**
+ * Builds the request that posts an alert to the inbox. `delivery` is what the handler would have sent, or null if that
+ * could not be built.
+ */
 export function toInbox(
   spec: HandlerSpec,
   event: AlertEvent,
@@ -73,7 +76,10 @@ interface InboxSender {
   readonly isExample: boolean;
 }
 
-/** A service test contains no alert, so the inbox accepts the request and stores nothing. Credentials are not sent. */
+/**
+ * Redirects a service test to the inbox, without credentials. The inbox accepts the request but stores nothing, because
+ * a test contains no alert.
+ */
 export function testToInbox(request: OutgoingRequest, inbox: string): OutgoingRequest {
   return jsonPost(`${inbox}/posts`, 'message' in request ? JSON.stringify(request.message) : '{}');
 }
@@ -81,8 +87,9 @@ export function testToInbox(request: OutgoingRequest, inbox: string): OutgoingRe
 type Config = HandlerEnvironment['config'];
 
 /**
- * The configuration as if every service were set up. Disabled services get example values for their required options.
- * This lets the inbox show what a handler would send, even before the user has an account with the service.
+ * Returns the configuration as it would be if every service were set up. Disabled services get example values for their
+ * required options. This lets the inbox show what a handler would send, even before the user has an account with the
+ * service.
  */
 export function withExamples(config: Config): Config {
   const services = Array.from(alertServices.values(), ({ name, section, example }) => {

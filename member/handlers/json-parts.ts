@@ -11,7 +11,7 @@ export function recordOf(value: JsonValue | undefined): JsonObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as JsonObject) : {};
 }
 
-/** A string option. Empty if missing. */
+/** Returns the value of a string option, or an empty string if it is missing. */
 export function textOf(value: JsonValue | undefined): string {
   return typeof value === 'string' ? value : '';
 }

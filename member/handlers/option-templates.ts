@@ -1,4 +1,4 @@
-/** Templates in handler options, and the event data that they can use (`alert.TemplateData` in 1.5.4). */
+/** Templates in handler options, and the event data available to them (`alert.TemplateData` in Kapacitor 1.5.4). */
 import { err, ok, type Result } from '../base/result.ts';
 import type { TimeZone } from '../base/time-zone.ts';
 import type { AlertEvent } from '../alerts/event.ts';

@@ -1,6 +1,6 @@
 /**
- * Reads handler options as 1.5.4 does. Names are case-insensitive. Unknown names and incorrect types are rejected. A
- * single message lists all errors, using the original's wording.
+ * Reads handler options as 1.5.4 does. Names are case-insensitive. Unknown names and incorrect types are rejected. All
+ * errors are listed in a single message, with the same wording as in Kapacitor 1.5.4.
  */
 import { byteOrder } from '../base/byte-order.ts';
 import { ownOf } from '../base/own-members.ts';
@@ -13,9 +13,9 @@ import type { JsonValue } from '../base/store.ts';
 export interface Option<Value> {
   readonly initial: Value;
   readonly read: (name: string, value: JsonValue, mistakes: string[]) => Value;
-  /** Which kind of form field suits the option. */
+  /** The kind of form field used to edit the option. */
   readonly shape: OptionShape;
-  /** Never shown in logs and errors. */
+  /** Whether the value must be hidden in logs and errors. */
   readonly isSecret?: boolean;
 }
 
@@ -27,7 +27,7 @@ export type ReadOptions<Schema extends Options> = {
   readonly [Name in keyof Schema]: Schema[Name] extends Option<infer Value> ? Value : never;
 };
 
-/** Reads options according to a schema. `goType` is the type name that the original shows in error messages. */
+/** Reads options according to a schema. `goType` is the type name that Kapacitor 1.5.4 shows in error messages. */
 export function readOptions<Schema extends Options>(
   goType: string,
   schema: Schema,
@@ -203,7 +203,7 @@ export function group<Schema extends Options>(schema: Schema): Option<ReadOption
   };
 }
 
-/** The misspelling `exactly-one` comes from the original. */
+/** The misspelling `exactly-one` comes from Kapacitor 1.5.4. */
 export const qualities: Readonly<Record<string, number>> = {
   'at-most-once': 0,
   'at-least-once': 1,

@@ -15,7 +15,7 @@ export interface TlsOptions {
   readonly ca: string;
   readonly cert: string;
   readonly key: string;
-  /** Accepts any server certificate, even an invalid one. */
+  /** Whether to accept any server certificate, even an invalid one. */
   readonly isInsecure: boolean;
 }
 
@@ -43,16 +43,16 @@ export interface TcpRequest {
   /** `host:port`. */
   readonly address: string;
   readonly body: string;
-  /** Waits until the receiver has responded and closed the connection. */
+  /** Whether to wait until the receiver has responded and closed the connection. */
   readonly isAnswered?: boolean;
 }
 
 export interface TcpAnswer {
-  /** Empty unless the request waits for a response. Only the first 64 KiB are kept. */
+  /** The response text, truncated to 64 KiB. Empty unless the request waits for a response. */
   readonly text: string;
 }
 
-/** Appends to a file. If the file does not exist, creates it with this mode. */
+/** Appends to a file. If the file does not exist, it is created with the given mode. */
 export interface AppendRequest {
   readonly port: 'append';
   readonly path: string;
@@ -118,7 +118,7 @@ export interface MqttRequest {
 export interface KafkaRequest {
   readonly port: 'kafka';
   readonly server: {
-    /** Each is `host:port`. */
+    /** The broker addresses, as `host:port`. */
     readonly brokers: readonly string[];
     readonly timeoutMs: number;
     /** Null means no TLS. */
@@ -149,8 +149,8 @@ export interface DeliveryAnswer {
 export type Answer = HttpAnswer | TcpAnswer | ExecAnswer | DeliveryAnswer | null;
 
 /**
- * `limitMs` is the request timeout. If it is null, programs never time out, and all other requests use their port's
- * timeout. Connections are kept open for the next request.
+ * The ports that execute handler requests. `limitMs` is the request timeout. If it is null, programs run without a
+ * timeout and other requests use the port's default. Connections are kept open for reuse.
  */
 export interface HandlerPorts {
   http(request: HttpRequest, limitMs: number | null): Promise<Result<HttpAnswer, string>>;

@@ -1,6 +1,7 @@
 /**
- * Data that describes how a TICKscript defines a handler. The pipeline layer uses it to create methods that set the
- * same options as a topic handler of that kind. An empty value counts as missing, as in 1.5.4.
+ * Describes how a handler is defined in TICKscript. The pipeline layer uses this description to create script methods,
+ * which set the same options as a topic handler of that kind. As in Kapacitor 1.5.4, an empty value is treated as
+ * missing.
  */
 import type { HelpTable } from '../base/help.ts';
 import type { JsonValue } from '../base/store.ts';
@@ -11,13 +12,13 @@ export type ScriptOptions = Readonly<Record<string, JsonValue>>;
 export interface ScriptHandler {
   /** The method's name on an alert node. */
   readonly name: string;
-  /** The original's type name, as shown in its error messages. */
+  /** The type name that Kapacitor 1.5.4 shows in error messages. */
   readonly goType: string;
-  /** For editors: what the method and each of its properties does. */
+  /** Help text for the method and each of its properties, shown in editors. */
   readonly help: HelpTable;
   readonly create: ScriptCall;
   readonly properties: Readonly<Record<string, ScriptProperty>>;
-  /** Returns the original's error message if the combination of options is invalid. */
+  /** Returns the error message from Kapacitor 1.5.4 if the combination of options is invalid. */
   readonly problem?: (options: ScriptOptions) => string | undefined;
 }
 
@@ -27,7 +28,7 @@ export type ScriptProperty = ScriptField | ScriptCall;
 export interface ScriptField {
   readonly kind: 'field';
   readonly type: ScriptType;
-  /** Null means that the property is accepted but has no effect. */
+  /** The option that the property sets. If null, the property is accepted but has no effect. */
   readonly option: string | null;
 }
 

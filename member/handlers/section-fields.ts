@@ -14,13 +14,13 @@ export const globalWithState = {
   }),
 } as const;
 
-/** For services that support several workspaces. */
+/** Fields for services that support several workspaces. */
 export const workspace = {
   default: bool('Alerts that name no workspace go to this one.'),
   workspace: text('A name of your choice. Scripts and handlers refer to it.'),
 } as const;
 
-/** As in 1.5.4, a service needs an address even while it is disabled. */
+/** As in Kapacitor 1.5.4, a service needs an address even while it is disabled. */
 export const always = { check: notEmpty } as const;
 export const alwaysUrl = { check: (value: string) => notEmpty(value) ?? webAddress(value) } as const;
 export const urlWhenEnabled = { check: webAddress, ...needed } as const;

@@ -4,7 +4,10 @@ interface Workspace {
   readonly default: boolean;
 }
 
-/** If no name is given, returns the default workspace or the only one. */
+/**
+ * Finds a workspace by name. If the name is empty, returns the default workspace, or the only workspace if there is
+ * just one.
+ */
 export function workspaceOf<W extends Workspace>(workspaces: readonly W[], name: string): W | undefined {
   const sole = workspaces.length === 1 ? workspaces[0] : undefined;
   const named = workspaces.find(({ workspace }) => workspace === name);

@@ -1,7 +1,7 @@
 /**
  * Converts InfluxDB's response to a SELECT into batches, one per series. Each line of the response is a JSON document
- * with some of the rows. If it is marked `partial`, the series continues on the next line. As in 1.5.4, rows with no
- * values are skipped, and a batch takes the timestamp of its newest row.
+ * holding some of the rows. A series marked `partial` continues on the next line. As in Kapacitor 1.5.4, rows with no
+ * values are skipped, and a batch's timestamp is that of its newest row.
  */
 import { err, ok } from '../base/result.ts';
 import type { Result } from '../base/result.ts';
@@ -27,7 +27,7 @@ export class AnswerReader {
     this.byName = byName;
   }
 
-  /** Returns the batches that this line completes. */
+  /** Reads one line of the response and returns any batches that are now complete. */
   read(line: string): Result<readonly QueriedBatch[], AnswerError> {
     const answer = parseObject(line);
     if (answer === undefined) return err({ kind: 'query', message: `failed to decode JSON: ${line.slice(0, 100)}` });

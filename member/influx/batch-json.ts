@@ -1,4 +1,4 @@
-/** Batches as lines of JSON, in the format of 1.5.4's recordings. */
+/** Batches as lines of JSON, in the recording format of Kapacitor 1.5.4. */
 import { byteOrder } from '../base/byte-order.ts';
 import { setOwn } from '../base/own-members.ts';
 import { err, ok } from '../base/result.ts';

@@ -1,9 +1,9 @@
 /**
- * Points as they pass through the member: rows of one measurement, stored in columns. A block never changes after it
- * has been passed on, so windows may keep it.
+ * The member's internal representation of points. A block holds rows of one measurement, stored in columns. It is never
+ * modified once it has been passed on, so windows can safely keep it.
  *
  * Arrays may be longer than the block: only rows 0 to `length - 1` are valid. A timestamp consists of whole seconds
- * since 1970 (rounded down) and nanoseconds from 0 to 999,999,999. A single double would lose precision.
+ * since 1970 (rounded down) and nanoseconds from 0 to 999,999,999, because a single double would lose precision.
  */
 import type { TagTable } from './tag-table.ts';
 
@@ -11,10 +11,11 @@ import type { TagTable } from './tag-table.ts';
 export interface FieldColumn {
   readonly type: FieldType;
   /**
-   * One entry per row. A Float64Array for floats and safe integers, and a plain array once an integer needs a bigint.
+   * One entry per row. Floats and safe integers are stored in a Float64Array. If any integer needs a bigint, a plain
+   * array is used instead.
    */
   readonly values: ArrayLike<FieldValue>;
-  /** 1 where the row has a value. Omitted if every row has one. */
+  /** A mask with a 1 for each row that has a value. Omitted if all rows have values. */
   readonly present?: Uint8Array;
 }
 
@@ -53,7 +54,7 @@ export interface WriteBody {
   readonly rowCount: number;
 }
 
-/** Yields the rows of a body in order, as ranges of blocks. `end` is the row after the last one. */
+/** Yields the rows of a body in order, as row ranges within blocks. `end` is exclusive. */
 export function* runsOf({ blocks, runs }: WriteBody): Generator<readonly [block: Block, start: number, end: number]> {
   const reached = new Uint32Array(blocks.length);
   for (let i = 0; i < runs.length; i += 2) {

@@ -56,7 +56,7 @@ export class ColumnBuilder<Type extends string = FieldType> {
     if (this.present !== undefined) this.present = grown(this.present, Math.max(capacity, this.present.length));
   }
 
-  /** The column for a block with this many rows. Undefined if none of them has a value. */
+  /** Returns the finished column for a block of `rows` rows, or undefined if no row has a value. */
   finish(rows: number): BuiltColumn<Type> | undefined {
     const firstRow = this.present === undefined ? (this.filled > 0 ? 0 : rows) : this.present.indexOf(1);
     if (firstRow < 0 || firstRow >= rows) return undefined;

@@ -1,6 +1,6 @@
 /**
- * Reads Graphite's plain text format, one metric per line: `servers.a.cpu.load 0.5 1700000000`. Templates say which
- * parts of the dotted name are the measurement, the field and the tags, as in 1.5.4.
+ * Reads Graphite's plain text format, one metric per line: `servers.a.cpu.load 0.5 1700000000`. As in Kapacitor 1.5.4,
+ * templates map the parts of the dotted name to the measurement, field and tags.
  */
 import { err, ok, type Result } from '../base/result.ts';
 import type { LinePoint } from './line-protocol/write.ts';
@@ -8,9 +8,9 @@ import type { LinePoint } from './line-protocol/write.ts';
 export interface GraphiteSettings {
   /** `[filter] template [tag=value,…]`, such as `servers.* .host.measurement.field region=eu`. */
   readonly templates: readonly string[];
-  /** `tag=value`, added to points that lack the tag. */
+  /** Default tags as `tag=value`. Each is added to points that don't already have that tag. */
   readonly tags: readonly string[];
-  /** Joins the parts of a name that belong to the same measurement, field or tag. */
+  /** The string placed between name parts that belong to the same measurement, field or tag. */
   readonly separator: string;
 }
 
@@ -21,7 +21,7 @@ interface Template {
   readonly tags: Tags;
 }
 
-/** Filters as a tree of name parts. `*` matches any part. */
+/** A node in the filter tree, which has one level per name part. `*` matches any part. */
 interface FilterNode {
   readonly children: Map<string, FilterNode>;
   template: Template | undefined;
@@ -67,7 +67,10 @@ export class GraphiteReader {
     this.#separator = parts.separator;
   }
 
-  /** Null for an empty line, and for NaN, which Graphite's clients send to mean "no value". */
+  /**
+   * Parses one line. Returns null if the line is empty or the value is NaN, which Graphite clients send to mean "no
+   * value".
+   */
   read(line: string, nowNs: bigint): Result<LinePoint | null, string> {
     const [name = '', valueText, timeText, ...others] = line.trim().split(/\s+/);
     if (name === '') return ok(null);
@@ -169,7 +172,7 @@ function readNumber(text: string): number | undefined {
   return Number.isFinite(value) ? value : undefined;
 }
 
-/** Seconds since 1970, possibly with a fraction. -1 means now. */
+/** Parses a timestamp in seconds since 1970, with an optional fraction. -1 means the current time. */
 function readTime(text: string, nowNs: bigint): Result<bigint, string> {
   const seconds = readNumber(text);
   if (seconds === undefined) return err(`time ${JSON.stringify(text)} must be seconds since 1970`);

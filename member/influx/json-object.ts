@@ -1,5 +1,6 @@
 /**
- * Reads untrusted JSON from InfluxDB and recordings. An unexpected value becomes the empty value of the expected type.
+ * Reads untrusted JSON from InfluxDB and from recordings. A value of the wrong type is replaced with an empty value of
+ * the expected type.
  */
 import { isObject } from '../base/shape.ts';
 import type { QueriedValue } from './queried-batch.ts';

@@ -3,7 +3,7 @@ export type QueriedValue = number | string | boolean | null;
 
 export interface QueriedField {
   readonly name: string;
-  /** One value per point, or null if it has none. All numbers are floats, as in 1.5.4. */
+  /** One value per point, with null for a missing value. All numbers are floats, as in Kapacitor 1.5.4. */
   readonly values: readonly QueriedValue[];
 }
 

@@ -8,14 +8,17 @@ import { err, ok, type Result } from '../base/result.ts';
 import { formatRfc3339 } from '../base/rfc3339.ts';
 import type { QueryResult, ResultRow, ResultValue } from './result.ts';
 
-/** Go refuses to encode NaN and infinities. Here they become null, so that the response stays valid JSON. */
+/**
+ * Formats a query result as JSON. NaN and infinities, which Go refuses to encode, become null so that the response is
+ * still valid JSON.
+ */
 export function queryResultJson({ series }: QueryResult): string {
   return `{"series":${series === null ? 'null' : `[${series.map((row) => (row === null ? 'null' : rowJson(row))).join(',')}]`}}`;
 }
 
 /**
- * `{"series":[…]}` with one row, and the newline that Go's encoder adds. NaN and infinities cause an error, because
- * JSON can't represent them.
+ * Formats one row as `{"series":[…]}`, followed by a newline as in Go's encoder. NaN and infinities cause an error,
+ * because JSON can't represent them.
  */
 export function rowResultJson(row: ResultRow): Result<string, string> {
   for (const values of row.values)

@@ -1,4 +1,4 @@
-/** InfluxQL results as the original prints them. `httpOut`, `httpPost` and alert data share this format. */
+/** InfluxQL results in the output format of Kapacitor 1.5.4. `httpOut`, `httpPost` and alert data share this format. */
 
 /**
  * A value in a result row. A bigint always means an integer, so a timestamp (nanoseconds since 1970) is wrapped in an

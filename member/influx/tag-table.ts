@@ -30,10 +30,11 @@ export class TagSet {
 }
 
 /**
- * Assigns an ID to each tag set. Rows store only this ID, and nodes can keep per-series data in arrays. Blocks from the
- * same measurement share a table. Anything cached by ID must be dropped when the table changes. The sets are stored in
- * an open-addressing hash table. A `Map` with string keys would need a string for each set, and growing that `Map` took
- * a seventh of the time spent on points from new series.
+ * Assigns an ID to each tag set, so that rows store only the ID and nodes can keep per-series data in arrays. Blocks
+ * from the same measurement share a table. Anything cached by ID must be dropped when the table changes.
+ *
+ * The sets are stored in an open-addressing hash table. A `Map` would need a string key for each set, and when we used
+ * one, resizing it took a seventh of the time spent on points from new series.
  */
 export class TagTable {
   /** Keys and values, indexed by tag set ID. Sets with the same keys share one key list. */
@@ -78,7 +79,10 @@ export class TagTable {
     return this.#sets[set.id] === set;
   }
 
-  /** `keys` must be unique and in byte order, and are copied. `values` must not be changed afterwards. */
+  /**
+   * Returns the shared `TagSet` for these tags. `keys` must be unique and in byte order. It is copied, but `values` is
+   * not and must not be modified afterwards.
+   */
   intern(keys: readonly string[], values: readonly string[]): TagSet {
     return this.at(this.number(keys, values));
   }
@@ -160,8 +164,8 @@ export class TagTable {
 }
 
 /**
- * Up to this many key lists are searched linearly. That is usually enough, because series in the same measurement tend
- * to have the same keys.
+ * The maximum number of key lists to search linearly. Most tables stay below it, because series in the same measurement
+ * tend to have the same keys.
  */
 const fewShapes = 16;
 

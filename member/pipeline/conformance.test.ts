@@ -1,7 +1,7 @@
 /**
- * Replays, in this process, the cases that were recorded with the real Kapacitor 1.5.4 (`e2e/recordings`). Compares
- * only what the pipeline itself determines: posts, `httpOut` results, counters and errors. The conformance runner
- * replays all cases against a complete member.
+ * Replays the cases recorded with Kapacitor 1.5.4 (`e2e/recordings`) in-process. Compares only what the pipeline itself
+ * determines: POST requests, `httpOut` results, counters and errors. The conformance runner replays all cases against a
+ * complete member.
  */
 import { describe, expect, test } from 'vitest';
 import { readGroup } from '../../e2e/recordings/packs.ts';

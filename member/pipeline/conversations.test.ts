@@ -5,8 +5,8 @@ import { printConversation, readConversation, replay } from './testing/conversat
 
 const folder = join(import.meta.dirname, 'testdata');
 /**
- * PIPELINE_REWRITE=1 replaces the expected results in the files with the current ones. Review them like any other
- * change.
+ * Setting PIPELINE_REWRITE=1 overwrites the expected results in the files with the actual results. Review the diff as
+ * you would any other change.
  */
 const isRewriting = process.env['PIPELINE_REWRITE'] === '1';
 

@@ -47,8 +47,8 @@ const longestChain = 250;
 export const definePipeline: DefinePipeline = (script, options = {}) => limited(() => define(script, options));
 
 /**
- * For editors: the object at the end of an unfinished script, which the next `|` or `.` would apply to. Earlier
- * statements may contain errors.
+ * Returns the object at the end of an unfinished script, which is what the next `|` or `.` would apply to. Used by
+ * editors, so errors in earlier statements are tolerated.
  */
 export function objectAtEnd(script: string): ScriptObject | undefined {
   const found = limited(() => {
@@ -96,7 +96,7 @@ const define = (script: string | Program, options: DefineOptions): ReturnType<De
   return ok(definitionOf(program, type, nodes, evaluation));
 };
 
-/** `nodes` must list parents before children. */
+/** Returns the length of the longest chain of nodes. `nodes` must list parents before children. */
 function depthOf(nodes: readonly PipelineNode[]): number {
   const depths = new Map<PipelineNode, number>();
   let longest = 0;
@@ -135,8 +135,8 @@ function definitionOf(
 }
 
 /**
- * The source node's position is where the script first uses `stream` or `batch`. Nodes that `deadman` adds have no
- * position of their own.
+ * Finds each node's position in the script. For the source node, this is the first use of `stream` or `batch`. Nodes
+ * added by `deadman` have no position of their own.
  */
 function placesOf(
   program: Program,

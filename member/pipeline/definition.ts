@@ -31,7 +31,7 @@ export interface DeadmanSettings {
 export interface DefineOptions {
   /** Values for the script's variables. */
   readonly vars?: ReadonlyMap<string, Var>;
-  /** True for a template: variables without a value get their type's zero value. */
+  /** Whether the script is a task template. If so, variables without a value get their type's zero value. */
   readonly isTemplate?: boolean;
   /** The wall clock in nanoseconds since 1970, for `now()` in the script. */
   readonly wallNs?: bigint;
@@ -42,7 +42,7 @@ export interface DefineOptions {
   readonly udfs?: ReadonlyMap<string, UdfInfo>;
 }
 
-/** The original's error message, without the prefix that the API adds. */
+/** An error in a script, worded as in Kapacitor 1.5.4 but without the prefix that the API adds. */
 export interface DefineError {
   /** For `script` errors, the API's message begins with `invalid TICKscript: `. For `type` errors, it has no prefix. */
   readonly kind: 'script' | 'type';
@@ -54,7 +54,7 @@ export interface DefineError {
 
 export interface PipelineDefinition {
   readonly type: TaskType;
-  /** From the script's own `dbrp` statements. */
+  /** The databases and retention policies declared by the script's `dbrp` statements. */
   readonly dbrps: readonly Dbrp[];
   /** The variables that the script declares, with their defaults. */
   readonly declaredVars: ReadonlyMap<string, Var>;
@@ -67,8 +67,8 @@ export interface PipelineDefinition {
   /** The fields that the alert nodes check. */
   readonly watched: readonly WatchedField[];
   /**
-   * The queries that a batch task would have run in a time range. There is one plan for each `query` node, in graph
-   * order. Fails with the same error that starting the task would cause.
+   * Returns the queries that a batch task would have run in a time range, as one plan per `query` node in graph order.
+   * If the task could not be started, returns that error instead.
    */
   planQueries(options: PlanOptions): Result<readonly QueryPlan[], string>;
   /** Graphviz text for a task that is not running. */
@@ -84,7 +84,7 @@ export interface PlanOptions {
   readonly dbrps: readonly Dbrp[];
   readonly startNs: bigint;
   readonly stopNs: bigint;
-  /** The wall clock. Queries never ask for future data. */
+  /** The current wall-clock time. Queries never extend into the future. */
   readonly nowNs: bigint;
 }
 

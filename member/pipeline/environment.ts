@@ -1,6 +1,6 @@
 /**
- * A running pipeline's external dependencies, as synchronous, non-blocking functions. Slow operations respond later
- * through a callback, never during the call.
+ * A running pipeline's external dependencies, as synchronous, non-blocking functions. Slow operations deliver their
+ * results through a callback, which is never invoked before the call returns.
  */
 import type { Millis } from '../base/deadline.ts';
 import type { Result } from '../base/result.ts';
@@ -31,7 +31,10 @@ export interface PipelineEnvironment {
   /** Omitted if there are no user-defined functions. */
   readonly udf?: UdfPort;
   readonly log: (entry: LogEntry) => void;
-  /** One in this many executions of each node is timed. The inverse of `[stats] timing-sample-rate`. */
+  /**
+   * The sampling interval N: every Nth execution of a node is timed. It is the reciprocal of `[stats]
+   * timing-sample-rate`.
+   */
   readonly timingInterval: number;
   /** Default: `generated`. Use `closures` on a web page whose content security policy forbids generated code. */
   readonly lambdaBackEnd?: 'generated' | 'closures';
@@ -46,7 +49,7 @@ export function lambdaOptions({ clock, lambdaBackEnd }: LambdaWorld): LambdaOpti
 
 export interface ServerInfo {
   readonly hostname: string;
-  /** Can change while tasks are running, if this member joins or leaves a cluster. */
+  /** The cluster ID. It can change while tasks are running if this member joins or leaves a cluster. */
   readonly clusterId: string;
   readonly serverId: string;
 }
@@ -81,7 +84,7 @@ export interface AlertPort {
   globalHandlers(): readonly GlobalHandler[];
   /** Called when the task stops. The topic's handlers are removed, but its state is kept for a later run. */
   closeInlineTopic(topic: string): void;
-  /** An error means that the event was dropped. The alert node counts such errors. */
+  /** Publishes an event. An error means that the event was dropped, and is counted by the alert node. */
   publish(publication: Publication): Result<void, string>;
   /** Called when an event is suppressed because its category is inhibited. */
   inhibited(publication: Publication): void;
@@ -129,7 +132,7 @@ export interface InfluxWrite {
 
 export interface InfluxFailure {
   readonly message: string;
-  /** InfluxDB was down or overloaded, so the same request may succeed later. */
+  /** True if InfluxDB was down or overloaded, so the same request may succeed later. */
   readonly isTransient: boolean;
 }
 
@@ -138,8 +141,8 @@ export interface AnswerReceiver {
   /** Called once after the last line, unless the query was cancelled. */
   done(error: string | null): void;
   /**
-   * Returns false to pause the response. InfluxDB then holds back the rest. Without this method, the response is never
-   * paused.
+   * Whether the receiver can accept more lines. Returning false pauses the response, so InfluxDB holds back the
+   * remaining data. If this method is omitted, the response is never paused.
    */
   hasRoom?(): boolean;
 }
@@ -179,7 +182,10 @@ export interface LogEntry {
   readonly message: string;
   readonly node: string;
   readonly fields: readonly (readonly [key: string, value: LogValue])[];
-  /** For points in a `log` node: `tag_K` and `field_K` in logfmt, or the objects `tag` and `field` in JSON. */
+  /**
+   * The tags and fields of a point logged by a `log` node. They appear as `tag_K` and `field_K` in logfmt, or as the
+   * objects `tag` and `field` in JSON.
+   */
   readonly tags?: Readonly<Record<string, string>>;
   readonly values?: Readonly<Record<string, LogValue>>;
 }

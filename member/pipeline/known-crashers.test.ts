@@ -1,6 +1,6 @@
 /**
- * Scripts and data that crash the original. Here, they are rejected when the task is defined, or cause an error that
- * the node counts.
+ * Tests scripts and data that crash Kapacitor 1.5.4. Our pipeline either rejects them when the task is defined or
+ * counts them as node errors.
  */
 import { describe, expect, test } from 'vitest';
 import { definePipeline } from './define.ts';

@@ -1,7 +1,7 @@
 /**
- * The `match` of a topic handler: a lambda that is evaluated for one event. Levels can be written as words or numbers
- * (`level() >= WARNING`). References such as `"host"` read the event's tags. `level()`, `changed()`, `name()`,
- * `taskName()` and `duration()` describe the event.
+ * Implements a topic handler's `match` expression, a lambda that is evaluated for each event. Levels can be written as
+ * words or numbers (`level() >= WARNING`). References such as `"host"` read the event's tags. The functions `level()`,
+ * `changed()`, `name()`, `taskName()` and `duration()` return properties of the event.
  */
 import type { MatchContext, Matcher } from '../alerts/event.ts';
 import { levels } from '../alerts/publication.ts';
@@ -15,7 +15,7 @@ import type { Node } from '../tick/syntax/node.ts';
 import type { TimeZone } from '../base/time-zone.ts';
 import { intFromBig } from '../tick/lambda/int64.ts';
 
-/** The functions that describe the event, and how to read their values. */
+/** The functions that return event properties, each with its result type and a getter. */
 const rowFunctions: Readonly<Record<string, readonly [type: ValueType, read: (context: MatchContext) => Cell]>> = {
   level: ['int', (context) => context.level],
   changed: ['bool', (context) => context.changed],
@@ -28,8 +28,8 @@ const rowFunctions: Readonly<Record<string, readonly [type: ValueType, read: (co
 const compileWork = 50_000_000;
 const matchWork = 5_000_000;
 /**
- * How long an expression is paused after exceeding its work limit. One request may trigger thousands of events, and
- * each would exhaust the limit again.
+ * How long an expression is suspended after exceeding its work limit. Without this pause, one request could trigger
+ * thousands of events that each use up the limit again.
  */
 const pauseMs = 100;
 

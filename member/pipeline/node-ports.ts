@@ -6,8 +6,8 @@ import type { WriteBody } from '../influx/block.ts';
 
 export interface LoopbackPort {
   /**
-   * Queues points to be written back to the member, after any that are already waiting. They are never written during
-   * the call. If the points are rejected, they are lost, and the error says why.
+   * Queues points to be written back to the member, behind any that are already waiting. They are never written
+   * synchronously. Rejected points are lost, and the returned error gives the reason.
    */
   write(body: WriteBody): Result<void, string>;
 }
@@ -31,17 +31,14 @@ export interface SideloadPort {
 
 export type ScalingSystem = 'kubernetes' | 'swarm' | 'ec2';
 
-/** The resource to scale. Only Kubernetes has namespaces and kinds. They are empty for other systems. */
+/** The resource to scale. The namespace and kind apply only to Kubernetes and are empty for other systems. */
 export interface ScaledResource {
   readonly namespace: string;
   readonly kind: string;
   readonly name: string;
 }
 
-/**
- * A cluster in which the number of instances can be changed. Each call gets exactly one response, which never arrives
- * before the call returns.
- */
+/** A cluster whose number of instances can be changed. Each call gets exactly one response, always asynchronously. */
 export interface ScalingCluster {
   replicas(resource: ScaledResource, done: (outcome: Result<number, string>) => void): void;
   setReplicas(resource: ScaledResource, replicas: number, done: (outcome: Result<void, string>) => void): void;

@@ -1,4 +1,4 @@
-/** Every TICK node except the sources. To add one, create a file in `nodes/` and add a line here. */
+/** The list of all TICK nodes except the sources. To add a node, create a file in `nodes/` and add a line here. */
 import { addNodeModule } from './graph/chain-node.ts';
 import type { NodeModule } from './graph/chain-node.ts';
 import { alertModule } from './nodes/alert/alert.ts';

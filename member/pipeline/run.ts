@@ -27,11 +27,11 @@ export interface PipelineRun {
   finish(): void;
   /** Processes all deadlines that have passed. */
   wake(now: Millis): void;
-  /** When `wake` must be called. Check this again after every `write` and `wake`. */
+  /** The time of the next required `wake` call. Check it again after every `write` and `wake`. */
   nextDeadline(): Millis;
   /**
-   * Number of rows waiting for a node that is itself waiting for a response. While this is high, the caller should
-   * throttle writers.
+   * Number of rows queued at nodes that are waiting for a response. While it is high, the caller should throttle
+   * writers.
    */
   backlog(): number;
   /**

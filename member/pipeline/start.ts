@@ -1,4 +1,4 @@
-/** Creates a run from a graph: a machine for each node, connected by edges, and their shared state. */
+/** Creates a run from a graph: one machine per node, the edges between the machines, and the state that they share. */
 import { earliest, never } from '../base/deadline.ts';
 import type { Millis } from '../base/deadline.ts';
 import { err, ok } from '../base/result.ts';
@@ -97,7 +97,8 @@ class Run implements PipelineRun {
   }
 
   /**
-   * If a machine throws while starting, those that have already started must still release their topics and processes.
+   * Starts one machine and catches any exception, so that the machines already started can still release their topics
+   * and processes.
    */
   private startOne(machine: Machine): Result<void, string> {
     try {
@@ -353,7 +354,10 @@ class Run implements PipelineRun {
     for (const edge of machine.inputs) this.stopWithParents(edge.parent);
   }
 
-  /** If the snapshot has different nodes, it belongs to an earlier version of the script and is ignored. */
+  /**
+   * Restores the nodes' state. A snapshot with different nodes comes from an earlier version of the script and is
+   * ignored.
+   */
   private restore(snapshot: JsonValue | null): void {
     if (snapshot === null || typeof snapshot !== 'object' || Array.isArray(snapshot)) return;
     const states = new Map(Object.entries(snapshot));
@@ -364,7 +368,7 @@ class Run implements PipelineRun {
     }
   }
 
-  /** Flushes rows that machines buffered to form blocks, parents before children. */
+  /** Flushes the rows that machines have buffered into blocks. Parents are flushed before their children. */
   private settle(): void {
     while (this.waiting.length > 0) {
       this.waiting = [];

@@ -137,7 +137,7 @@ describe('alerts are delivered exactly once', { timeout: 120_000 }, () => {
     const [first, second, third] = lab.members();
     if (first === undefined || second === undefined || third === undefined) throw new Error('no members');
     lab.world.hangRpc(third);
-    // A restarted owner asks the others about each event until it has synced.
+    // A restarted owner checks each event with the other owners until it has synced.
     lab.world.crash(first);
     lab.world.start(first);
     await lab.world.run(15_000);

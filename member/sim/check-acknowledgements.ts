@@ -1,6 +1,6 @@
 /**
- * Checks invariant 5 at the moment a member sends a response: whatever the response acknowledges must already be on the
- * member's disk, so that no crash can undo it.
+ * Checks invariant 5 at the moment a member sends a response. All data that the response acknowledges must already be
+ * on the member's disk, so that no crash can lose it.
  */
 import type { JsonValue } from '../base/store.ts';
 import { compareStamps } from '../cluster/hybrid-clock.ts';
@@ -11,7 +11,7 @@ import type { SimStore } from './sim-store.ts';
 import type { LeavingAnswer } from './sim-rpc.ts';
 import type { SimMember } from './sim-world.ts';
 
-/** Returns what is missing from the disk, or null if nothing is. */
+/** Returns a description of the data missing from the disk, or null if none is missing. */
 export function checkAcknowledgement(
   { store, id, member }: SimMember,
   { call, answer }: LeavingAnswer,
@@ -23,7 +23,7 @@ export function checkAcknowledgement(
   }
   // A member that is leaving the cluster has already moved its data out of the store.
   const isLeaving = member?.clusterView().state !== 'initialized';
-  // A busy owner accepts nothing, so the publisher keeps the events that it sent.
+  // A busy owner accepts no events, so the publisher keeps its own copies.
   const isBusy = answer.value.message.kind === 'busy';
   const isAlerts = call.request.service === 'alerts' && !isLeaving && !isBusy;
   return isAlerts ? checkAlerts(store, id, call.request.message, hasBegun) : null;

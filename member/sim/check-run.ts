@@ -76,8 +76,9 @@ function hasMembershipChange(
 }
 
 /**
- * Whether a member delivered the event after being removed, because it was cut off from every member that knew about
- * the removal. Until the removed member finds out, both it and the remaining cluster own topics and publish events.
+ * Whether a member delivered the event after being removed. This happens if it was cut off from every member that knew
+ * about the removal. Until the removed member finds out, both it and the remaining cluster own topics and publish
+ * events.
  */
 function isByDoomedMember({ operations, departures }: Ledger, { deliveries }: LoggedEvent): boolean {
   return deliveries.some(({ member, atMs }) => {
@@ -89,8 +90,8 @@ function isByDoomedMember({ operations, departures }: Ledger, { deliveries }: Lo
 }
 
 /**
- * Whether the ledger shows that an owner restarted between the deliveries, so a crash made it forget that it had
- * received or completed the event.
+ * Whether an owner restarted between the deliveries. A crash can erase its record of having received or completed the
+ * event.
  */
 function isAcrossRestart({ starts }: Ledger, { deliveries }: LoggedEvent): boolean {
   const times = deliveries.map(({ atMs }) => atMs);
@@ -182,8 +183,8 @@ function difference(text: string, other: string): string {
 }
 
 /**
- * The first half of invariant 4: a member that has dropped a removed member does not accept it again until somebody
- * adds it.
+ * The first half of invariant 4: once a member has dropped a removed peer, it does not accept that peer again until the
+ * peer is explicitly re-added.
  */
 export function watchRemoved(world: SimWorld, ledger: Ledger): void {
   const dropped = new Map<string, { count: number; sinceMs: number }>();
@@ -193,8 +194,8 @@ export function watchRemoved(world: SimWorld, ledger: Ledger): void {
     const target = [...world.members.values()].find(({ id }) => id === observation.member)?.name ?? '';
     const before = dropped.get(pair);
     if (observation.kind === 'member-removed') {
-      // A member that was offline learns of removals and additions late, but in order. So the nth removal that it
-      // learns of is the nth removal overall, or a later one.
+      // A member that was offline learns of removals and additions late, but in order. The nth removal that it sees
+      // therefore corresponds to the nth actual removal, or to a later one.
       const count = before?.count ?? 0;
       dropped.set(pair, { count: count + 1, sinceMs: removalTime(ledger.operations, target, count) ?? world.nowMs });
       return;
@@ -234,8 +235,8 @@ export function watchDeaths(world: SimWorld, ledger: Ledger, isQuiet: () => bool
     const isTroubled = (name: string): boolean =>
       ledger.faults.some((fault) => (fault.member === null || fault.member === name) && fault.toMs > atMs - troubleMs);
     if (isTroubled(target.name) || target.process.state !== 'running') return;
-    // This is a violation even if the observer was frozen: it must not declare others dead because of messages that it
-    // could not receive.
+    // This is a violation even if the observer was frozen. Missing messages while frozen is no reason to declare
+    // another member dead.
     ledger.violate(6, `${observer.name} declared ${target.name} dead, which was well`);
   };
 }

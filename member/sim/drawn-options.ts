@@ -51,7 +51,9 @@ export interface DrawnOptions {
   readonly faultEveryMs: number;
 }
 
-/** A hundred short runs are fast enough for the unit tests. Long runs have longer waits and more faults. */
+/**
+ * Short runs are fast enough that the unit tests can do a hundred of them. Long runs have longer waits and more faults.
+ */
 export type RunLength = 'short' | 'long';
 
 export function drawOptions(random: Random, length: RunLength): DrawnOptions {
@@ -63,7 +65,7 @@ export function drawOptions(random: Random, length: RunLength): DrawnOptions {
   const members = sizes[below(sizes.length)] ?? 3;
   const delayPerMemberMs = [500, 1_000, 2_000, 3_000][below(4)] ?? 2_000;
   const areHandlersSlow = !isCalm && chance(0.2);
-  // The alert receiver is too slow, so events queue up at the first owner.
+  // Whether the alert receiver is too slow, so that events queue up at the first owner.
   const isReceiverSlow = !isCalm && chance(0.15);
   const areEventsLarge = chance(0.1);
   return {

@@ -178,7 +178,7 @@ export class FaultInjector {
     }
   }
 
-  /** Removes at most two members, because an empty cluster tests nothing. */
+  /** Adds or removes a member. At most two members are removed per run, because an empty cluster tests nothing. */
   #changeMembership(by: SimMember): void {
     const world = this.#world;
     const views = by.member?.clusterView();

@@ -4,8 +4,8 @@ import type { SimWorld } from './sim-world.ts';
 import { stableHandlers } from './workload.ts';
 
 /**
- * Forms a cluster around the first member and defines the permanent handlers. This happens without faults, because the
- * cluster core's own tests cover faults at this stage.
+ * Forms a cluster around the first member and defines the permanent handlers. No faults are injected at this stage,
+ * because the cluster core's own tests cover that.
  */
 export async function foundCluster(
   world: SimWorld,

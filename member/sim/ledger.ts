@@ -1,11 +1,11 @@
-/** Records what happened in a run, for the checks. */
+/** Records the history of a run for the invariant checks. */
 import type { HandlingCause, StampedObservation } from '../base/observation.ts';
 import type { StoreWrite } from '../base/store.ts';
 import { checkAcknowledgement } from './check-acknowledgements.ts';
 import type { LeavingAnswer } from './sim-rpc.ts';
 import type { Delivery, SimMember, SimWorld, Witness } from './sim-world.ts';
 
-/** A violated invariant from resources/docs/cluster.md. 0 means any other failure that must not happen. */
+/** A violation of an invariant from resources/docs/cluster.md. Invariant number 0 is used for all other failures. */
 export interface Violation {
   readonly invariant: 0 | 1 | 2 | 3 | 4 | 5 | 6 | 7;
   readonly atMs: number;
@@ -18,7 +18,7 @@ export interface LoggedEvent {
   readonly topic: string;
   readonly publishedAtMs: number;
   readonly publishers: Set<string>;
-  /** IDs of all members that publishers have named as owners. */
+  /** IDs of all members that any publisher has listed as an owner. */
   readonly owners: Set<string>;
   /** Members that have had the event on their disk, either as a pending event or in the outbox. */
   readonly durableAt: Set<string>;
@@ -52,7 +52,7 @@ export class Ledger implements Witness {
   readonly operations: MembershipOperation[] = [];
   /** When each member, identified by name, learned that it had been removed. */
   readonly departures: { readonly member: string; readonly id: string; readonly atMs: number }[] = [];
-  /** When members started. */
+  /** The time of each member start. */
   readonly starts: { readonly member: string; readonly atMs: number }[] = [];
   readonly violations: Violation[] = [];
   readonly observationCounts = new Map<string, number>();

@@ -1,6 +1,6 @@
 /**
- * Alert nodes with `stateChangesOnly()` report each level once. So if an owner wrongly assumes that an event changes
- * nothing, the alert is lost.
+ * Alert nodes with `stateChangesOnly()` report each level change only once. If an owner wrongly treats an event as
+ * unchanged, the alert is lost.
  */
 import { expect, test } from 'vitest';
 import type { Level } from '../alerts/publication.ts';
@@ -60,7 +60,8 @@ test('an owner that was down sends a change, although the other owner, now dead,
   world.start(third);
   await world.run(20_000);
   await change('CRITICAL');
-  // The surviving owner has already sent CRITICAL since the other owner died, so this event is not a level change.
+  // This second CRITICAL is not a level change, because the surviving owner has already sent one since the other owner
+  // died.
   await change('CRITICAL');
   world.start(second);
   await world.run(20_000);

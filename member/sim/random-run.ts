@@ -24,7 +24,7 @@ export interface RunReport {
   readonly length: RunLength;
   readonly options: DrawnOptions;
   readonly violations: readonly Violation[];
-  /** What happened in the run. A run without events or faults proves nothing. */
+  /** Counts of what happened in the run. A run without events or faults proves nothing. */
   readonly done: {
     readonly events: number;
     readonly deliveries: number;

@@ -4,7 +4,10 @@ import { describe, expect, test } from 'vitest';
 import { parseConversation, printConversation, runConversation } from './scenario.ts';
 
 const folder = join(import.meta.dirname, 'testdata');
-/** SIM_REWRITE=1 writes the current observations to the files. Review them like any other change. */
+/**
+ * With SIM_REWRITE=1, the scenario files are overwritten with the current observations. Review the diff like any other
+ * change.
+ */
 const isRewriting = process.env['SIM_REWRITE'] === '1';
 
 describe('scripted scenarios in a simulated cluster', () => {

@@ -1,6 +1,9 @@
 import { assert } from '../base/assert.ts';
 
-/** If this many events happen at the same instant, some code must be rescheduling itself in an infinite loop. */
+/**
+ * Maximum number of events at the same instant. Exceeding it means that some code is rescheduling itself in an infinite
+ * loop.
+ */
 const standstillSteps = 100_000;
 
 /** An event in virtual time. Time jumps from event to event, ordered by (time, sequence). */

@@ -57,7 +57,7 @@ export class SimGossipNetwork {
     };
   }
 
-  /** The process has exited. Its connections are reset, and its port is closed. */
+  /** Call this when the host's process has exited. Resets its connections and closes its port. */
   gone(host: string): void {
     const own = this.#host(host);
     own.receive = undefined;
@@ -99,8 +99,8 @@ export class SimGossipNetwork {
   }
 
   /**
-   * The operating system accepts connections even while the process is paused. A handshake needs both directions of the
-   * link.
+   * Opens a connection. The target's operating system accepts it even while the process is paused. The handshake needs
+   * both directions of the link.
    */
   #dial(own: Host, stream: string, to: string): void {
     const near = this.#end(own, stream);

@@ -93,7 +93,7 @@ export class SimNetwork {
     return minLatencyMs + randomFloat(this.#random) * jitterMs;
   }
 
-  /** On a connection, a lost segment is retransmitted, which causes a delay. */
+  /** Returns the extra delay caused by retransmitting a lost segment, or 0 if none was lost. */
   #retransmission(): number {
     return randomFloat(this.#random) < this.quality.lossRate ? 200 + randomBelow(this.#random, 200) : 0;
   }

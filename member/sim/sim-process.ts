@@ -15,7 +15,7 @@ const epochWallMs = 1_790_812_800_000;
 const resolutionMs = 0.01;
 
 export interface ClockSkew {
-  /** Virtual milliseconds per millisecond of this clock, close to 1. */
+  /** Virtual milliseconds that pass per millisecond on this clock. The value is close to 1. */
   readonly rate: number;
   readonly wallOffsetMs: number;
 }

@@ -15,7 +15,7 @@ interface Host {
   known: KnownSecrets;
   /** Calls that have not received a response yet. They fail if the process exits. */
   readonly underWay: Set<() => void>;
-  /** The member accepts calls but never responds. */
+  /** True if the member accepts calls but never responds. */
   isHanging: boolean;
 }
 
@@ -139,7 +139,10 @@ function isTrusted({ credentials, joinSecret }: RpcCall<MemberRequest>, known: K
   return joinSecret === undefined || joinSecret === known.joinSecret;
 }
 
-/** The size is checked only for messages that contain user-supplied text, because all others are small. */
+/**
+ * Whether the message exceeds gRPC's size limit. Only messages with user-supplied text are checked, because all others
+ * are small.
+ */
 function isTooLarge({ service, message }: MemberRequest): boolean {
   if (service !== 'alerts' || (message.kind !== 'publications' && message.kind !== 'completions')) return false;
   return JSON.stringify(message).length > maxMessageBytes;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { failureText, runSeed, type RunReport } from './random-run.ts';
 
-/** Seeds that once violated an invariant, with the bug that they revealed. */
+/** Seeds that once violated an invariant, each with the bug that it revealed. */
 const regressions = [
   [42, 'events that waited in the store were handled before the handlers were known'],
   [76, 'what gossip said before the start of the cluster core took up waiting events without handlers'],

@@ -63,7 +63,7 @@ export class Workload {
     this.#world.scheduler.after(everyMs, tick);
   }
 
-  /** The same task runs on all members and sees the same data, but at different moments. */
+  /** Publishes one event. It simulates a task that runs on all members and sees the same data at different times. */
   #publishOne(details: string): void {
     const world = this.#world;
     this.#count++;
@@ -110,7 +110,7 @@ export class Workload {
     else this.#track(target, member.handlers.create(spec), spec);
   }
 
-  /** Invariant 5: a member that has acknowledged a new handler has it on disk. */
+  /** Checks invariant 5: a member that has acknowledged a new handler must have it on disk. */
   #track(target: SimMember, change: Promise<Result<unknown, OperationError>>, created: HandlerSpec | undefined): void {
     this.#world.track(change, (result) => {
       if (!result.ok) return;

@@ -1,8 +1,8 @@
 /**
- * A member's tasks and templates, and every change to them. Pure: a request returns a change or a rejection. The daemon
- * stores the change durably, applies it, and then stops and starts the tasks listed in it. Guarantees: a rejected
- * request changes nothing, and what is applied is what was stored. Knows nothing about HTTP, disks or running
- * pipelines. Rules and messages are the same as in 1.5.4 (http-api.md#tasks).
+ * A member's tasks and templates, and all changes to them. This module is pure: a request returns a change or a
+ * rejection. The daemon stores the change durably, applies it, and then stops and starts the tasks listed in it. A
+ * rejected request changes nothing, and the applied change always matches the stored one. The module does not depend on
+ * HTTP, disks or running pipelines. Rules and messages are the same as in Kapacitor 1.5.4 (http-api.md#tasks).
  */
 import type { StoreRows, StoreWrite } from '../base/store.ts';
 import type { Result } from '../base/result.ts';
@@ -42,7 +42,7 @@ export interface ChangeContext {
 export interface CatalogChange {
   /** The ID that the request's task or template has after the change. */
   readonly subject: string;
-  /** Null deletes a task. */
+  /** The changed tasks, by ID. A null value deletes the task. */
   readonly tasks: ReadonlyMap<string, Task | null>;
   readonly templates: ReadonlyMap<string, Template | null>;
   /** The tasks to stop and start, in this order, once the change is stored durably. */

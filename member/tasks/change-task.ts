@@ -1,5 +1,5 @@
 /**
- * Creates, updates and deletes tasks. Checks run in the same order as in the original, and the first one that fails
+ * Creates, updates and deletes tasks. Checks run in the same order as in Kapacitor 1.5.4, and the first one that fails
  * determines the error.
  */
 import { err, ok, type Result } from '../base/result.ts';
@@ -136,8 +136,8 @@ function patchedContent(
 }
 
 /**
- * Changes to an enabled task's script, dbrps or variables take effect only after it is disabled and re-enabled, as in
- * 1.5.4.
+ * Returns the tasks to stop and start after a PATCH. As in 1.5.4, changes to an enabled task's script, dbrps or
+ * variables take effect only after it is disabled and re-enabled.
  */
 function patchedRuns(original: Task, newId: string, status: Task['status']): readonly RunOrder[] {
   const wasEnabled = original.status === 'enabled';
@@ -150,7 +150,9 @@ function patchedRuns(original: Task, newId: string, status: Task['status']): rea
   ];
 }
 
-/** Returns undefined if there is no such task. In that case the request succeeds and changes nothing. */
+/**
+ * Deletes a task. Returns undefined if there is no such task, in which case the request succeeds and changes nothing.
+ */
 export function deleteTask(catalog: Catalog, id: string): CatalogChange | undefined {
   const task = catalog.tasks.get(id);
   if (task === undefined) return undefined;
@@ -164,7 +166,7 @@ export function recordError(catalog: Catalog, id: string, error: string): Catalo
   return taskChange(id, new Map([[id, { ...task, error }]]), []);
 }
 
-/** Compiles a script with these variables. Error messages use the same prefix as the original. */
+/** Compiles a script with the given variables. Error messages have the same prefix as in Kapacitor 1.5.4. */
 export function defineTask(...task: Parameters<typeof compileTask>): Result<PipelineDefinition, ApiError> {
   const definition = compileTask(...task);
   return definition.ok ? definition : err(badRequest(defineMessage(definition.error)));
@@ -180,7 +182,7 @@ export function compileTask(
   return context.language.define(script, { vars: values.value, wallNs: context.nowNs });
 }
 
-/** Returns the reason a task with a valid script can't start, using the original's error message. */
+/** Returns the reason why a task with a valid script can't start, or null. The message matches Kapacitor 1.5.4's. */
 export function startProblem(task: Pick<Task, 'dbrps'>): string | null {
   return task.dbrps.length === 0 ? 'task does contain any dbrps' : null;
 }

@@ -6,7 +6,10 @@ import type { TaskStatus } from './task.ts';
 import { readVars, type TaskVars } from './task-vars.ts';
 import { isWireList, isWireObject, type WireObject, type WireValue } from '../base/wire-value.ts';
 
-/** Empty strings, lists and maps count as missing, because no property can be set to an empty value. */
+/**
+ * A parsed task request. Empty strings, lists and maps count as missing, because no property can be set to an empty
+ * value.
+ */
 export interface TaskRequest {
   readonly id: string;
   readonly templateId: string;
@@ -66,7 +69,7 @@ function readTexts(body: WireObject, names: readonly string[]): Result<Readonly<
   return ok(texts);
 }
 
-/** The type is checked if given, but then ignored, because the script determines it. */
+/** Validates the request's `type`, if given. The value is otherwise ignored, because the script determines the type. */
 function readType(value: WireValue | undefined): Result<TaskType | undefined, ApiError> {
   if (value === undefined || value === null) return ok(undefined);
   if (value === 'stream' || value === 'batch') return ok(value);

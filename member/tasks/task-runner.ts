@@ -1,6 +1,6 @@
 /**
- * Tracks a member's running pipelines: which data each one gets, when to wake it, and whether it has failed. If a task
- * fails, the others continue. Pure: the daemon passes in time and data, and does all I/O.
+ * Tracks a member's running pipelines: which data each one gets, when to wake it, and whether it has failed. A failing
+ * task does not affect other tasks. This module is pure: the daemon passes in time and data, and does all I/O.
  */
 import { earliest, never, type Millis } from '../base/deadline.ts';
 import { errorStack } from '../base/error-text.ts';
@@ -33,8 +33,8 @@ interface Running extends ContainedRun {
 }
 
 /**
- * Writers are throttled when more than this many rows are queued for a node. The original's channels hold 1000 points
- * per edge.
+ * Writers are throttled when more than this many rows are queued for a node. For comparison, Kapacitor 1.5.4 buffers
+ * 1000 points per edge.
  */
 export const backlogLimit = 10_000;
 
@@ -201,7 +201,10 @@ export class TaskRunner {
     return this.ask(id, (run) => run.snapshot()) ?? null;
   }
 
-  /** Undefined if the task is not running, or if an exception has terminated it. */
+  /**
+   * Calls `question` on a task's run. Returns undefined if the task is not running, or if an exception has terminated
+   * it.
+   */
   private ask<T>(id: string, question: (run: PipelineRun) => T, points = 0): T | undefined {
     const entry = this.running.get(id);
     if (entry === undefined) return undefined;
@@ -230,7 +233,7 @@ export class TaskRunner {
 
   private addRoutes(task: StartedTask): void {
     for (const key of new Set(task.dbrps.map(({ db, rp }) => routeKey(db, rp)))) {
-      // Creates a new list, because the code that distributes a request body may still be using the old one.
+      // Create a new list, because the code that distributes a request body may still be using the old one.
       this.routes.set(key, [...(this.routes.get(key) ?? []), task.id]);
     }
   }

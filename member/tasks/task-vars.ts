@@ -110,7 +110,7 @@ function wireVar(variable: TaskVar): WireValue {
   return { type: variable.type, value, description: variable.description };
 }
 
-/** Rows store 64-bit integers as text. */
+/** Converts variables to a store row, in which 64-bit integers are stored as text. */
 export function rowOfVars(vars: TaskVars): JsonValue {
   const row: Record<string, JsonValue> = {};
   for (const [name, variable] of vars) row[name] = rowOfVar(variable);
@@ -145,10 +145,10 @@ function integersOfVar(variable: WireValue): WireValue {
   return variable;
 }
 
-/** Converts lambdas and patterns from strings to script values. Error messages match those in the original. */
+/** Converts lambdas and patterns from strings to script values. Error messages match those of Kapacitor 1.5.4. */
 export interface VarCompiler {
   parseLambda(text: string): Result<LambdaNode, string>;
-  /** Why RE2 rejects the pattern. Undefined if the pattern is valid. */
+  /** Returns RE2's error message for the pattern, or undefined if the pattern is valid. */
   regexProblem(pattern: string): string | undefined;
 }
 

@@ -38,7 +38,7 @@ export const snapshotTable = 'snapshots';
 
 const idPattern = /^[-._\p{L}0-9]+$/u;
 
-/** Task and template IDs double as store keys, which are limited to 1024 bytes. */
+/** Maximum length of a task or template ID. IDs are also used as store keys, which are limited to 1024 bytes. */
 const idLimit = 255;
 
 export function isValidId(id: string): boolean {

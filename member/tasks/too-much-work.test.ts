@@ -1,6 +1,6 @@
 /**
- * Scripts whose points, groups or strings grow explosively. Each must fail quickly, without affecting the others, and
- * with the node's name in the error.
+ * Scripts whose points, groups or strings grow explosively. Each must fail quickly with an error that names the node,
+ * and must not affect other tasks.
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { measureWorkWith } from '../base/work.ts';

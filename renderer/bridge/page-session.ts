@@ -15,7 +15,7 @@ export function takeToken({ location, history }: Pick<Window, 'location' | 'hist
 
 export type OpenedSession = { readonly secret: string } | { readonly refusal: string };
 
-/** Rejects if the host doesn't respond. */
+/** Requests a session from the host. Rejects if the host doesn't respond. */
 export async function openSession(token: string, kept: Pick<Storage, 'getItem' | 'setItem'>): Promise<OpenedSession> {
   let refusal = '';
   for (const held of new Set([token, kept.getItem(key) ?? ''])) {

@@ -56,7 +56,10 @@ function Window(): ReactElement {
   );
 }
 
-/** Everything shown belongs to one cluster. Switching tabs replaces the whole tree. */
+/**
+ * The content of the active tab. Switching tabs remounts the whole tree, because everything in it belongs to one
+ * cluster.
+ */
 function FrontTab(): ReactElement {
   const cluster = useSession((state) => state.cluster);
   const tab = useTabsState((state) => state.tabs.find(({ name }) => name === cluster));
@@ -122,7 +125,7 @@ function Frames({ isLabOpen: isLabRunning }: { readonly isLabOpen: boolean }): R
   );
 }
 
-/** After ten seconds, says what the window is waiting for. */
+/** Shown while connecting. After ten seconds, it explains what the window is waiting for. */
 function Connecting({ since }: { readonly since: number }): ReactElement {
   const now = useNow(1000);
   const waited = now - since;

@@ -8,7 +8,7 @@ import { CommandLine } from '../ui/copy-button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
 import { TextField } from '../ui/fields.tsx';
 
-/** A production cluster is changed only after the user has typed its name. */
+/** Makes the user type a production cluster's name before any change is applied to that cluster. */
 export function ConfirmDialog(): ReactElement | null {
   const asked = useStore(askedChanges);
   const [typed, setTyped] = useState('');

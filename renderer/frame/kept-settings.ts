@@ -54,7 +54,7 @@ export function readKept(stored: Readonly<Record<string, unknown>>): Partial<Ses
   };
 }
 
-/** A saved view may no longer exist. In that case, the screen ignores it. */
+/** Reads the saved views. If one no longer exists, its screen ignores it. */
 function readViews(stored: unknown): Session['views'] {
   const fields = isObject(stored) ? stored : {};
   return Object.fromEntries(
@@ -88,7 +88,9 @@ function readHeights(stored: unknown): Session['dockHeights'] {
   return Object.fromEntries(tabs.map((tab) => [tab, one(tab)])) as Session['dockHeights'];
 }
 
-/** In a short window, the dock starts closed, unless the user has opened or closed it before. */
+/**
+ * Applies the saved settings. In a short window, the dock starts closed unless the user has opened or closed it before.
+ */
 export function takeKept(stored: Readonly<Record<string, unknown>>, windowHeight: number): void {
   session.setState(readKept(stored));
   const { panes, textSize } = session.getState();

@@ -12,7 +12,9 @@ import { ReturnToLive } from '../shared/past-actions.tsx';
 import { ScreenHeader, ViewsContext } from '../shared/screen-header.tsx';
 import { useHost, useIsLab, useIsPast, useLab } from '../shared/lab-context.tsx';
 
-/** The screens that can show history. All others get their data from the members, which only know the current state. */
+/**
+ * The screens that can show history. The rest get their data from the members, which report only their current state.
+ */
 const withPast: readonly Screen[] = ['topology', 'alerts', 'settings'];
 
 /** A coloured border around everything that shows history. */
@@ -26,7 +28,7 @@ export function LabFrame(): ReactElement {
   const isPast = useIsPast();
   const isLab = useIsLab();
   const isShown = !isPast || withPast.includes(shown);
-  // Screens that only labs have, such as the inbox, show live data only.
+  // Lab-only screens, such as the inbox, can't show history.
   const places = screensFor(isLab && !(isPast && isShown));
   // If the previously open screen is not available for this cluster, fall back to the first screen.
   const screen = places.find(({ id }) => id === shown) ?? places[0];

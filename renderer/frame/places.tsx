@@ -53,7 +53,7 @@ function Scripts(): ReactElement {
 
 const RolloutView = lazy(() => import('../features/rollout/rollout-view.tsx'));
 
-/** Clusters that this computer runs, and remote clusters. */
+/** A cluster is either a lab that runs on this computer or a connection to a remote cluster. */
 type ClusterKind = 'labs' | 'connections';
 
 export interface ScreenView {
@@ -71,7 +71,7 @@ export interface ScreenPlace {
   readonly body: ReactElement | readonly ScreenView[];
   /** If set, the screen is only available for this kind of cluster. */
   readonly only?: ClusterKind;
-  /** Shown at the bottom of the sidebar, without a shortcut such as Ctrl 1. */
+  /** Whether the screen is listed separately at the bottom of the sidebar, with no number shortcut such as Ctrl 1. */
   readonly isApart?: boolean;
 }
 
@@ -160,7 +160,7 @@ export function viewsOf({ body }: ScreenPlace): readonly ScreenView[] {
   return isViews(body) ? body : [];
 }
 
-/** What a screen shows: its only body, or the view that was last open. */
+/** The content to show for a screen: its body or, if it has several views, the view that was last open. */
 export function bodyOf({ id, body }: ScreenPlace, views: Session['views']): ReactElement | undefined {
   return isViews(body) ? (body.find((view) => view.id === views[id]) ?? body[0])?.body : body;
 }

@@ -56,7 +56,7 @@ export function Sidebar(): ReactElement {
   );
 }
 
-/** Events whose latest level is not OK. */
+/** The number of events whose latest level is not OK. */
 function openEvents(alerts: readonly AlertRecord[]): number {
   const seen = new Set<string>();
   let open = 0;
@@ -203,7 +203,7 @@ function MemberLinks(): ReactElement {
   );
 }
 
-/** The lab is not responding, so the members' current state is unknown. */
+/** Marks a member's state as unknown. Used while the lab is not responding. */
 function outOfReach(member: MemberFacts): MemberFacts {
   return { ...member, status: 'unknown', process: 'running', badge: null, deadAt: null };
 }

@@ -152,8 +152,8 @@ function LabFacts(): ReactElement {
 }
 
 /**
- * Says `initialized, 2 of 3 alive`, `split, 2 and 1 of 3` or `0 of 3 running`. Members known to be down are not counted
- * as alive.
+ * Shows the cluster's status, such as `initialized, 2 of 3 alive`, `split, 2 and 1 of 3` or `0 of 3 running`. Members
+ * known to be down are not counted as alive.
  */
 function ClusterFact({ isShort }: { readonly isShort: boolean }): ReactElement {
   const [text, worst] = useWorldParts(({ host }) => clusterFact(host, isShort));

@@ -11,7 +11,7 @@ import { toggleInspector } from '../shared/use-inspector.ts';
 
 type Run = () => void;
 
-/** The window's keyboard shortcuts. In a terminal, only shortcuts that shells don't use are active. */
+/** The window's keyboard shortcuts. While a terminal has focus, any shortcut that a shell might use is disabled. */
 export function useKeys(isLabOpen: boolean): void {
   const lab = useLab();
   const tabs = useTabs();

@@ -1,4 +1,7 @@
-/** Applies theme, text size and motion to the document, following the system settings where the user has chosen to. */
+/**
+ * Applies the theme, text size and motion settings to the document. Any that are set to *System* follow the operating
+ * system.
+ */
 import { session, type Session } from './session.ts';
 
 export type Theme = 'dark' | 'light';
@@ -15,7 +18,7 @@ export function isMotionReduced(choice: Session['reduceMotion'] = session.getSta
   return choice === 'on' || (choice === 'system' && matches(stillQuery));
 }
 
-/** jsdom has no media queries, so nothing matches there. */
+/** Evaluates a media query. Always false in jsdom, which does not support them. */
 function matches(query: string): boolean {
   return typeof window.matchMedia === 'function' && window.matchMedia(query).matches;
 }

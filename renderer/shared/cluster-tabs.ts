@@ -18,9 +18,9 @@ import { freshTab, goTo, isScreen, session, tabPart, type TabPart } from './sess
 export interface ClusterTab {
   readonly name: string;
   readonly handle: LabHandle;
-  /** Index in the list of colours. Tabs share a colour only if there are more tabs than colours. */
+  /** An index into the list of colours. Tabs share a colour only if there are more tabs than colours. */
   readonly hue: number;
-  /** Shows a saved film instead of a lab. */
+  /** Whether the tab shows a saved film instead of a lab. */
   readonly isFilm: boolean;
 }
 
@@ -158,8 +158,8 @@ export class ClusterTabs {
   }
 
   /**
-   * Gives access to a cluster that may have no tab. Call `enter` when the cluster is shown. `enter` returns a function
-   * that closes the connection, unless a tab has been opened in the meantime.
+   * Provides a handle for a cluster, even if it has no tab. Call `enter` when showing the cluster. It returns a cleanup
+   * function that closes the connection, unless a tab has been opened in the meantime.
    */
   look(name: string): { readonly handle: LabHandle; readonly enter: () => () => void } {
     const tab = this.store.getState().tabs.find((each) => each.name === name);

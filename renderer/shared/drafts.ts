@@ -1,6 +1,6 @@
 /**
- * Scripts and files that were edited but not defined or applied yet. They are kept while the window is open, even when
- * another screen is shown.
+ * Drafts are scripts and files that have been edited but not yet defined or applied. They are kept while the window is
+ * open, even when another screen is shown.
  */
 import { useEffect } from 'react';
 import { createStore } from 'zustand/vanilla';
@@ -16,9 +16,9 @@ interface Draft {
 export interface DraftState {
   /** The draft if there is one, otherwise the saved text. */
   readonly text: string;
-  /** The saved text has changed since the draft was started. */
+  /** Whether the saved text has changed since the draft was started. */
   readonly isOutdated: boolean;
-  /** Null discards the draft. */
+  /** Updates the draft. Passing null discards it. */
   readonly edit: (text: string | null) => void;
 }
 
@@ -44,7 +44,7 @@ export function useDraft(name: string, saved: string): DraftState {
   };
 }
 
-/** Edits the draft on a screen that is not currently shown. Starts from `saved` if there is no draft yet. */
+/** Edits a draft from outside the screen that shows it. Starts from `saved` if there is no draft yet. */
 export function changeDraft(name: string, saved: string, change: (text: string) => string): void {
   const key = keyOf(session.getState().cluster, name);
   keep(key, change(drafts.getState()[key]?.text ?? saved), saved);

@@ -3,7 +3,7 @@ import { createContext, useContext } from 'react';
 /** How much room the window has. A narrow window gets a small sidebar, a drawer and shorter text. */
 export interface Frame {
   readonly isNarrow: boolean;
-  /** Panes are stacked instead of side by side. */
+  /** Whether panes are stacked instead of side by side. */
   readonly isSlim: boolean;
   readonly isLow: boolean;
 }

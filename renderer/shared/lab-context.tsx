@@ -51,12 +51,12 @@ export function useMoment<T>(select: (moment: Moment) => T): T {
   return useStore(useLab().feed.replay.moment, select);
 }
 
-/** History view is read-only, so controls that make changes are hidden there. */
+/** Whether the window is in history view. That view is read-only, so controls that make changes are hidden there. */
 export function useIsPast(): boolean {
   return useMoment(({ at }) => at !== null);
 }
 
-/** For selectors that build a new list or object. Equal contents do not cause a redraw. */
+/** Use this for selectors that build a new list or object. It does not re-render if the contents are equal. */
 export function useWorldParts<T>(select: (world: World) => T): T {
   return useStore(useLab().feed.store, useShallow(select));
 }
@@ -72,8 +72,8 @@ export function presentHost(world: World): HostState {
 }
 
 /**
- * False for a remote cluster. It has no local processes, faults, data source, inbox or terminals, so screens omit
- * these.
+ * Whether the cluster is a lab. A remote cluster has no local processes, faults, data source, inbox or terminals, so
+ * screens omit these.
  */
 export function useIsLab(): boolean {
   return useHost((host) => host.connection === null);
@@ -85,7 +85,7 @@ export function useAddress(member: string | null): { readonly api: string } | un
   return api === undefined ? undefined : { api };
 }
 
-/** True if the members' API lacks the given kind of information, as the original Kapacitor's API does. */
+/** True if the members' API lacks the given kind of information, as is the case with Kapacitor 1.5.4. */
 export function useLacks(what: 'members' | 'alerts'): boolean {
   return useHost((host) => host.connection?.lacks.includes(what) === true);
 }

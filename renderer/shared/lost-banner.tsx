@@ -9,11 +9,15 @@ import { useWorld } from './lab-context.tsx';
 import { Sentence } from './sentence.tsx';
 import { useActions } from './use-actions.tsx';
 
-/** The page usually reconnects within a second. Showing a banner that briefly would just make the layout jump. */
+/**
+ * The delay before the banner appears. The page usually reconnects within a second, and flashing a banner would only
+ * make the layout jump.
+ */
 const graceMs = 2_000;
 
 /**
- * For screens without a story line: warns that they are showing the last known state, or that the lab's folder is gone.
+ * Warns that the screen shows the last known state, or that the lab's folder is gone. Used on screens that have no
+ * story line.
  */
 export function LostBanner(): ReactElement {
   const isLost = useWorld((world) => world.connection === 'lost');
@@ -34,7 +38,7 @@ function Loss(): ReactElement | null {
   );
 }
 
-/** Shown when the lab has stopped and a new host can restart it. */
+/** A button that restarts the lab in a new host. Shown only after the lab has stopped. */
 export function StartAgain(): ReactElement | null {
   const isOver = useWorld(hasEnded);
   const actions = useActions();

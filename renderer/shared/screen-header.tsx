@@ -101,8 +101,8 @@ export function ScreenHeader({
 let didViewsHaveFocus = false;
 
 /**
- * Each view renders its own header, so the tabs are replaced when the view changes or finishes loading. If the old tabs
- * had the focus, the new ones take it. Otherwise the next arrow key would do nothing.
+ * Keeps the focus on the view tabs when they are remounted, so that the arrow keys keep working. Each view renders its
+ * own header, so the tabs are remounted whenever the view changes or finishes loading.
  */
 function useFocusAcrossViews(): RefObject<HTMLSpanElement | null> {
   const box = useRef<HTMLSpanElement>(null);

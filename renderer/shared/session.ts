@@ -31,7 +31,7 @@ export interface Panes {
 export interface Session {
   /** Name of the cluster in the active tab. Empty until the first cluster is known. */
   readonly cluster: string;
-  /** The list of all clusters is shown instead of a cluster. */
+  /** Whether the list of all clusters is shown instead of a single cluster. */
   readonly isListShown: boolean;
   /** The connection that is being created or edited, in a dialog over the list. */
   readonly connecting: ConnectionSettings | 'new' | null;
@@ -44,13 +44,13 @@ export interface Session {
   /** The ID of the task that the Tasks screen shows, or a template's key (see `templateKey`). */
   readonly task: string | null;
   readonly dockTab: DockTab;
-  /** Height of the open dock for each tab. Terminals take all the height that the map does not need. */
+  /** The height of the open dock, per dock tab. The Terminals tab takes all the height that the map does not need. */
   readonly dockHeights: Readonly<Record<DockTab, number>>;
   readonly isDockMaximised: boolean;
   readonly panes: Readonly<Record<Screen, Panes>>;
-  /** In a narrow window the inspector is a drawer over the screen, and starts closed. */
+  /** Whether the inspector drawer is open. In a narrow window, the inspector is a drawer that starts closed. */
   readonly isDrawerOpen: boolean;
-  /** A scenario has closed the inspector, which reopens when the scenario ends. */
+  /** True if a scenario has closed the inspector. The inspector reopens when the scenario ends. */
   readonly isInspectorAside: boolean;
   readonly isGossipShown: boolean;
   readonly theme: ThemeChoice;
@@ -129,7 +129,7 @@ export function isScreen(id: string): id is Screen {
   return Object.hasOwn(freshSession.panes, id);
 }
 
-/** If no view is given, the screen shows the one that was last open. */
+/** Opens a screen. If no view is given, the last open view is shown. */
 export function goTo(screen: Screen, view?: string): void {
   const { screen: before, views } = session.getState();
   if (before !== screen) session.setState({ screen, isDockMaximised: false, isDrawerOpen: false });
@@ -192,7 +192,7 @@ export function templateKey(id: string): string {
   return `template:${id}`;
 }
 
-/** State that is stored per tab. */
+/** The keys of the state that is stored per tab. */
 const tabKeys = [
   'screen',
   'views',
@@ -223,7 +223,7 @@ export function freshTab(): TabPart {
   return { ...tabPart(freshSession), dockTab, panes };
 }
 
-/** What is saved in the settings. */
+/** The keys that are saved in the settings. */
 const keptKeys = [
   'screen',
   'views',

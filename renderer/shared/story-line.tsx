@@ -1,6 +1,6 @@
 /**
- * One sentence that says what is happening now. Screen readers announce it when it changes, but not every tenth of a
- * second.
+ * One sentence that says what is happening now. Screen readers announce changes to it, but not every tick of a
+ * countdown.
  */
 import { History, Timer, Unlink, type LucideIcon } from 'lucide-react';
 import { useMemo, type ReactElement } from 'react';

@@ -1,6 +1,6 @@
 /**
- * All actions that the window can perform on a lab. Each calls the host and shows a toast: what was done, with Undo, or
- * what failed, with the original error and the next step.
+ * All actions that the window can perform on a lab. Each calls the host and shows a toast. On success, the toast says
+ * what was done and offers Undo. On failure, it shows the original error and what to do next.
  */
 import {
   CircleX,
@@ -62,7 +62,7 @@ export interface Actions {
   readonly shape: (host: string, shape: Shape, afterSeconds?: number) => Promise<void>;
   readonly pauseData: (paused: boolean) => Promise<void>;
   readonly testAlert: (topic: string, member: string) => Promise<void>;
-  /** Whether alerts that would leave this computer go to the inbox instead. */
+  /** Sets whether alerts bound for external targets are redirected to the inbox. */
   readonly catchAlerts: (isOn: boolean) => Promise<void>;
   readonly emptyInbox: () => Promise<void>;
   readonly startScenario: (name: string) => Promise<void>;
@@ -111,7 +111,10 @@ export function useActions(): Actions {
 
 const made = new WeakMap<LabHandle, Actions>();
 
-/** Each lab has one set of actions, so that a repeated call is recognised wherever it was made. */
+/**
+ * Returns the lab's actions. Each lab has a single shared set, so that repeated calls are detected no matter where they
+ * come from.
+ */
 export function actionsOf(lab: LabHandle): Actions {
   const known = made.get(lab) ?? makeActions(lab);
   made.set(lab, known);

@@ -8,7 +8,7 @@ import { lifeOfAlert } from './life-of-alert.ts';
 const [first, second, third] = [memberName(1), memberName(2), memberName(3)];
 const host = aHost({ topics: [aTopic({ owners: [idOf(1), idOf(2)] })] });
 
-/** Recorded from a real lab. The first owner had crashed, and learned of the event when it came back. */
+/** Recorded from a real lab. The first owner had crashed and only learned of the event after it restarted. */
 const takenOver = anAlert({
   owners: [first, second],
   at: 0,

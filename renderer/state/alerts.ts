@@ -1,6 +1,4 @@
-/**
- * What the window says about a single alert event, and about all of them: counts, sentences, table, and text to copy.
- */
+/** UI text for individual alert events and for the whole list: counts, sentences, table rows and text to copy. */
 import { startOf } from '../../electron/contract/alert-times.ts';
 import type { AlertRecord, AlertStep, HostState, LevelName } from '../../electron/contract/state.ts';
 import { processFaultAt, statusAt, type ProcessFaultSpan, type History } from './history.ts';
@@ -12,13 +10,13 @@ export interface AlertCounts {
   readonly events: number;
   readonly once: number;
   readonly inline: number;
-  /** Events delivered once, by an owner that had taken over. */
+  /** The number of events delivered once, by an owner that had taken over. */
   readonly takenOver: number;
   readonly duplicates: number;
   readonly lost: number;
-  /** Events that an owner handled but no handler sent. */
+  /** The number of events that an owner handled but that no handler sent. */
   readonly unsent: number;
-  /** Events that their owner dropped, because the topic already had the same level or a newer event. */
+  /** The number of events that their owner dropped because the topic already had the same level or a newer event. */
   readonly unchanged: number;
   readonly pending: number;
   readonly deliveries: number;
@@ -52,7 +50,7 @@ function wasTakenOver(alert: AlertRecord): boolean {
 export interface AlertFilter {
   readonly level: LevelName | null;
   readonly topic: string | null;
-  /** Matches any part of the event ID, the task or a member's name. */
+  /** The search text. It is matched against any part of the event ID, the task name or a member's name. */
   readonly text: string;
 }
 
@@ -103,7 +101,7 @@ export function isUndelivered({ outcome }: AlertRecord): boolean {
   return outcome === 'lost' || outcome === 'failed' || outcome === 'unsent';
 }
 
-/** If no handler matches the event, there is nothing to deliver. That is not a failure. */
+/** Whether delivery failed. An event that matches no handler does not count, because there was nothing to deliver. */
 export function hasFailed(alert: AlertRecord): boolean {
   return isUndelivered(alert) && alert.outcome !== 'unsent';
 }
@@ -205,7 +203,7 @@ function earlier(ms: number): string {
   return `${seconds <= 12 ? `${inWords(seconds)} ${seconds === 1 ? 'second' : 'seconds'}` : duration(ms)} earlier`;
 }
 
-/** Owners that did nothing, although they rank ahead of the owner that handled the event or is holding it. */
+/** The owners that did nothing, even though they rank ahead of the owner that handled the event or is holding it. */
 export function silentOwnersOf(
   host: HostState,
   alert: AlertRecord,
@@ -258,7 +256,7 @@ export function alertRows(host: HostState, history: History, alert: AlertRecord)
   return [...rows, ...silent].toSorted((a, b) => a.at - b.at).map(({ row }) => row);
 }
 
-/** Combines a publication and the wait that starts with it into one line. */
+/** Merges a publication and the wait that it triggers into one line. */
 function mergedSteps(steps: readonly AlertStep[]): readonly { readonly step: AlertStep; readonly waits: boolean }[] {
   return steps.flatMap((step) => {
     const startsWait =

@@ -18,7 +18,7 @@ export function removeCommand(member: LabMember, through: LabMember | undefined)
   return `kapacitorctl member remove ${member.id ?? member.name}${through === undefined ? '' : ` -url ${withoutSecret(through.api)}`}`;
 }
 
-/** An address for display, without the lab's secret. Copied addresses keep it. */
+/** Removes the lab's secret from an address for display. Copied addresses still include the secret. */
 export function withoutSecret(address: string): string {
   return address.replace(/\/\/[^/]*@/, '//');
 }
@@ -29,7 +29,7 @@ export function kapacitorCommand(member: Pick<LabMember, 'api'> | undefined, ...
   return ['kapacitor', ...url, ...words.map(shellWord)].join(' ');
 }
 
-/** A `curl` command that posts JSON to one member. `path` is below `/kapacitor/v1`. */
+/** A `curl` command that posts JSON to one member. `path` is relative to `/kapacitor/v1`. */
 export function postCommand(member: Pick<LabMember, 'api'> | undefined, path: string, json: unknown): string {
   const url = `${withoutSecret(member?.api ?? '')}/kapacitor/v1${path}`;
   return `curl -X POST ${shellWord(url)} -d ${shellWord(JSON.stringify(json))}`;

@@ -21,7 +21,7 @@ function roles(host: HostState, at = now) {
   return topicScene(host, 'cpu-alerts', at).owners.map((owner) => [owner.name, owner.role, owner.tookOver]);
 }
 
-/** `status` is what the other members believe about the crashed one. */
+/** `status` is the crashed member's status as seen by the other members. */
 function crashed(name: string, status: MemberStatusName = 'dead'): HostState['members'] {
   return agreeingMembers(3).map((member) =>
     member.name === name

@@ -1,6 +1,7 @@
 /**
- * Determines who delivers a topic's alerts: the owner that did so in the last ten seconds, or else the first live
- * owner. In a split this is determined per side, since each side delivers. The caller passes in the current time.
+ * Determines which owner delivers a topic's alerts: the owner that delivered in the last ten seconds or, failing that,
+ * the first live owner. During a split, this is determined per side, since each side delivers. The caller passes in the
+ * current time.
  */
 import type { AlertRecord, HostState } from '../../electron/contract/state.ts';
 import { allMembers, type MemberFacts } from './members.ts';
@@ -46,7 +47,7 @@ export interface TopicScene {
   /** Sorted by rank. */
   readonly owners: readonly Owner[];
   readonly arrival: Arrival | null;
-  /** At least two sides of a split have an owner, so an alert may be delivered more than once. */
+  /** Whether an alert may be delivered more than once, because at least two sides of a split have an owner. */
   readonly mayDouble: boolean;
   /** The newest event that has arrived more than once since the cluster split. */
   readonly doubled: Arrival | null;
@@ -61,7 +62,7 @@ export function notableWaits(host: HostState, now: number): readonly Waiting[] {
 
 const scenes = new WeakMap<HostState, { readonly key: string; readonly scene: TopicScene }>();
 
-/** Map, sidebar and inspector all ask for the same result at the same moment, so the last result is cached. */
+/** The last result is cached, because the map, sidebar and inspector all call this with the same arguments. */
 export function topicScene(host: HostState, topic: string | null, now: number): TopicScene {
   const key = `${now} ${topic ?? ''}`;
   const last = scenes.get(host);
@@ -85,7 +86,8 @@ function sceneOf(host: HostState, topic: string | null, now: number): TopicScene
     if (found?.handlers === 0) return { name, rank: ranks[name] ?? 0, role: 'idle', wait: null, tookOver: null };
     const wait = waits.find((each) => each.member === name) ?? null;
     const isSilent = !isAsked(host, name);
-    // In a split, the other owner is not silent, just unreachable. So both deliver, and nobody takes over.
+    // During a split, the other owner is unreachable rather than silent. Both owners deliver, so neither counts as
+    // taking over.
     const hasTaken = !mayDouble && arrival?.takenOverBy.includes(name) === true;
     const tookOver = hasTaken ? shortEvent(arrival.event) : null;
     const role = isSilent ? 'silent' : wait !== null ? 'waits' : senders.has(name) ? 'delivers' : 'standby';
@@ -100,8 +102,8 @@ function isAsked(host: HostState, name: string): boolean {
 }
 
 /**
- * The owners that deliver: at most one per side. If an owner doesn't respond, the others wait for it until it is
- * declared dead (rule D18). Until then, no owner ranked after it delivers.
+ * The owners that deliver, at most one per side. If an owner is unresponsive, the owners ranked after it wait, and
+ * don't deliver until it is declared dead (rule D18).
  */
 function sendersOf(host: HostState, owners: readonly MemberFacts[], arrival: Arrival | null): ReadonlySet<string> {
   const senders = clusterSides(host).sides.flatMap((side) => {
@@ -117,7 +119,7 @@ function sendersOf(host: HostState, owners: readonly MemberFacts[], arrival: Arr
   return new Set(senders);
 }
 
-/** Only this many of the newest alerts are searched. Anything worth drawing is among them. */
+/** Only this many of the newest alerts are searched, because older ones are never drawn. */
 const recentAlerts = 100;
 /** After a cut, both sides deliver independently for several seconds before they declare each other dead. */
 const beforeSplitMs = 15_000;

@@ -12,16 +12,19 @@ export interface DeliveryRoute {
   readonly d: string;
   readonly role: OwnerRole;
   readonly isTakeover: boolean;
-  /** The line ends at the inbox, so it has an arrow head. Spokes end at the topic and have none. */
+  /**
+   * Whether the line has an arrowhead. Lines that end at the inbox have one, but spokes, which end at the topic, do
+   * not.
+   */
   readonly hasHead: boolean;
-  /** The line crosses links, so it is drawn with a gap around it to keep it distinct from them. */
+  /** Whether the line crosses links. If so, it is drawn with a gap around it, so that it stands out from them. */
   readonly clearsWay: boolean;
   readonly word: { readonly text: string; readonly at: Point } | null;
 }
 
 /**
- * How far from a ring's centre its line starts. The line must clear the arc around an owner that is waiting or has
- * taken over.
+ * The distance from a ring's centre to the start of its line. The line must clear the arc around an owner that is
+ * waiting or has taken over.
  */
 function outside(owner: Owner, radius: number): number {
   const hasArc = owner.role === 'waits' || owner.tookOver !== null;
@@ -92,7 +95,7 @@ function fromRing(
   return [route(owner, d, word)];
 }
 
-/** Says when an owner in a split sends the alert: `at once`, or `2 s later, as it hears nothing from 1`. */
+/** Describes when an owner sends the alert during a split: `at once`, or `2 s later, as it hears nothing from 1`. */
 function splitWord(owner: Owner, owners: readonly Owner[], delayMs: number): string | null {
   const first = owners.find((other) => other.rank < owner.rank);
   if (first === undefined) return 'at once';
@@ -108,7 +111,10 @@ function fromPair(places: MapPlaces, owners: readonly Owner[], delayMs: number):
     .flatMap((owner) => fromRing(places, owner, splitWord(owner, owners, delayMs)));
 }
 
-/** The topic is in the middle: each owner has a line to it, and one line goes from there to the inbox. */
+/**
+ * Routes the lines through the topic in the centre. Each owner has a line to the topic, and one line continues to the
+ * inbox.
+ */
 function throughTopic({ spots, radius, center, inbox }: MapPlaces, owners: readonly Owner[]): readonly DeliveryRoute[] {
   const spokes = owners.flatMap((owner) => {
     const at = spots.get(owner.name);
@@ -123,7 +129,7 @@ function throughTopic({ spots, radius, center, inbox }: MapPlaces, owners: reado
   return [...spokes.toSorted((a, b) => Number(a.role === 'delivers') - Number(b.role === 'delivers')), last];
 }
 
-/** The line goes up, then sideways above everything, and down into the inbox. */
+/** A path that goes up, runs sideways above everything else, and drops into the inbox. */
 function overhead(from: Point, rail: number, to: Point): string {
   const top = Math.min(bend, Math.max(2, from.y - rail));
   return (

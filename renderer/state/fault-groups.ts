@@ -1,4 +1,4 @@
-/** Combines faults that were set together into one, such as "crash all three" or "cut off kapacitor-2". */
+/** Groups faults that were injected together, such as "crash all three" or "cut off kapacitor-2". */
 import type { FaultSpan } from './history.ts';
 import { faultWord } from './link-faults.ts';
 import { inWords, listed, numberOf } from './words.ts';
@@ -36,7 +36,10 @@ export function faultGroups(faults: readonly FaultSpan[], members: readonly stri
   });
 }
 
-/** Two faults on the same member are never combined: it may have been crashed, restarted and crashed again. */
+/**
+ * Whether two faults belong in one group. Two faults on the same member never do, because the member may have been
+ * crashed, restarted and crashed again.
+ */
 function areTogether(a: FaultSpan, b: FaultSpan): boolean {
   if (a.members.join() === b.members.join()) return false;
   const isEndNear = a.to === null || b.to === null ? a.to === b.to : Math.abs(a.to - b.to) < togetherMs;

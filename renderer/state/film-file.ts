@@ -5,7 +5,7 @@ import { err, ok, type Result } from '../../member/base/result.ts';
 import { Film } from './film.ts';
 
 export const filmLimitBytes = 20 * 1000 * 1000;
-/** A small file may decompress to an enormous amount of text. */
+/** Limits the decompressed size, because a small file can expand to an enormous amount of text. */
 const textLimit = 1_000_000_000;
 
 export interface SavedFilm {

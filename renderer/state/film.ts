@@ -80,7 +80,7 @@ export class Film {
     return last !== undefined && at - last.at < silenceMs && this.worldAt(at).host?.lab.status === 'running';
   }
 
-  /** The first moment in this period for which `isWanted` returns true. Null if there is none. */
+  /** The first moment in the given period for which `isWanted` returns true. Null if there is none. */
   firstMoment(from: number, to: number, isWanted: (world: World) => boolean): number | null {
     for (const { at, kind } of this.entries.slice(countUntil(this.entries, from), countUntil(this.entries, to)))
       if (kind !== 'observation' && isWanted(this.worldAt(at))) return at;
@@ -119,7 +119,10 @@ function entryOf(line: string): FilmEntry | null {
   }
 }
 
-/** Members report their observations with a short delay, so only the members' own timestamps give the true order. */
+/**
+ * Converts a journal entry to a notice. Members report observations with a short delay, so only their own timestamps
+ * give the true order.
+ */
 function noticeOf({ at, member, observation }: Extract<Recorded, { kind: 'observation' }>): ObservationNotice {
   const stated = observation['at'];
   return { member, at: typeof stated === 'number' ? stated : at, observation };
@@ -140,7 +143,9 @@ function countUpTo(kept: readonly Kept[], count: number): number {
   return search(kept.length, (index) => (kept[index]?.count ?? 0) <= count);
 }
 
-/** Binary search: counts the indices that satisfy the condition. They must all come before those that do not. */
+/**
+ * Counts the indices that satisfy the condition, using binary search. All matching indices must come before the rest.
+ */
 function search(length: number, isBefore: (index: number) => boolean): number {
   let [low, high] = [0, length];
   while (low < high) {

@@ -12,7 +12,7 @@ import { readNumber, readText, readTexts } from './observation-fields.ts';
 interface LaneFacts {
   readonly roundTripMs: number | null;
   readonly answeredAt: number;
-  /** When the last probe failed, if there has been no reply since. */
+  /** The time of the last failed probe. Null if there has been a reply since. */
   readonly failedAt: number | null;
 }
 

@@ -64,8 +64,8 @@ function recordStatuses(history: History, host: HostState, at: number): History[
 function withStatus(spans: readonly StatusSpan[], status: MapStatus, since: number, at: number): readonly StatusSpan[] {
   const last = spans.at(-1);
   if (last !== undefined && last.to === null && last.status === status) return spans;
-  // A status usually starts when the members formed the belief behind it, shortly before the notice arrives. If that
-  // belief is older than the previous status, other beliefs were outweighing it until now, so the new status starts
+  // A status normally starts at `since`, when the members first held that view, shortly before the notice arrives. If
+  // `since` predates the previous status, the view has only just become the prevailing one, so the new status starts
   // now.
   const from = last !== undefined && since <= last.from ? at : Math.min(at, Math.max(since, last?.to ?? 0));
   return [...closed(spans, from), { status, from, to: null }].slice(-spanLimit);
@@ -103,8 +103,8 @@ function replayed(host: HostState, changes: readonly PastChange[]): History {
 }
 
 /**
- * The journal covers the time up to `seenSince`, when the page received a full state. The page has seen everything
- * since then live.
+ * Merges the journal into the live history. The journal covers the time up to `seenSince`, when the page received a
+ * full state. The live history covers everything after that.
  */
 export function withPast(live: History, host: HostState, changes: readonly PastChange[], seenSince: number): History {
   const past = replayed(

@@ -15,17 +15,17 @@ import { capital, duration, listed, numberOf } from './words.ts';
 export interface JournalLine {
   readonly key: string;
   readonly at: number;
-  /** The member that noticed something, a fault set by the user, a delivery to the inbox, or a mark. */
+  /** The source of the line: the member that made the observation, a fault set by the user, the inbox, or a mark. */
   readonly by: { readonly member: string } | { readonly fault: ActiveFault['kind'] | 'healed' } | 'inbox' | 'mark';
   readonly text: string;
-  /** Emphasised, because a belief or a delivery has changed. */
+  /** Whether the line is emphasised because it reports a change in a belief or a delivery. */
   readonly isStrong: boolean;
 }
 
 interface Words {
   readonly text: string;
   readonly isStrong?: boolean;
-  /** Lines of this kind are very frequent, so they are shown only on request. */
+  /** True for very frequent kinds of lines, which are shown only on request. */
   readonly isRoutine?: boolean;
 }
 
@@ -116,7 +116,7 @@ function wordsOf({ member: observer, observation }: ObservationNotice, members: 
   });
 }
 
-/** Whether a replay stops here when the user steps through it. */
+/** Whether stepping through a replay stops at this observation. */
 export function isNotable(notice: ObservationNotice): boolean {
   const words = wordsOf(notice, []);
   return words !== null && words.isRoutine !== true;
@@ -143,7 +143,7 @@ export function journalAround(sources: JournalSources, at: number, hasRoutine: b
   const { film, host } = sources;
   const place = countUntil(film.notices, at);
   const first = Math.max(0, place - noticesBefore);
-  /** Who suspects whom. During a suspicion, further unanswered probes add nothing new. */
+  /** Tracks which member suspects which. During a suspicion, further unanswered probes add nothing new. */
   const suspicions = new Set<string>();
   const lines = film.notices.slice(first, place + noticesAfter).flatMap((notice, index): JournalLine[] => {
     const words = wordsOf(notice, host.members);

@@ -179,8 +179,8 @@ function boxesOf(mark: Exclude<LifeMark, Label>): readonly Box[] {
 }
 
 /**
- * Members may learn of an event, or drop a copy, long after the event occurred. Such steps may be drawn after a break
- * in the axis.
+ * Collects the times to place on the axis. A member may learn of an event, or drop a copy, long after the event
+ * occurred, so such steps may be drawn after a break in the axis.
  */
 function lifeTimes(alert: AlertRecord, now: number): LifeTimes {
   const isAfter = (step: AlertStep): boolean =>
@@ -240,8 +240,8 @@ const faultWords = {
 } as const;
 
 /**
- * The upper line shows the member's status as the others see it. The lower line shows the member's process, if it had a
- * fault.
+ * Draws a member's bars. The upper line shows its status as seen by the other members. The lower line shows any fault
+ * in its process.
  */
 function memberBars({ history, scale, now, lineOf }: Layout, row: LifeRow): readonly LifeMark[] {
   const y = lineOf(row.key);
@@ -340,7 +340,7 @@ const waitEnds: ReadonlySet<AlertStep['did']> = new Set(['took-over', 'handled',
 /** How far a label's baseline sits above a member's line, so that the label clears the bars. */
 const above = 12;
 
-/** The publication to label. Avoids waiting owners if possible, because their rows have no room for a label. */
+/** Picks the publication to label. Avoids waiting owners if possible, because their rows have no room for a label. */
 function toldPublication({ alert }: Layout): AlertStep | undefined {
   const waiting = new Set(alert.steps.filter((step) => step.did === 'waiting').map((step) => step.member));
   const published = alert.steps.filter((step) => step.did === 'published');
@@ -371,7 +371,7 @@ function stepMarks(layout: Layout): readonly LifeMark[] {
       case 'handled':
         return tookOver.has(step.member) ? [] : [{ kind: 'handled', x, y }];
       case 'told': {
-        // Worth a label only if the owner learned of the event much later.
+        // This step gets a label only if the owner learned of the event much later.
         if (scale.late === null || step.at < scale.late.from) return [];
         const text = `was notified, ${offset(step.at - startOf(alert))}`;
         const isEnd = x - 8 + text.length * 6 > scale.late.right;
@@ -442,7 +442,7 @@ function waitBar(layout: Layout, step: AlertStep): readonly LifeMark[] {
   ];
 }
 
-/** A dashed line that ends in a cross: this owner did not respond. */
+/** Draws a dashed line ending in a cross for each owner that did not respond. */
 function silentMarks(layout: Layout): readonly LifeMark[] {
   const { host, history, alert, scale, lineOf } = layout;
   const from = toldPublication(layout);

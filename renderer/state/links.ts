@@ -9,7 +9,7 @@ import { duration, numberOf } from './words.ts';
 
 /**
  * `unanswered`: a probe got no ack, although the lab set no fault on this lane. `down`: nothing is sent, because the
- * sender is not running or knows that the target is gone. `not-yet`: the members have not met.
+ * sender is not running or considers the target gone. `not-yet`: the members have not discovered each other yet.
  */
 export type LaneState = 'healthy' | LinkFaultKind | 'unanswered' | 'down' | 'not-yet';
 
@@ -19,7 +19,7 @@ export interface Lane {
   readonly state: LaneState;
   readonly fault: LinkFaultState | null;
   readonly roundTripMs: number | null;
-  /** The last probe in this direction got no reply. */
+  /** Whether the last probe in this direction went unanswered. */
   readonly isUnanswered: boolean;
 }
 

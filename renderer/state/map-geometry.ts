@@ -20,13 +20,13 @@ export interface Frame {
 }
 
 /**
- * The text outside a ring: its size in px and its number of lines. With 0 lines, only the number in the ring identifies
- * the member.
+ * The style of the label outside a ring: its font size in px and its number of lines. With 0 lines, the member is
+ * identified only by the number in its ring.
  */
 export interface LabelLook {
   readonly size: 15 | 12 | 11;
   readonly lines: 0 | 1 | 2;
-  /** With few members, names are bold. With many, they are less prominent. */
+  /** Whether names are bold, which they are only when there are few members. */
   readonly isStrong: boolean;
   /** True if a sentence below the member's name would touch the next ring. */
   readonly isCrowded?: boolean;

@@ -101,8 +101,8 @@ describe.each(rooms)('a canvas of %s', (_, room) => {
 });
 
 /**
- * The space for a member's name and the text about its next delivery. The text is `delivers host-12 in 9.9 s`, or just
- * `in 9.9 s` on a crowded map.
+ * The box for a member's name and its next-delivery text. That text is `delivers host-12 in 9.9 s`, or just `in 9.9 s`
+ * on a crowded map.
  */
 function newsBox(what: string, spot: Spot, { radius, label }: MapPlaces): Box {
   const [width, height] = label.isCrowded === true ? [92, 38] : [184, 48];

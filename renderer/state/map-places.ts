@@ -1,7 +1,7 @@
 /**
  * Lays out members to fit the map's actual size. Nothing is scaled afterwards, so text keeps its size. Up to three
- * members form a triangle that points at the inbox. More members form a circle with a gap facing the inbox, through
- * which alerts leave. If there is no room for a circle, the members form rows. In a split, each side has its own area.
+ * members form a triangle that points at the inbox. Larger clusters form a circle, with a gap facing the inbox for
+ * outgoing alerts. If there is no room for a circle, the members form rows. During a split, each side has its own area.
  */
 import type { Frame, LabelLook, Layout, Point, Spot } from './map-geometry.ts';
 import { placeSides, type Group } from './split-places.ts';
@@ -75,7 +75,7 @@ export function placeStage(names: readonly string[], { width, height }: MapRoom,
 
 function placeStageTriangle(names: readonly string[], { right, height }: Frame, isSmall: boolean): Layout {
   const radius = height < 430 ? 40 : isSmall ? 52 : 68;
-  // Space above the upper member and below the lower one, for the member's name and what it is doing with an event.
+  // Space above the upper member and below the lower one, for each member's name and current activity.
   const words = isSmall ? 82 : 92;
   const [top, bottom] = [words + radius, height - words - radius];
   const center = { x: right / 2, y: (top + bottom) / 2 };
@@ -95,7 +95,7 @@ function placeStageTriangle(names: readonly string[], { right, height }: Frame, 
   };
 }
 
-/** The player's card covers the lower left. The map moves aside if there is enough space. */
+/** How far the map shifts to clear the player's card at the lower left. It shifts only if there is enough space. */
 function insetShift(count: number, { width, leftInset = 0 }: MapRoom): number {
   const shift = Math.max(0, leftInset - edge.left - mapCard.width);
   return width - shift >= (count <= 3 ? 590 : 730) ? shift : 0;
@@ -130,7 +130,7 @@ function placeTriangle(names: readonly string[], { left, right, width, height }:
 /** The width of the widest name, `kapacitor-20`, at each font size, including the gap to the cards. */
 const nameRoom: Readonly<Record<LabelLook['size'], number>> = { 15: 108, 12: 88, 11: 82 };
 
-/** Null if rings would touch each other, or names would touch the cards. */
+/** Lays out members in a circle. Returns null if rings would touch each other, or names would touch the cards. */
 function placeCircle(names: readonly string[], { left, right, height }: Frame): Layout | null {
   const count = names.length;
   const isFew = count < 8;
@@ -145,7 +145,7 @@ function placeCircle(names: readonly string[], { left, right, height }: Frame): 
   const pitch = 2 * around * half;
   if (pitch < 2 * radius + 8) return null;
   const hasRoomBelow = pitch > 2 * radius + 12 + (isFew ? 38 : 16);
-  // Member 1 is at the top or just left of it. No member is ever at 0°, so nothing blocks the way to the inbox.
+  // Member 1 is at the top or just left of it. No member is ever at 0°, so the path to the inbox stays clear.
   const first = Math.ceil(count / 4 + 0.5);
   const spots = names.map((_, index): Spot => {
     const angle = (Math.PI / count) * (2 * (index - first) + 1);

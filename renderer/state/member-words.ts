@@ -54,7 +54,7 @@ export function ownerLabel(facts: MemberFacts, owner: Owner | undefined, topic: 
 /** Views that have not been refreshed for this long are marked as stale. */
 const staleAfterMs = 10_000;
 
-/** How old a member's views of the others are. Null unless they are stale enough to mention. */
+/** The age of a member's view of the other members. Null unless the view is stale enough to mention. */
 export function staleness(
   seenAt: number | null,
   process: string,
@@ -68,7 +68,7 @@ export function staleness(
   return last > 0 && now - last > staleAfterMs ? now - last : null;
 }
 
-/** What a member on one side of a split believes about the others: `thinks 2 is dead`. Null if there is no split. */
+/** Describes a member's view of the other side of a split, such as `thinks 2 is dead`. Null if there is no split. */
 export function beliefAcross(sides: readonly (readonly string[])[], name: string): string | null {
   const own = sides.find((side) => side.includes(name));
   const lost = sides.filter((side) => side !== own).flatMap((side) => side.map(numberOf));

@@ -1,6 +1,7 @@
 /**
- * What the window says about members. The ring shows what the other members believe (sides.ts). The badge shows what
- * happened to the process. The two can differ, and the lab exists to show that.
+ * Derives what the window shows for each member. The ring shows the member's status as seen by the other members
+ * (sides.ts). The badge shows what actually happened to its process. The two can differ, which is exactly what the lab
+ * is meant to demonstrate.
  */
 import type {
   HostState,
@@ -27,7 +28,7 @@ import { numberOf } from './words.ts';
  */
 export type MapStatus = RingStatus | 'starting' | 'ghost';
 
-/** What the user did to a process, or what happened to it. */
+/** Why a process is not running normally. The cause may be an injected fault or a real failure. */
 export type Badge = 'crashed' | 'frozen' | 'stopped' | 'failed';
 
 export interface MemberFacts {
@@ -41,8 +42,8 @@ export interface MemberFacts {
   /** The members that report this status. Only witnesses are included (see `witnessesOf`). */
   readonly believedBy: readonly string[];
   /**
-   * When the status began, in wall-clock milliseconds. `suspect` and `dead` begin when the first member believes it,
-   * `alive` when the last member agrees.
+   * When the status began, in wall-clock milliseconds. `suspect` and `dead` begin as soon as one member reports that
+   * status. `alive` begins once all members agree.
    */
   readonly since: number;
   /** For a suspect: the earliest time at which another member will declare it dead. */
@@ -99,7 +100,7 @@ export function allMembers(host: HostState): readonly MemberFacts[] {
 }
 
 /**
- * After a restart, the others may still believe that the member is dead. Its status is `starting` until they detect
+ * After a restart, the other members may still consider this member dead. Its status is `starting` until they detect
  * that it is back.
  */
 function statusOf(member: LabMember, ring: RingStatus, views: readonly ViewOf[]): MapStatus {
@@ -138,7 +139,9 @@ interface MatrixRow {
 export interface Matrix {
   /** Rows and columns are in the same order, grouped by the sides of a split. */
   readonly rows: readonly MatrixRow[];
-  /** `agreed`: every member was queried, and all have the same beliefs. Null: some are not responding. */
+  /**
+   * `agreed` means that every member was queried and all have the same view. Null means that some are not responding.
+   */
   readonly verdict: 'agreed' | 'differs' | 'split' | null;
   /** When the members began to agree or disagree, or when the cluster split. Null if there are no views. */
   readonly since: number | null;
@@ -146,7 +149,10 @@ export interface Matrix {
   readonly disputed: readonly string[];
 }
 
-/** What each member believes. Only responding observers can disagree, including one that is cut off. */
+/**
+ * Builds the matrix of each member's view of the rest. Only responding members can disagree, and that includes members
+ * that are cut off.
+ */
 export function beliefMatrix(host: HostState): Matrix {
   const { sides } = clusterSides(host);
   const disputed = host.members

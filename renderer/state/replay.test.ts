@@ -27,7 +27,7 @@ const filmText = states
   })
   .join('');
 
-/** A lab that sends its history only when the test tells it to. */
+/** A fake lab that sends its history only when the test triggers it. */
 function openFeed() {
   const sent: { state?: (notice: StateNotice) => void; film?: (text: string) => void } = {};
   let filmsRead = 0;

@@ -1,7 +1,7 @@
 /**
- * Controls which point in time the window shows, starting with the live lab. When the user picks a time, the window
- * loads the lab's history and shows its state at that time, until the user returns to the live view. A saved film has
- * no live view.
+ * Controls which point in time the window shows. The window starts in the live view. When the user picks a time, it
+ * loads the lab's history and shows the state at that time until the user returns to the live view. A saved film has no
+ * live view.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { startOf } from '../../electron/contract/alert-times.ts';
@@ -20,7 +20,7 @@ export interface Moment {
   readonly at: number | null;
   readonly isPlaying: boolean;
   readonly speed: Speed;
-  /** The history is still loading, so the window shows the last known state. */
+  /** Whether the history is still loading. Meanwhile, the window shows the last known state. */
   readonly isReading: boolean;
 }
 
@@ -32,7 +32,7 @@ export interface ReplayOptions {
   readonly onWorld: (world: World | null) => void;
   /** Called with the members' observations during playback. */
   readonly onNotices: (notices: readonly ObservationNotice[]) => void;
-  /** A saved film is shown instead of a lab. */
+  /** A saved film to show instead of a lab. */
   readonly film?: Film;
 }
 
@@ -69,7 +69,7 @@ export class Replay {
     return this.moment.getState().at !== null;
   }
 
-  /** A saved film has no live view to return to. */
+  /** Whether a saved film is being shown. A film has no live view to return to. */
   get isFilm(): boolean {
     return this.options.film !== undefined;
   }

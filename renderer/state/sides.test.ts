@@ -97,7 +97,7 @@ test('every answering member is on exactly one side, and the sides have lost eac
 
 const two = memberName(2);
 
-/** kapacitor-2 and the other two have considered each other dead since the given times. */
+/** kapacitor-2 is cut off. It considers the other two members dead, and they consider it dead. */
 function cutOff(part: Partial<LabMember> = {}): HostState {
   const members = agreeingMembers(3).map((member) => ({
     ...member,

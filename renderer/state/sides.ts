@@ -1,7 +1,7 @@
 /**
- * Determines who is alive. The map, sidebar, status bar, timeline and story line all use this result. A ring shows what
- * the member's own side of the cluster believes, so a member that is cut off but still running stays green. The other
- * side's belief appears in that side's caption.
+ * Determines which members are alive. The map, sidebar, status bar, timeline and story line all use this result. A ring
+ * shows a member's status as seen from its own side of the cluster, so a member that is cut off but still running stays
+ * green. The other side's view appears in that side's caption.
  */
 import type { HostState, LabMember, MemberStatusName, MemberView } from '../../electron/contract/state.ts';
 import { ranksOf, shownTopic, type Ranks } from './topics.ts';
@@ -13,7 +13,7 @@ export type RingStatus = MemberStatusName | 'unknown';
 export type Beliefs = ReadonlyMap<string, ReadonlyMap<string, MemberStatusName>>;
 
 export interface Sides {
-  /** Responding members, grouped by who can still see whom, largest group first. Two or more groups mean a split. */
+  /** The responding members, grouped by mutual reachability, largest group first. Two or more groups mean a split. */
   readonly sides: readonly (readonly string[])[];
   readonly rings: ReadonlyMap<string, RingStatus>;
 }
@@ -51,8 +51,8 @@ function haveLostEachOther(beliefs: Beliefs, a: string, b: string): boolean {
 }
 
 /**
- * The members whose views determine the status of `member`: those on its side of a split, or on the largest side if it
- * has no side.
+ * The members whose views determine the status of `member`. These are the members on its side of a split or, if it has
+ * no side, those on the largest side.
  */
 export function witnessesOf(member: string, sides: Sides['sides']): readonly string[] {
   const side = sides.find((each) => each.includes(member)) ?? sides[0] ?? [];
@@ -76,14 +76,16 @@ export function answers(member: LabMember): boolean {
   return member.process === 'running';
 }
 
-/** False while this member's only known views come from an earlier run of its process. */
+/**
+ * Whether the member has responded since its process last started. Until it has, its views date from an earlier run.
+ */
 export function hasAnswered(member: LabMember): boolean {
   return answers(member) && (member.seenAt === null || member.seenAt >= member.processSince);
 }
 
 /**
- * Beliefs about an earlier run of a process say nothing about the current one. Without this check, each restart or thaw
- * would look like a split until the other members detected it.
+ * Whether a view refers to an earlier run of the target's process. Without this check, each restart or thaw would look
+ * like a split until the other members detected it.
  */
 export function isOutdated(view: MemberView, target: LabMember): boolean {
   return answers(target) && (view.status === 'dead' || view.status === 'left') && view.since < target.processSince;
@@ -111,7 +113,7 @@ function viewsIn(members: HostState['members']): Views {
   return made;
 }
 
-/** What the observer believes about a member. Undefined if they have not met. */
+/** The observer's view of a member. Undefined if the observer has not discovered that member yet. */
 export function viewOf(host: HostState, observer: string, member: string): MemberView | undefined {
   return viewsIn(host.members).get(observer)?.get(member);
 }

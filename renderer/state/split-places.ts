@@ -1,6 +1,6 @@
 /**
- * The layout for a split: an area for each side, largest first. Above the rings there is room to say which members keep
- * running, and which ones they consider dead. If there are only three members, they move as little as possible.
+ * The layout for a split, with an area for each side, largest first. A caption above the rings says which members keep
+ * running and which members they consider dead. If there are only three members, they move as little as possible.
  */
 import { present } from '../../member/base/assert.ts';
 import type { Area, Frame, Layout, Point, Spot } from './map-geometry.ts';
@@ -139,8 +139,8 @@ const widthOf = (boxes: readonly Box[], gap: number): number =>
   boxes.reduce((sum, box) => sum + box.width, gap * (boxes.length - 1));
 
 /**
- * Space between an area and the cards. There is also space above the area, for lines from sides that are not next to
- * the inbox.
+ * The space between an area and the cards. Space is also left above the area, for delivery lines from sides that are
+ * not next to the inbox.
  */
 const margin = 44;
 

@@ -48,7 +48,10 @@ export function feedWorld(bridge: LabBridge, now: () => number): Feed {
     stopState = subscribeState();
   }
 
-  /** If this fails, the history starts at the snapshot. The next snapshot causes another request. */
+  /**
+   * Loads the earlier history. If this fails, the history starts at the snapshot, and the next snapshot triggers a
+   * retry.
+   */
   async function readPast(seenSince: number): Promise<void> {
     const answer = await bridge.request('lab.past', null);
     // Another lab may have been opened in the meantime.

@@ -42,7 +42,7 @@ export interface StoryRoom {
   readonly topic?: string | null;
   /** The alert that the user has jumped to. */
   readonly alertKey?: string | null;
-  /** There is only room for a short sentence. */
+  /** True if there is only room for a short sentence. */
   readonly isShort?: boolean;
 }
 
@@ -101,7 +101,7 @@ export function storyLine(
   return allWell(scene);
 }
 
-/** The host is not responding, so the current state is unknown. The map shows the last known state. */
+/** The story line for when the host is not responding. The map then shows the last known state. */
 function lost(world: World, now: number): Story {
   const ago = age(now - world.connectionSince);
   return hasEnded(world)
@@ -245,7 +245,7 @@ function splitConsequence(host: HostState, topic: string | null): Consequence {
   };
 }
 
-/** An owner is waiting for another owner that has stopped responding. */
+/** Describes an owner that is waiting for another owner that has stopped responding. */
 function ownerWaits({ host, members, now }: Scene): Story | null {
   const soonest = notableWaits(host, now)[0];
   if (soonest === undefined) return null;
@@ -333,7 +333,9 @@ function befallen(members: readonly MemberFacts[], badge: Badge): readonly Story
   return [strong(listed(members.map((member) => member.name))), ` ${befell[badge][members.length === 1 ? 0 : 1]}`];
 }
 
-/** Each of these rules mentions only the members in one state, so it may leave out others that are also down. */
+/**
+ * Each of these rules mentions only members in one particular state, so it may omit other members that are also down.
+ */
 const namesOnlySome: ReadonlySet<(scene: Scene) => Story | null> = new Set([suspicion, unnoticed, gone]);
 
 /** Adds every member that is down and not mentioned yet. */
@@ -382,7 +384,7 @@ function comesBack({ members }: Scene): Story | null {
   };
 }
 
-/** Members that are dead or have left. */
+/** Describes members that are dead or have left. */
 function gone({ members, now }: Scene): Story | null {
   const dead = members.filter((member) => member.status === 'dead');
   const left = members.filter((member) => member.status === 'left');
@@ -480,7 +482,7 @@ function allAgree(count: number): string {
   return count === 2 ? 'Both members agree.' : `All ${inWords(count)} members agree.`;
 }
 
-/** Used when no other rule applies. It can only claim that all members agree if every one of them was queried. */
+/** The fallback when no other rule applies. It says that all members agree only if every member was queried. */
 function allWell({ host, members }: Scene): Story {
   const silent = host.members.filter((member) => !answers(member)).map((member) => member.name);
   if (members.length === 0) return { tone: 'calm', glyph: 'unknown', parts: ['No member is running.'] };

@@ -1,7 +1,4 @@
-/**
- * Explains step by step, for the inspector, how an owner came to deliver an event that another owner should have
- * delivered.
- */
+/** Builds the inspector's step-by-step explanation of why an owner delivered an event in place of another owner. */
 import type { AlertRecord, HostState } from '../../electron/contract/state.ts';
 import { nameOf } from './names.ts';
 import { isTakeover, type Waiting } from './topics.ts';

@@ -55,9 +55,9 @@ export type TimelineMark =
 export interface TimelineScene {
   readonly lanes: readonly Lane[];
   readonly height: number;
-  /** Marks for what happened. Those after the current time are hidden. */
+  /** The marks for past activity. Any that lie after the current time are hidden. */
   readonly past: readonly TimelineMark[];
-  /** Marks for what is expected. Those before the current time are hidden. */
+  /** The marks for expected activity. Any that lie before the current time are hidden. */
   readonly ahead: readonly TimelineMark[];
   readonly isEmpty: boolean;
 }
@@ -72,7 +72,10 @@ export interface TimelineFrame {
 }
 
 const axisPx = 26;
-/** With two rows of faults, the bars are thinner. More rows would push the other lanes out of sight. */
+/**
+ * The maximum number of fault rows. With two rows, the bars are thinner. More rows would push the other lanes out of
+ * sight.
+ */
 const faultRows = 2;
 const faultLooks = { 1: { height: 17, pitch: 0 }, 2: { height: 13, pitch: 15 } } as const;
 /** The dock pane's initial height. Lanes are sized so that as many as possible fit without scrolling. */
@@ -145,7 +148,7 @@ interface Draw {
 /** Each member gets its own lane in clusters of this size or smaller. */
 const fewMembers = 4;
 
-/** The topic's owners come first, then any members with faults or other activity. */
+/** The members that get their own lane: first the topic's owners, then any members with faults or other activity. */
 function membersWithNews(host: HostState, history: History, topic: string | null, from: number): readonly string[] {
   const names = host.members.map((member) => member.name);
   if (names.length <= fewMembers) return names;
@@ -250,7 +253,8 @@ function faultMarks(
     const words = label.length * 6.3 + 12;
     const length = x(fault.to ?? now) - x(fault.from);
     const room = next === undefined ? Infinity : x(next.from) - x(fault.from);
-    // A narrow bar has its label beside it: before the bar if the fault has not ended, else after it.
+    // A narrow bar has its label beside it. The label goes before the bar while the fault is active, and after it
+    // otherwise.
     const roomBefore = before === undefined ? Infinity : x(fault.from) - x(before.to ?? now);
     const isNextBefore = next?.to === null && x(now) - x(next.from) <= words + 14;
     const roomAfter = roomBefore < 0 ? 0 : room - Math.max(0, length) - (isNextBefore ? words : 0);
@@ -279,7 +283,7 @@ function sideMarks({ host, shown, x, frame, now, laneY }: Draw): readonly Timeli
     );
 }
 
-/** These statuses mean that a member has not run yet. */
+/** Whether the status means that the member has not run yet. */
 function isYetToRun(status: StatusSpan['status']): boolean {
   return status === 'unknown' || status === 'starting';
 }
@@ -315,7 +319,7 @@ function memberMarks({ host, history, shown, x, isSeen, frame, laneY, from, now 
   });
 }
 
-/** For each member, the wait that ends first. The bars of its other waits would be drawn on top of each other. */
+/** Each member's earliest-ending wait. Its other waits are omitted, because their bars would overlap. */
 function firstWaits(host: HostState): readonly Waiting[] {
   const first = new Map<string, Waiting>();
   for (const wait of allWaits(host))
@@ -325,7 +329,7 @@ function firstWaits(host: HostState): readonly Waiting[] {
 
 const coveredPx = 4;
 
-/** Keeps only one of several points that look the same and are in almost the same place. */
+/** Removes duplicate points: those that look the same and are in almost the same place. */
 function withoutCovered(marks: readonly TimelineMark[]): readonly TimelineMark[] {
   const placeOf = (mark: TimelineMark): unknown =>
     mark.kind === 'span'

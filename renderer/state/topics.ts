@@ -10,7 +10,7 @@ export function ranksOf(host: HostState, topic: TopicOwners | null): Ranks {
   return Object.fromEntries(topic.owners.map((owner, rank) => [nameOf(host.members, owner), rank]));
 }
 
-/** The requested topic, or else the first one with handlers, or else the first one with owners. */
+/** The requested topic. Falls back to the first topic with handlers, then to the first topic with owners. */
 export function shownTopic(host: HostState, wanted: string | null): TopicOwners | null {
   const byName = (name: string | null | undefined): TopicOwners | undefined =>
     host.topics.find((topic) => topic.topic === name);
@@ -18,7 +18,7 @@ export function shownTopic(host: HostState, wanted: string | null): TopicOwners 
   return byName(wanted) ?? owned.find((topic) => topic.handlers > 0) ?? owned[0] ?? host.topics[0] ?? null;
 }
 
-/** An owner that holds an event and gives owners of lower rank time to handle it. */
+/** An owner that is holding an event to give the owners ahead of it time to handle the event. */
 export interface Waiting {
   readonly key: string;
   readonly member: string;
@@ -28,11 +28,11 @@ export interface Waiting {
   readonly topic: string;
   readonly from: number;
   readonly until: number;
-  /** Owners of lower rank that should act first. */
+  /** The owners that rank ahead of this one and should act first. */
   readonly before: readonly string[];
 }
 
-/** All current waits: the member has taken no further step, and nobody has handled the event. */
+/** All current waits. A wait lasts until the member takes another step or any owner handles the event. */
 export function allWaits(host: HostState): readonly Waiting[] {
   const known = knownWaits.get(host);
   if (known !== undefined) return known;
@@ -44,7 +44,7 @@ export function allWaits(host: HostState): readonly Waiting[] {
   return waits;
 }
 
-/** Several parts of the window need the waits for the same state, and a backlog can have a thousand of them. */
+/** A cache of the waits per state. Several parts of the window need them, and a backlog can contain a thousand. */
 const knownWaits = new WeakMap<HostState, readonly Waiting[]>();
 
 /** A dropped copy does not end a wait: it may be the same event from another publisher. */
@@ -78,8 +78,9 @@ function waitsOf(host: HostState, alert: AlertRecord, ranks: Ranks): readonly Wa
 }
 
 /**
- * Whether an owner other than the first one delivers. Usually the owner reports a takeover when its wait ends. If it
- * asked the other owners first, it only reports that it handled the event, so the takeover is inferred from its rank.
+ * Whether the step is a takeover, in which an owner other than the first delivers. An owner usually reports a takeover
+ * when its wait ends. But if it checked with the other owners first, it reports only that it handled the event, so the
+ * takeover is inferred from its rank.
  */
 export function isTakeover(step: AlertStep): boolean {
   return step.did === 'took-over' || (step.did === 'handled' && (step.rank ?? 0) > 0);
@@ -96,7 +97,10 @@ export function shortEvent(event: string): string {
   return tail === undefined || tail === '' ? event : tail;
 }
 
-/** How many times the latest alert has arrived, through any task or handler: `web-03, twice`. Meant for an audience. */
+/**
+ * How many times the latest alert has arrived through any task or handler, such as `web-03, twice`. Written for an
+ * audience.
+ */
 export function newestArrivals(alerts: readonly AlertRecord[]): string {
   const [newest] = alerts;
   if (newest === undefined) return 'nothing yet';

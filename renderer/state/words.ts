@@ -6,7 +6,7 @@ const thin = '\u2009';
 
 let isUtc = (): boolean => false;
 
-/** Sets the function that says whether to show times in UTC. Until it is set, times use the local time zone. */
+/** Sets the callback that decides whether times are shown in UTC. Until it is set, times use the local time zone. */
 export function chooseUtc(read: () => boolean): void {
   isUtc = read;
 }
@@ -99,12 +99,12 @@ export function clock(at: number, digits = 0): string {
   return `${base}.${String(shownDate(at).getUTCMilliseconds()).padStart(3, '0').slice(0, digits)}`;
 }
 
-/** `14:32:09` if it is today, otherwise with the date: `14 Mar 2024, 14:32:09`. */
+/** Formats a time as `14:32:09` if it is today, and as `14 Mar 2024, 14:32:09` otherwise. */
 export function dayAndTime(at: number, now: number, digits = 0): string {
   return dayName(at, now) === 'Today' ? clock(at, digits) : `${dateText(at, now)}, ${clock(at, digits)}`;
 }
 
-/** `Today`, `Yesterday`, `14 Mar`, `14 Mar 2024`. */
+/** Formats a day as `Today`, `Yesterday`, `14 Mar` or `14 Mar 2024`. */
 export function dayName(at: number, now: number): string {
   const dayMs = 86_400_000;
   const days = Math.floor(shownDate(now).getTime() / dayMs) - Math.floor(shownDate(at).getTime() / dayMs);
@@ -118,7 +118,7 @@ function dateText(at: number, now: number): string {
   return date.getUTCFullYear() === year ? day : `${day} ${date.getUTCFullYear()}`;
 }
 
-/** `12 s ago`, `in 3 s`. Less than a second is `now`. */
+/** Formats a relative time, such as `12 s ago` or `in 3 s`. Anything within a second is `now`. */
 export function relativeTime(at: number, now: number): string {
   const ago = now - at;
   if (Math.abs(ago) < 1_000) return 'now';
@@ -127,7 +127,7 @@ export function relativeTime(at: number, now: number): string {
 
 const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 
-/** `32:07.61`: minutes, seconds and hundredths, for lists that stay within the hour. */
+/** Formats a time as minutes, seconds and hundredths (`32:07.61`), for lists that span less than an hour. */
 export function minuteClock(at: number): string {
   return clock(at, 2).slice(3);
 }
@@ -161,7 +161,7 @@ export function figure(value: number): string {
   return text.replace(/\B(?=(\d{3})+(?!\d))/g, thin);
 }
 
-/** `1 fault`, `3 faults`. */
+/** Formats a count with its noun, such as `1 fault` or `3 faults`. */
 export function counted(count: number, one: string, many = `${one}s`): string {
   return `${figure(count)} ${count === 1 ? one : many}`;
 }
@@ -173,12 +173,12 @@ export function inWords(count: number): string {
   return small[count] ?? figure(count);
 }
 
-/** `once`, `twice`, `three times`. */
+/** Returns `once`, `twice`, `three times` and so on. */
 export function timesWord(count: number): string {
   return count === 1 ? 'once' : count === 2 ? 'twice' : `${inWords(count)} times`;
 }
 
-/** `a`, `a and b`, `a, b and c`. */
+/** Joins names into a list: `a`, `a and b`, or `a, b and c`. */
 export function listed(names: readonly string[]): string {
   const last = names.at(-1);
   if (last === undefined) return '';

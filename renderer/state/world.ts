@@ -1,6 +1,6 @@
 /**
- * The page's copy of the lab: the host's last state, how well links respond, why a member is suspected, and what happened
- * before. These functions are pure: they take the old copy, a notice from the host and the time, and return the new
+ * The page's copy of the lab: the host's last state, the health of the links, the reasons for suspicions, and the
+ * history. The functions here are pure. They take the old copy, a notice from the host and the time, and return the new
  * copy.
  */
 import type { HostState } from '../../electron/contract/state.ts';
@@ -17,7 +17,10 @@ export interface World {
   /** When `connection` last changed, in wall-clock milliseconds. */
   readonly connectionSince: number;
   readonly host: HostState | null;
-  /** What the host reports now. It differs from `host` only when the lab on screen has stopped (see `hasEnded`). */
+  /**
+   * The latest state reported by the host. It differs from `host` only when the lab on screen has stopped (see
+   * `hasEnded`).
+   */
   readonly latest: HostState | null;
   /** Sequence number of the last notice applied. */
   readonly seq: number;

@@ -1,5 +1,5 @@
 /**
- * Shows the page with a fake host, to look at every screen and state without processes:
+ * Shows the page with a fake host, so that every screen and state can be viewed without real processes:
  *   demo.html?scene=failover&theme=light&still=1&screen=alerts&dock=terminals
  * `still` stops the clock, so that two screenshots of the same state are identical.
  */

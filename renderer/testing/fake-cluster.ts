@@ -1,7 +1,7 @@
 /**
- * An in-memory cluster that looks like a real one from outside. Members probe each other once a second. A silent member
- * is suspected and declared dead. Alerts go to the first owner or, after the delay, to the next. `advanceTo` drives it,
- * so tests control the time and the demo uses the wall clock.
+ * An in-memory cluster that behaves like a real one from the outside. Members probe each other once a second. A silent
+ * member is suspected and then declared dead. Alerts go to the first owner or, after the delay, to the next. Time moves
+ * only through `advanceTo`, so tests can control it while the demo follows the wall clock.
  */
 import { latencyOf } from '../../electron/contract/alert-times.ts';
 import { applyChange } from '../../electron/contract/apply-change.ts';
@@ -69,10 +69,7 @@ export class FakeCluster {
     this.clock = Math.max(this.clock, now);
   }
 
-  /**
-   * Resumes whatever is in progress in the initial state, such as suspicions that are about to expire and owners that
-   * are waiting.
-   */
+  /** Resumes any activity that is in progress in the initial state, such as pending suspicions and waiting owners. */
   resume(): void {
     for (const observer of this.state.members) {
       for (const view of observer.views) {
@@ -295,7 +292,7 @@ export class FakeCluster {
     this.set({ part: 'lab', value: { ...this.state.lab, plan: aPlan(count) } });
   }
 
-  /** Every running member's task publishes the event. The topic's owners do the rest. */
+  /** Raises an alert. The task on every running member publishes the event, and the topic's owners then handle it. */
   raise(event: string, level: LevelName, isInline = false): void {
     const at = this.clock;
     const key = `${event}|${level}|${at}`;

@@ -1,5 +1,6 @@
 /**
- * Members that differ in a task, a template and an option, for tests and screenshots. They can be brought into sync.
+ * Members that differ in one task, one template and one option, for tests and screenshots. They can be brought into
+ * sync.
  */
 import { itemName, itemsToAlign } from '../../electron/contract/alignment.ts';
 import type { AlignedItem, ComparedItem, Comparison } from '../../electron/contract/configuration.ts';

@@ -1,4 +1,4 @@
-/** Host calls for configurations, differences between members, and measurements. */
+/** The fake host's handlers for calls about configurations, differences between members, and measurements. */
 import { alignCommand } from '../../electron/contract/alignment.ts';
 import { configCommand, measureCommand } from '../../electron/contract/config-command.ts';
 import type { Measurement } from '../../electron/contract/configuration.ts';

@@ -58,7 +58,7 @@ export interface FakeHostOptions {
   readonly unanswered?: readonly RequestName[];
   /** Delays every call by this long, to show how a screen goes from loading to loaded. */
   readonly answerAfterMs?: number;
-  /** This member fails to come up when the lab starts. */
+  /** The name of a member that fails to come up when the lab starts. */
   readonly brokenMember?: string;
   readonly settings?: Record<string, unknown>;
   /** The responses from the members' HTTP API. */
@@ -163,7 +163,7 @@ export class FakeHost {
     parameter: StreamParameter<S>,
     listener: (notice: StreamNotice<S>) => void,
   ): () => void {
-    // Each branch knows which notice its stream carries. TypeScript does not narrow generics by value.
+    // Each branch casts the listener to its stream's notice type, because TypeScript does not narrow generics by value.
     switch (stream) {
       case 'state': {
         const each = listener as (notice: StateNotice) => void;

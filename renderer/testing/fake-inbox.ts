@@ -1,4 +1,7 @@
-/** Deliveries for scenes and tests: the events of `fakeEvents`, as each handler of `fakeTopicApi` would send them. */
+/**
+ * Deliveries for scenes and tests. They contain the events from `fakeEvents`, as each handler in `fakeTopicApi` would
+ * send them.
+ */
 import type { InboxDelivery, InboxPage } from '../../electron/contract/inbox.ts';
 import type { Change } from '../../electron/contract/notices.ts';
 import type { AlertRecord, Lab } from '../../electron/contract/state.ts';

@@ -1,4 +1,6 @@
-/** Recordings for tests and screenshots. The first one has points: web-02 dips for a while, and web-03 runs hot. */
+/**
+ * Recordings for tests and screenshots. The first contains points in which web-02 dips for a while and web-03 runs hot.
+ */
 import { FakeApiError, type FakeAnswers } from './fake-api.ts';
 
 const startMs = Date.UTC(2026, 10, 25, 13, 30);
@@ -33,7 +35,7 @@ const kept: Readonly<
 interface Shelf {
   /** The size of each recording, in bytes. */
   readonly size?: number;
-  /** Each recording is this much older than the one before. */
+  /** The number of days between consecutive recordings. */
   readonly daysApart?: number;
 }
 

@@ -1,6 +1,6 @@
 /**
- * The failover lesson on the in-memory cluster. Each step performs an action, waits for its effect, and lets the
- * trainer continue.
+ * The failover lesson on the in-memory cluster. Each step performs an action, waits for its effect, then pauses until
+ * the trainer continues.
  */
 import type { HostState, ScenarioRun } from '../../electron/contract/state.ts';
 import type { FakeCluster } from './fake-cluster.ts';

@@ -1,4 +1,6 @@
-/** Subscriptions in every state, as InfluxDB would have them after a lab has changed several times. */
+/**
+ * Subscriptions in every possible state, like those that accumulate in InfluxDB after a lab has changed several times.
+ */
 import type { ShownSubscription } from '../../electron/contract/requests.ts';
 import { clusterId, idOf } from '../../electron/contract/testing/states.ts';
 

@@ -1,4 +1,4 @@
-/** Tasks for tests and screenshots. Three members have the lab's samples, with a few differences. */
+/** Tasks for tests and screenshots. Three members have the lab's sample tasks, with a few differences. */
 import type { ListedTask, ListedTemplate } from '../shared/api/tasks.ts';
 import { FakeApiError, type FakeAnswers, type FakeRequest } from './fake-api.ts';
 

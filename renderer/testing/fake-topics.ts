@@ -1,6 +1,6 @@
 /**
- * Topics with handlers for scenes and tests. As on real members, changes are stored, or rejected while an owner is
- * down.
+ * Topics and their handlers, for scenes and tests. Like real members, this fake stores changes, but rejects them while
+ * an owner is down.
  */
 import type { AlertRecord, HostState, TopicOwners } from '../../electron/contract/state.ts';
 import { aHandledAlert, aTopic, idOf } from '../../electron/contract/testing/states.ts';

@@ -30,6 +30,6 @@ export function giveLayout(windowSize: WindowSize = { width: 1440, height: 900 }
   Element.prototype.setPointerCapture = (): void => {};
 }
 
-// This runs when the file is imported, because the page's modules ask for a canvas while they load. Without a canvas,
-// pulses are not drawn.
+// This runs on import, because the page's modules request a canvas while they load. Without a canvas, pulses are not
+// drawn.
 HTMLCanvasElement.prototype.getContext = (): null => null;

@@ -28,7 +28,7 @@ function withOwners(count: number, owners: readonly number[]): Pick<HostState, '
   };
 }
 
-/** Groups that have considered each other dead for 32 s. An alert has arrived from both sides. */
+/** A split whose sides have considered each other dead for 32 s. An alert has arrived from both sides. */
 export const split =
   (groups: readonly (readonly number[])[], owners: readonly [number, number]): Part =>
   (now) => {
@@ -123,7 +123,7 @@ export const many =
   (count: number, owners: readonly number[], part: Part = () => ({})): Part =>
   (now) => ({ ...withOwners(count, owners), members: [...members(count, now)], ...part(now) });
 
-/** One member is believed dead by all others. */
+/** All other members consider one member dead. */
 export const withDead =
   (count: number, dead: number): Part =>
   (now) => ({

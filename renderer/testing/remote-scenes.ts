@@ -83,7 +83,7 @@ export const rolledBack =
     return { ...state, connection: { ...state.connection, rollout: { ...rollout, ...ended } } };
   };
 
-/** Thirty members. The last five are not responding, and the others report nothing about them. */
+/** Thirty members. The last five are not responding, and the rest report nothing about them. */
 export const remoteMany: Part = (now) => {
   const isSilent = (name: string): boolean => Number(name.split('-')[1]) > 25;
   return {

@@ -1,5 +1,6 @@
 /**
- * Interesting moments in a lab, each as a fake host. The demo opens them by name, and screenshots and tests use them.
+ * Interesting moments in a lab, each set up as a fake host. They are used by screenshots and tests, and the demo opens
+ * them by name.
  */
 import type { AlertRecord, HostState } from '../../electron/contract/state.ts';
 import type { RequestName } from '../../electron/contract/requests.ts';
@@ -33,7 +34,7 @@ import { healthyLink } from '../../member/api/link-settings.ts';
 
 interface Scene {
   readonly title: string;
-  /** Takes the current time. The host's clock continues from there. */
+  /** Builds the host's options for the given current time. The host's clock continues from that time. */
   readonly make: (now: number) => FakeHostOptions;
 }
 
@@ -107,7 +108,7 @@ function runningHost(now: number, part: Partial<HostState> = {}): HostState {
   });
 }
 
-/** kapacitor-2 was crashed 3.4 s ago: the other two suspect it, and kapacitor-3 is holding an alert. */
+/** kapacitor-2 crashed 3.4 s ago. The other two members suspect it, and kapacitor-3 is holding an alert. */
 function failoverHost(now: number): HostState {
   const suspectedAt = now - 1_800;
   const deadAt = now + 2_200;

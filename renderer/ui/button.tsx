@@ -30,7 +30,7 @@ export interface ButtonProps extends Omit<ButtonHTMLAttributes<HTMLButtonElement
   readonly look?: ButtonLook;
   readonly icon?: LucideIcon | undefined;
   readonly iconSize?: number;
-  /** Shows only the icon. `aria-label` names the button. */
+  /** Whether to show only the icon. The button's name then comes from `aria-label`. */
   readonly bare?: boolean;
   readonly large?: boolean;
   readonly isOff?: boolean;
@@ -97,7 +97,7 @@ export function SwitchButton({
 }: {
   readonly label: string;
   readonly on: boolean;
-  /** The switch is currently disabled. */
+  /** Whether the switch is disabled. */
   readonly isOff?: boolean;
   readonly title?: string;
   readonly onChange: (on: boolean) => void;

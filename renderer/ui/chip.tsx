@@ -85,7 +85,7 @@ export function RoundFigure({
   children,
 }: {
   readonly isHollow?: boolean;
-  /** The number refers to a dead member. */
+  /** Whether the number refers to a dead member. */
   readonly isDead?: boolean;
   readonly children: ReactNode;
 }): ReactElement {

@@ -10,7 +10,7 @@ interface DialogProps {
   readonly isOpen: boolean;
   readonly onClose: () => void;
   readonly children: ReactNode;
-  /** Shows the label as a heading. Otherwise only screen readers read it. */
+  /** Whether to show the label as a heading. Otherwise it is only available to screen readers. */
   readonly hasHeading?: boolean;
   readonly foot?: ReactNode;
   readonly width?: number;

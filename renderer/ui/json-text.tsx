@@ -10,7 +10,7 @@ export function JsonText({
   className,
 }: {
   readonly text: string;
-  /** The text is not JSON, so it is not highlighted. */
+  /** True if the text is not JSON and should not be highlighted. */
   readonly isPlain?: boolean;
   readonly className?: string;
 }): ReactElement {

@@ -14,7 +14,7 @@ export interface ChartPoint {
 export interface ChartSeries {
   readonly name: string;
   readonly points: readonly ChartPoint[];
-  /** The chart's main series. It is highlighted and labelled with its name. */
+  /** Whether this is the chart's main series, which is highlighted and labelled with its name. */
   readonly isStrong?: boolean;
   readonly isDashed?: boolean;
 }
@@ -191,7 +191,10 @@ function apart(
     });
 }
 
-/** The series name goes above the line, a third of the way along, or at the next point that is clear of the limits. */
+/**
+ * Draws the series name above the line, a third of the way along. If a threshold is in the way, the name moves to the
+ * next clear point.
+ */
 function SeriesName({
   of: { name, points },
   scale,

@@ -37,9 +37,9 @@ interface MenuProps {
   readonly groups: readonly (readonly MenuItem[])[];
   readonly head?: ReactNode;
   readonly width?: number;
-  /** The menu may have more items than fit in the window, so it scrolls. */
+  /** True if the menu may have more items than fit in the window. It then scrolls. */
   readonly isLong?: boolean;
-  /** Gets the focus when the menu closes. By default the trigger does. */
+  /** The element to focus when the menu closes. Defaults to the trigger. */
   readonly returnFocus?: HTMLElement | SVGElement | null;
 }
 

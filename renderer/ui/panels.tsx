@@ -1,4 +1,4 @@
-/** Panels for missing content: there is none yet, it is still loading, or it could not be loaded. */
+/** Panels shown in place of content that is empty, is still loading, or could not be loaded. */
 import type { LucideIcon } from 'lucide-react';
 import { CircleX } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';

@@ -17,12 +17,15 @@ interface SegmentedProps<V extends string> {
   readonly segments: readonly Segment<V>[];
   readonly onChange: (value: V) => void;
   readonly isTight?: boolean;
-  /** The segments are tabs that open different parts of the screen. */
+  /** Whether the segments are tabs that open different parts of the screen. */
   readonly areTabs?: boolean;
   readonly className?: string;
 }
 
-/** A choice between a few options, as a radio group or as tabs: a single tab stop, and arrow keys move the selection. */
+/**
+ * A choice between a few options, shown as a radio group or as tabs. It is a single tab stop. Arrow keys move the
+ * selection.
+ */
 export function Segmented<V extends string>({
   label,
   value,

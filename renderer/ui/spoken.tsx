@@ -3,8 +3,8 @@ import type { ReactElement, ReactNode } from 'react';
 interface SpokenProps {
   readonly name: string;
   /**
-   * How the visible part is laid out. `row` makes it a row with the control's gap. `through` makes its child elements
-   * part of the control's own layout, so it must not contain text outside an element.
+   * The layout of the visible content. `row` wraps it in a row that uses the control's gap. `through` lays out its
+   * child elements directly in the control, so all text must be inside an element.
    */
   readonly layout?: 'row' | 'through';
   readonly children: ReactNode;

@@ -1,5 +1,6 @@
 /**
- * Toasts (called notes in the code) at the edge of the window: what was just done, with Undo, or what failed and why.
+ * Toasts (called notes in the code) at the edge of the window. Each either confirms an action and offers Undo, or
+ * reports what failed and why.
  */
 import { X } from 'lucide-react';
 import type { LucideIcon } from 'lucide-react';
@@ -50,8 +51,8 @@ export function clearNotes(): void {
 }
 
 /**
- * Toasts appear at the given edge of the surrounding element. In the main window they cover the status bar, because
- * nobody needs its buttons right after an action.
+ * Shows toasts at the given edge of the surrounding element. In the main window they cover the status bar, whose
+ * buttons aren't needed right after an action.
  */
 export function Notes({ edge }: { readonly edge: 'top' | 'bottom' }): ReactElement {
   return (

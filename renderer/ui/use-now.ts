@@ -45,7 +45,7 @@ function subscribeTo(ticker: Ticker, stepMs: number, listener: () => void): () =
   };
 }
 
-/** The wall clock, updated at fixed intervals. All users of the same interval share one timer. */
+/** The wall-clock time, updated at fixed intervals. All callers with the same interval share one timer. */
 export function useWallNow(stepMs: 100 | 250 | 1000): number {
   const ticker = tickerFor(stepMs);
   return useSyncExternalStore(ticker.subscribe, ticker.look);
@@ -59,7 +59,9 @@ export interface HeldTime {
 
 const never: HeldTime = { subscribe: () => () => undefined, getState: () => ({ at: null }) };
 
-/** Everything inside this context shows an earlier point in time, so its clock is set to that time too. */
+/**
+ * Provides the time selected in history view. Components inside this context use that time instead of the wall clock.
+ */
 export const HeldTimeContext = createContext<HeldTime>(never);
 
 /** The time shown in history view, or null. */

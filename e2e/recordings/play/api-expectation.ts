@@ -57,7 +57,7 @@ function expectationOf(
   return { ...head, ...body, ...(body.json === undefined ? {} : { json: withoutRaces(step, body.json) }) };
 }
 
-/** Errors are compared by status, unless the step says that the wording matters. */
+/** Only an error's status code is compared, unless the step sets `exact`. */
 function errorOf({ exact }: ApiStep, { json, text }: Seen): Expectation {
   const wording = isObject(json) && typeof json['error'] === 'string' ? json['error'] : text?.trim();
   if (wording === undefined) return {};

@@ -7,36 +7,36 @@ export interface ApiRecording {
   readonly note: string;
   readonly needs?: readonly Need[];
   readonly steps: readonly ApiStep[];
-  /** Always played at the end, and not compared. */
+  /** Steps that always run at the end. Their responses are not compared. */
   readonly cleanup?: readonly ApiStep[];
 }
 
 /** A request, a log session, or a check of what handlers have posted. */
 export interface ApiStep extends Partial<Call> {
-  /** Sends the request to this server instead of the default member. */
+  /** The server to send the request to, instead of the default member. */
   readonly target?: 'influx' | 'auth';
   readonly sleep?: number;
   /** Polls for up to `pollMs` until the response contains these values. `status:` is the HTTP status. */
   readonly poll?: Readonly<Record<string, string>>;
   readonly pollMs?: number;
-  /** Saves values from the response, or headers given as `header:<name>`. Later steps refer to them as `@name@`. */
+  /** Values to save from the response. Use `header:<name>` for a header. Later steps refer to them as `@name@`. */
   readonly save?: Readonly<Record<string, string>>;
-  /** What handlers posted to `@OUT@/<label>`. */
+  /** Collects the requests that handlers posted to `@OUT@/<label>`. */
   readonly collect?: { readonly label: string; readonly count: number; readonly ms?: number };
   readonly stream?: LogSession;
 
-  /** Compares only these values. `*` matches every key. */
+  /** If set, only the values at these paths are compared. `*` matches any key. */
   readonly pick?: readonly string[];
-  /** Compares only the type of these values. */
+  /** The values at these paths are compared by type only. */
   readonly loose?: readonly string[];
   readonly unordered?: boolean;
-  /** The response may contain more than was recorded. */
+  /** If true, the response may contain more than was recorded. */
   readonly subset?: boolean;
-  /** The response is not compared, because it varies in the original too. */
+  /** If true, the response is not compared, because it varies even in Kapacitor 1.5.4. */
   readonly any?: boolean;
-  /** Checks only that the body is not empty and that its length matches the header. */
+  /** If true, the body only has to be non-empty and match the length in the header. */
   readonly binary?: boolean;
-  /** Also compares the wording of an error, because people or scripts rely on it. */
+  /** If true, the error message must match too, because people or scripts rely on its wording. */
   readonly exact?: boolean;
   readonly expect?: Expectation;
 }
@@ -45,7 +45,7 @@ export interface LogSession {
   readonly path: string;
   readonly target?: 'auth';
   readonly headers?: Readonly<Record<string, string>>;
-  /** Requests that produce log lines. */
+  /** The requests to send during the session, to produce log lines. */
   readonly during?: readonly ApiStep[];
   /** How long to keep reading the log stream. */
   readonly ms?: number;
@@ -65,7 +65,7 @@ export interface Expectation {
   readonly lines?: readonly LogLine[];
   readonly posts?: readonly unknown[];
   readonly bytes?: boolean;
-  /** The original's error message. For reference only; it is not compared. */
+  /** The error message from Kapacitor 1.5.4. For reference only; it is not compared. */
   readonly wording?: string;
 }
 

@@ -54,7 +54,7 @@ interface Played {
 interface Stage {
   readonly servers: Servers;
   readonly posts: Arrivals<{ readonly label: string; readonly body: unknown }>;
-  /** Each step appends the values that it saves. */
+  /** Placeholder names and their values. Each step appends the values that it saves. */
   readonly names: (readonly [string, string])[];
 }
 
@@ -163,7 +163,7 @@ async function listen(stage: Stage, step: ApiStep, session: LogSession): Promise
     response.on('error', () => request.destroy());
     return request;
   });
-  // The original sends no response headers until its first log line, so this waits at most a second for them.
+  // Kapacitor 1.5.4 sends no response headers until its first log line, so wait at most a second for them.
   await Promise.race([opening, delay(1000)]);
   const seen: Seen[] = [];
   for (const each of during) seen.push(await playStep(stage, each));

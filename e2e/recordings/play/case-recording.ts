@@ -1,4 +1,4 @@
-/** A TICKscript, its input, and everything that a real kapacitord did with it. */
+/** A TICKscript, its input, and all the output that a real kapacitord produced for it. */
 
 export interface CaseRecording {
   readonly note: string;
@@ -8,17 +8,17 @@ export interface CaseRecording {
   readonly vars?: unknown;
   /** `task.tick` and other scripts, line protocol, and files used by the script. */
   readonly given: Readonly<Record<string, string>>;
-  /** What is written, in order. By default, `input.lp` is written to the first database. */
+  /** The files to write, in order. By default, `input.lp` is written to the first database. */
   readonly writes?: readonly (Dbrp & { readonly file: string })[];
   /** Plays `influx.lp` as a batch recording for this time range. */
   readonly replay?: { readonly start: string; readonly stop: string };
   /** A database that is deleted before the task is defined. Unless `create` is false, it is then created again. */
   readonly influx?: Dbrp & { readonly create?: boolean };
-  /** The script is a template. `template2.tick` then replaces it before any data is written. */
+  /** If true, the script is a template, which is replaced by `template2.tick` before any data is written. */
   readonly template?: boolean;
   readonly tasks?: readonly FurtherTask[];
   readonly handlers?: readonly { readonly topic: string; readonly handler: unknown }[];
-  /** Played after the input has been processed. */
+  /** Steps to run after the input has been processed. */
   readonly steps?: readonly CaseStep[];
 
   /** The `httpOut` endpoints, topics, files and InfluxQL queries to read at the end. */
@@ -26,15 +26,16 @@ export interface CaseRecording {
   readonly topics?: readonly string[];
   readonly files?: readonly (string | { readonly name: string; readonly mode: true })[];
   readonly readback?: readonly string[];
-  /** Request headers to record for each post. */
+  /** The names of the request headers to record for each post. */
   readonly headers?: readonly string[];
-  /** Records what arrived at `@TCP@`. */
+  /** Whether to record the data that arrives at `@TCP@`. */
   readonly tcp?: boolean;
 
-  /** Posts and series may arrive in any order. */
+  /** True if posts and series may arrive in any order. */
   readonly unordered?: boolean;
   /**
-   * The behaviour depends on real time. Current times and durations are not compared, and identical posts count once.
+   * True if the behaviour depends on real time. Current times and durations are then not compared, and identical posts
+   * are counted once.
    */
   readonly wallClock?: boolean;
   /** The case ends once nothing has arrived for this long. Set this only if the default is too short. */
@@ -64,7 +65,7 @@ export interface CaseStep {
   readonly statusOnly?: boolean;
   readonly write?: string;
   readonly wait?: number;
-  /** Posts from here on are stored under `<mark>/<label>`. */
+  /** Posts that arrive after this step are stored under `<mark>/<label>`. */
   readonly mark?: string;
 }
 

@@ -32,7 +32,7 @@ export const casePlayer: Player<CaseRecording> = {
     return await playOnce();
   },
 
-  /** If the order differs between two runs, the recording is marked as unordered. */
+  /** Runs the case three times. If the output order differs between the runs, the recording is marked as unordered. */
   async record({ expected: _expected, ...recording }, servers) {
     const runs = [
       await play(recording, servers),
@@ -384,7 +384,7 @@ function withSortedEvents(body: unknown): unknown {
   return Array.isArray(events) ? { ...(body as object), events: byId(events) } : body;
 }
 
-/** The order of events is not guaranteed. */
+/** Sorts events by ID, because their order is not guaranteed. */
 function byId(events: readonly TopicEvent[]): readonly TopicEvent[] {
   return events.toSorted((a, b) => (a.id < b.id ? -1 : 1));
 }

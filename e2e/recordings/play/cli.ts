@@ -21,7 +21,7 @@ interface CliRecording {
   /** Files in the session's working directory. */
   readonly files?: Readonly<Record<string, string>>;
   readonly steps: readonly CliStep[];
-  /** Always played at the end, and not compared. */
+  /** Steps that always run at the end. Their output is not compared. */
   readonly cleanup?: readonly CliStep[];
 }
 
@@ -46,11 +46,11 @@ interface CliStep {
    * `keys`.
    */
   readonly logfmt?: { readonly keys: readonly string[]; readonly where?: Readonly<Record<string, string>> };
-  /** The output is a JSON object that has these keys. Their values are not compared. */
+  /** If set, the output must be a JSON object with these keys. Their values are not compared. */
   readonly json?: readonly string[];
   /** The output must match this pattern. It is not compared in any other way. */
   readonly match?: string;
-  /** The order of lines is not compared. */
+  /** If true, the order of lines is ignored. */
   readonly sorted?: boolean;
   /** A file that the command must write. */
   readonly made?: string;
@@ -169,7 +169,7 @@ async function call({ servers, folder }: Stage, step: CliStep, args: readonly st
   const program = step.forMs === undefined ? start(servers.url) : await listenFor(step.forMs, servers, step, start);
   const code = await program.ended;
   const stderr = program.stderr();
-  // The original panics on about one in a hundred interrupts, after it has finished its work.
+  // Kapacitor 1.5.4 panics on about one in a hundred interrupts, after it has finished its work.
   const hasSlipped = step.forMs !== undefined && stderr.startsWith('panic: send on closed channel');
   return { code: hasSlipped ? 0 : code, stdout: program.stdout(), stderr };
 }

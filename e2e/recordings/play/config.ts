@@ -1,6 +1,6 @@
 /**
- * Starts `kapacitord` with recorded configuration files. Checks whether it starts, what it complains about, and which
- * values it has read.
+ * Starts `kapacitord` with recorded configuration files. Checks whether it starts, which errors it reports, and which
+ * values it loads.
  */
 import { parse } from '@iarna/toml';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -18,7 +18,7 @@ import type { Player, Servers } from './servers.ts';
 
 interface ConfigRecording {
   readonly note: string;
-  /** Settings required for startup are added if missing (see `basics`). */
+  /** The configuration file. Settings required for startup are added if missing (see `basics`). */
   readonly toml: string;
   readonly env?: Readonly<Record<string, string>>;
   readonly expect?: Expectation;

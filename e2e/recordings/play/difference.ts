@@ -4,9 +4,9 @@
 import { isObject } from '../../../member/base/shape.ts';
 
 export interface Leeway {
-  /** The object or list at this path may contain more than was recorded. */
+  /** Whether the object or list at this path may contain more than was recorded. */
   readonly allowsMore?: (path: string) => boolean;
-  /** The list at this path may be in any order. */
+  /** Whether the list at this path may be in any order. */
   readonly isUnordered?: (path: string) => boolean;
 }
 

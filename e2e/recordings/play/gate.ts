@@ -6,7 +6,10 @@ export interface Gate extends Listening {
   hasAnswered(text: string): boolean;
 }
 
-/** Proxies connections to a server, to detect when it starts responding to a request, such as a request for its log. */
+/**
+ * Proxies connections to a server, to detect when the server starts responding to a request (for example, a log
+ * stream).
+ */
 export async function openGate(url: string): Promise<Gate> {
   const { hostname, port } = new URL(url);
   const answered: string[] = [];

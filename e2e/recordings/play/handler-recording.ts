@@ -7,8 +7,8 @@ export interface HandlerRecording {
   /** Configuration changes that the test needs. They are reverted afterwards. */
   readonly config?: readonly ConfigChange[];
   /**
-   * `topic`: a topic handler with these `options`. `inline`: these `properties` on the alert node. `test`: a service
-   * test with these `options`.
+   * How the handler is invoked. `topic`: as a topic handler with `options`. `inline`: through `properties` on the alert
+   * node. `test`: as a service test with `options`.
    */
   readonly via: 'topic' | 'inline' | 'test';
   readonly options?: unknown;

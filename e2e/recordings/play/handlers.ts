@@ -36,7 +36,7 @@ export const handlerPlayer: Player<HandlerRecording> = {
 
 type Outcome = Pick<HandlerRecording, 'answer' | 'events' | 'requests'>;
 
-/** Allows additional headers, and tags in any order. */
+/** Compares two outcomes, ignoring extra headers and the order of tags. */
 function compare(want: Outcome, got: Outcome): string | null {
   const withPlainTypes = (outcome: Outcome): unknown =>
     JSON.parse(JSON.stringify(outcome), (key, value) =>
@@ -107,7 +107,7 @@ function sensuClient(receive: (body: unknown) => void) {
   });
 }
 
-/** Headers that HTTP itself adds. */
+/** Standard headers that the HTTP client adds automatically. */
 const uninteresting =
   /^(host|user-agent|content-length|accept-encoding|connection|transfer-encoding|accept-language|sec-fetch-mode|keep-alive)$/;
 
@@ -182,8 +182,8 @@ async function testService(
 }
 
 /**
- * Defines a task that sends alerts to a topic, adds the handler under test and one that records the alerts, and writes
- * the points.
+ * Defines a task that sends alerts to a topic, then writes the points. The topic gets two handlers: the handler under
+ * test, and a second handler that records the alerts.
  */
 async function raiseAlerts({ url }: Servers, recording: HandlerRecording, id: string, witness: string): Promise<void> {
   const { via, kind, options = {}, properties = [], task = usualTask, points = [] } = recording;

@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 
 export type Names = readonly (readonly [placeholder: string, value: string])[];
 
-/** Always eight characters long, because the CLI sizes each column to fit its longest value. */
+/** Returns an ID that is always eight characters long, because the CLI sizes each column to fit its longest value. */
 export function newId(): string {
   return `c${randomBytes(4).toString('hex').slice(0, 7)}`;
 }

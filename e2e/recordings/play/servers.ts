@@ -10,7 +10,10 @@ export interface Servers {
   /** How to run the CLI and the daemon: the program, followed by any leading arguments. */
   readonly kapacitor: readonly string[];
   readonly kapacitord: readonly string[];
-  /** Set if the server's configuration file has a Kafka broker on this port. 1.5.4 can't add one through its API. */
+  /**
+   * The port of the Kafka broker in the server's configuration file, if any. Kapacitor 1.5.4 can't add a broker through
+   * its API.
+   */
   readonly kafkaPort?: number;
 }
 
@@ -21,6 +24,9 @@ export interface Player<Recording> {
   needs(recording: Recording): readonly Need[];
   /** Returns the first difference from the recording, or null. */
   check(recording: Recording, servers: Servers): Promise<string | null>;
-  /** Returns the recording with these servers' responses. Throws if they respond differently on a second run. */
+  /**
+   * Records these servers' responses and returns the updated recording. Throws if a second run gives different
+   * responses.
+   */
   record(recording: Recording, servers: Servers): Promise<Recording>;
 }

@@ -1,4 +1,4 @@
-/** Strips anything that varies between runs from the original's output. */
+/** Strips anything that varies between runs from the output of Kapacitor 1.5.4. */
 
 /** A task's graph in DOT, without the nodes' execution times. */
 export function withoutTimings(dot: string): string {

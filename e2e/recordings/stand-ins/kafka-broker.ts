@@ -1,4 +1,7 @@
-/** A Kafka broker with one partition per topic: ApiVersions 0, Metadata 0 and 1, Produce 0 to 2 with message sets 0 and 1. */
+/**
+ * A fake Kafka broker with one partition per topic. Supports ApiVersions v0, Metadata v0 and v1, and Produce v0 to v2
+ * with message formats 0 and 1.
+ */
 import { createServer, type AddressInfo, type Server } from 'node:net';
 import { parsed } from '../play/exchange.ts';
 import { ByteReader } from './byte-reader.ts';
@@ -55,7 +58,7 @@ function metadata(reader: ByteReader, version: number, port: number): Buffer {
   return Buffer.concat([int32(1), ...broker, int32(topics.length), ...described]);
 }
 
-/** Null if the sender does not expect a response. */
+/** Handles a Produce request. Returns the response, or null if the sender does not expect one. */
 function produce(reader: ByteReader, version: number, receive: (message: Produced) => void): Buffer | null {
   const acknowledgements = reader.int16();
   reader.skip(4);

@@ -44,7 +44,7 @@ interface Packet {
   readonly end: number;
 }
 
-/** Null until the packet is complete. */
+/** Parses the first packet in `bytes`. Returns null if the packet is incomplete. */
 function firstPacket(bytes: Buffer): Packet | null {
   let length = 0;
   for (let at = 1; at < bytes.length; at++) {

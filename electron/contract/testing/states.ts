@@ -56,7 +56,7 @@ export function aMember(number: number, part: Partial<LabMember> = {}): LabMembe
   };
 }
 
-/** Creates members that have all believed each other to be alive since `since`. */
+/** Creates members that have all seen each other as alive from the time `since` onwards. */
 export function agreeingMembers(count: number, since = 0): LabMember[] {
   const numbers = Array.from({ length: count }, (_, index) => index + 1);
   return numbers.map((number) =>

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import type { IncomingMessage } from 'node:http';
 import { isOwnCaller } from '../../../member/base/caller.ts';
 
-/** Asks the kernel who is calling, which works only on Linux. Elsewhere this returns false. */
+/** Checks the caller's user ID with the kernel. This works only on Linux; other systems always return false. */
 export function isOwnCall({ socket }: IncomingMessage): Promise<boolean> {
   return isOwnCaller(socket, { read: (path) => readFile(path, 'latin1'), ownUser: process.geteuid?.() });
 }

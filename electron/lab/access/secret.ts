@@ -5,7 +5,7 @@ export function freshSecret(): string {
   return randomBytes(32).toString('base64url');
 }
 
-/** Hashes all have the same length, so not even the secret's length can leak. */
+/** Compares fixed-length hashes, so that timing does not even reveal the secret's length. */
 export function isSameSecret(given: string, secret: string): boolean {
   const digest = (text: string): Buffer => createHash('sha256').update(text).digest();
   return timingSafeEqual(digest(given), digest(secret));

@@ -1,6 +1,6 @@
 /**
- * The deliveries that the inbox shows. They are stored in the lab's folder, so they survive a restart. Count and size
- * are capped.
+ * Stores the deliveries that the inbox shows. They are saved in the lab's folder, so they survive a restart. Both their
+ * number and their size are capped.
  */
 import { readFileSync } from 'node:fs';
 import { inboxDelivery, type InboxDelivery, type InboxPage } from '../../contract/inbox.ts';
@@ -13,8 +13,8 @@ const fileBytes = 16 * 1024 * 1024;
 const bodyLimit = 64 * 1024;
 
 /**
- * The file also gets a line each time the inbox is emptied or restored. That line contains the number of the first
- * delivery to show.
+ * A line that is appended to the file each time the inbox is emptied or restored. It contains the sequence number of
+ * the first delivery to show.
  */
 interface Emptied {
   readonly first: number;
@@ -90,7 +90,7 @@ function linesOf(path: string): readonly string[] {
   }
 }
 
-/** Null if the line was cut off when the host was killed, or if another version wrote it. */
+/** Parses one line. Returns null if the line was truncated by a host crash, or was written by a different version. */
 function read(line: string): InboxDelivery | Emptied | null {
   let json: unknown;
   try {

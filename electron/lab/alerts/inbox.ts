@@ -1,8 +1,9 @@
 /**
- * The lab's own alert receiver. Handlers post to `/t/<topic>`, and `GET /deliveries` lists what arrived, grouped by
- * event. Members also post here what handlers would have sent elsewhere (`member/handlers/inbox.ts`). It listens on
- * loopback only and refuses requests from web pages (those with a different Host, or with an Origin). Every user of
- * this computer may post, just as every user may write to members. Only the lab's owner may read.
+ * The lab's own alert receiver. Handlers post to `/t/<topic>`, and `GET /deliveries` lists the deliveries, grouped by
+ * event. Members also redirect alerts here that handlers would otherwise send to external services
+ * (`member/handlers/inbox.ts`). The inbox listens only on loopback, and rejects requests from web pages (those with a
+ * different Host, or with an Origin). Any local user may post to it, just as any user may write to members. Only the
+ * lab's owner may read from it.
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { isHandlerTest } from '../../../member/api/caught-request.ts';
@@ -91,7 +92,7 @@ export class Inbox {
         deliveries: [...this.received.values()].map((event) => ({ ...event, count: event.by.length })),
       });
     }
-    // Points that httpPost nodes would send elsewhere are accepted but not stored, so that their tasks keep running.
+    // Accept and discard points redirected from httpPost nodes, so that their tasks keep running.
     if (request.method === 'POST' && path === '/posts') {
       request.resume();
       return answer(response, 200, {});
@@ -131,7 +132,7 @@ export class Inbox {
   }
 
   /**
-   * Deletes thousands of entries at a time, because starting to iterate over a map is slow once its first keys have
+   * Deletes thousands of entries at a time, because iterating over a Map is slow to start after its first keys have
    * been deleted.
    */
   private forgetOldest(): void {

@@ -1,6 +1,6 @@
 /**
- * Parses what the inbox received: the alert and its HTTP request. A member may have intercepted that request on its way
- * to another service.
+ * Parses a delivery to the inbox: the alert and its HTTP request. The request may have been meant for another service
+ * and redirected by a member.
  */
 import type { IncomingMessage } from 'node:http';
 import { z } from 'zod';
@@ -50,8 +50,8 @@ export function readAlert(body: string): ReadAlert | null {
 const secretHeader = /auth|token|secret|password|key|cookie/i;
 
 /**
- * A delivery as shown to the user: either the request that a member intercepted, or the one addressed to the inbox
- * itself.
+ * Builds the delivery shown to the user. If a member redirected the alert, this shows the original request. Otherwise
+ * it shows the request sent to the inbox.
  */
 export function shownDelivery(
   request: IncomingMessage,

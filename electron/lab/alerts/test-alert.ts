@@ -29,7 +29,7 @@ export async function sendTestAlert(
   });
   if (!defined.ok) return defined;
   const written = await client.write(id, 'autogen', `lab_test value=1 ${timeNs}\n`);
-  // A member responds to a write only after its tasks have the point, so the task can be deleted right away.
+  // A member responds to a write only after its tasks have received the point, so the task can be deleted right away.
   const deleted = await client.deleteTask(id);
   return written.ok && deleted.ok ? ok(undefined) : err(written.ok ? (deleted.ok ? '' : deleted.error) : written.error);
 }

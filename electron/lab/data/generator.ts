@@ -1,6 +1,6 @@
 /**
- * Writes the sample data: every second, all targets get the same bytes. A target that is down misses them, as it would
- * with a subscription. A frozen target gets up to a minute of missed data, in order, once it is thawed.
+ * Writes the sample data. Every second, all targets get the same bytes. A target that is down misses that data, as it
+ * would with an InfluxDB subscription. When a frozen target is thawed, it gets up to a minute of missed data, in order.
  */
 import { Agent } from 'node:http';
 import type { DataSource } from '../../contract/state.ts';
@@ -19,17 +19,17 @@ import {
 } from '../../contract/sample-data.ts';
 import { httpCall } from '../../clusters/http-call.ts';
 
-/** What receives the data: a member or an InfluxDB. */
+/** A receiver of the sample data: a member or an InfluxDB server. */
 export interface DataTarget {
   readonly name: string;
-  /** `http://127.0.0.1:19092` */
+  /** The target's base URL, such as `http://127.0.0.1:19092`. */
   readonly url: string;
 }
 
 export interface GeneratorOptions {
   /** The targets that currently accept `/write`. */
   readonly targets: () => readonly DataTarget[];
-  /** Called after each second with the time, the number of points, and the points as line protocol. */
+  /** Called once a second with the time, the number of points, and the points as line protocol. */
   readonly onSecond: (at: number, points: number, lines: string) => void;
 }
 
@@ -68,7 +68,7 @@ export class Generator {
     this.schedule();
   }
 
-  /** What the page draws: the hosts with their incidents, and the periods in which data was written. */
+  /** The data for the page's chart: the hosts with their incidents, and the periods in which data was written. */
   get shown(): Pick<DataSource, 'hosts' | 'writing'> {
     const second = this.nextSecond;
     return {
@@ -98,7 +98,7 @@ export class Generator {
     else this.writing = [...this.writing, { from: this.nextSecond, until: null }];
   }
 
-  /** For each target: how many points it has accepted from each of the last 60 seconds. */
+  /** The number of points that each target has accepted, for each of the last 60 seconds. */
   get taken(): readonly Pick<Sending, 'name' | 'taken'>[] {
     return [...this.targets.values()].map(({ name, taken }) => ({ name, taken: [...taken] }));
   }

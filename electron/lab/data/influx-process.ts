@@ -1,6 +1,6 @@
 /**
- * Runs a real influxd 1.x as an additional lab process. Provides its configuration, and creates the database that must
- * exist before members start.
+ * Runs a real influxd 1.x as an additional lab process. This module generates its configuration and creates the
+ * database, which must exist before members start.
  */
 import { join } from 'node:path';
 import { accessSync, constants } from 'node:fs';
@@ -55,7 +55,7 @@ export function influxSpec(dir: string, ports: InfluxPorts, program: string): Pr
   };
 }
 
-/** The database for the sample data. Members subscribe only to databases that exist. */
+/** Creates the database for the sample data. Members subscribe only to databases that already exist. */
 export async function createDatabase(ports: InfluxPorts): Promise<Result<void, string>> {
   const url = `http://127.0.0.1:${ports.http}/query?q=${encodeURIComponent('CREATE DATABASE telegraf')}`;
   const answer = await httpCall(url, { method: 'POST' });

@@ -1,6 +1,6 @@
 /**
- * Reads the points that an InfluxDB 1.x has recently sent to its subscribers, as line protocol. The query is limited,
- * because the database may be the user's own and not the lab's.
+ * Reads the points that an InfluxDB 1.x server has recently sent to its subscribers, as line protocol. The query size
+ * is limited, because the database may belong to the user rather than the lab.
  */
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { parseRfc3339 } from '../../../member/base/rfc3339.ts';

@@ -1,4 +1,4 @@
-/** InfluxDB subscriptions from one lab's point of view: which ones its members need, and which it may drop. */
+/** Classifies InfluxDB subscriptions for one lab: those that its members need, and those that are safe to drop. */
 import { readdir, readFile } from 'node:fs/promises';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { RequestInput, RequestOutput } from '../../contract/requests.ts';
@@ -76,7 +76,9 @@ function addressOf(lab: Lab, url: string | null): Result<string, LabError> {
   return failure('invalid-input', 'The address must be a URL such as http://127.0.0.1:8086.');
 }
 
-/** Returns the InfluxDB version. The error says what failed: the name, port, login or version. */
+/**
+ * Returns the InfluxDB version. On failure, the error says whether the host name, port, login or version is at fault.
+ */
 async function versionOf(influx: string): Promise<Result<string, string>> {
   const answer = await httpCall(`${influx}/ping`, { timeoutMs: probeMs });
   const at = withoutLogin(influx);

@@ -1,4 +1,4 @@
-/** Where the members' data comes from: the generator, the lab's own influxd, an existing InfluxDB, or nowhere. */
+/** Manages the members' data source: the generator, the lab's own influxd, an existing InfluxDB, or none. */
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { RequestInput, RequestOutput } from '../../contract/requests.ts';
 import type { DataSource } from '../../contract/state.ts';
@@ -45,7 +45,10 @@ export class LabData {
     this.context = context;
   }
 
-  /** Prepares the data source before the members start. On success, returns a line for the step list. */
+  /**
+   * Prepares the data source before the members start. On success, returns the text to show in the list of startup
+   * steps.
+   */
   async prepare(): Promise<Result<string, string>> {
     const { plan } = this.context;
     this.show({ ...dataShown(plan), state: plan.data.kind === 'none' ? 'off' : 'starting' });
@@ -62,7 +65,7 @@ export class LabData {
     return created.ok ? ok(`http://127.0.0.1:${plan.influx.http}`) : created;
   }
 
-  /** Starts the lab's influxd, either together with the lab or after a fault. */
+  /** Starts the lab's influxd, either during lab startup or to recover from a fault. */
   async startInflux(): Promise<Result<void, string>> {
     const { plan, supervisor } = this.context;
     if (plan.data.kind !== 'spawn' || plan.influx === null) return err('this lab has no influxd of its own');
@@ -166,8 +169,8 @@ export class LabData {
   }
 
   /**
-   * Where the sample data is sent. An InfluxDB forwards it to the members itself. Without one, it goes to every member
-   * whose process exists.
+   * Returns the destinations for the sample data. If the lab has an InfluxDB, the data goes there, and InfluxDB
+   * forwards it to the members. Otherwise it goes directly to every member that has a process.
    */
   private targets(): DataTarget[] {
     const influx = influxUrl(this.context.plan);

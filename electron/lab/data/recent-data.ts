@@ -1,4 +1,7 @@
-/** What this lab has written to its members in the last 15 minutes, so that the user can try scripts on this data. */
+/**
+ * Keeps the data that this lab has written to its members in the last 15 minutes, so that the user can try scripts on
+ * it.
+ */
 import type { RecentWrite } from '../../contract/requests.ts';
 
 const keptMs = 15 * 60_000;
@@ -15,7 +18,7 @@ export class RecentData {
       this.length -= this.writes.shift()?.lines.length ?? this.length;
   }
 
-  /** Oldest first. There is one write for each second, database and retention policy. */
+  /** Returns the writes since `at`, oldest first. There is one write per second, database and retention policy. */
   since(at: number): readonly RecentWrite[] {
     const first = this.writes.findIndex((write) => write.at >= at);
     return first === -1 ? [] : this.writes.slice(first).map(({ db, rp, lines }) => ({ db, rp, lines }));

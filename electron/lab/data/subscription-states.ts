@@ -78,8 +78,8 @@ function judgeOne(
 }
 
 /**
- * Each member has one subscription of its own per database and retention policy. Any other subscription sends it the
- * same points a second time.
+ * Each member needs one subscription per database and retention policy. Any additional subscription sends it duplicate
+ * points.
  */
 function judgeMember(subscription: FullSubscription, member: KnownMember, all: readonly FullSubscription[]): Judged {
   const same = all.filter(
@@ -100,7 +100,7 @@ function judgeMember(subscription: FullSubscription, member: KnownMember, all: r
   return { state: 'unreachable', member: name, reason, isSafeToDrop: false };
 }
 
-/** `localhost` and `127.0.0.1` are the same computer. */
+/** Treats `localhost` and `127.0.0.1` as the same host. */
 export function isSameAddress(a: string, b: string): boolean {
   const host = (address: string): string =>
     URL.canParse(address) ? new URL(address).host.replace(/^(localhost|\[::1\])(?=:|$)/, '127.0.0.1') : address;

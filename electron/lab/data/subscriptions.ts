@@ -34,8 +34,8 @@ const answerShape = z.object({
 });
 
 /**
- * Returns the subscriptions whose only destination is `destination`. Those with other destinations as well must not be
- * dropped.
+ * Returns the subscriptions whose only destination is `destination`. Subscriptions that also have other destinations
+ * are excluded, because they must not be dropped.
  */
 export async function subscriptionsTo(
   influx: string,
@@ -67,8 +67,8 @@ export interface SentCount {
 }
 
 /**
- * What each subscription has sent since InfluxDB started, keyed by `sentKey`. Empty if the user has no permission to
- * read InfluxDB's statistics.
+ * Returns each subscription's send counts since InfluxDB started, keyed by `sentKey`. Empty if the user does not have
+ * permission to read InfluxDB's statistics.
  */
 export async function sentCounts(influx: string): Promise<ReadonlyMap<string, SentCount>> {
   const stats = await askInflux(influx, "SHOW STATS FOR 'subscriber'");

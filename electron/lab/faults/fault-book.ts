@@ -43,7 +43,7 @@ export class FaultBook {
     this.done.push({ kind: 'process', name, fault });
   }
 
-  /** Call this when the member is running again, no matter who started it. */
+  /** Call this when the member is running again, however it was restarted. */
   processHealed(name: string): void {
     this.processes.delete(name);
     this.done = this.done.filter((undo) => undo.kind !== 'process' || undo.name !== name);
@@ -102,8 +102,8 @@ export class FaultBook {
 }
 
 /**
- * The command lines that apply the same fault, one per link. If only one direction of a link is affected, its command
- * covers only that direction.
+ * Returns the commands that reproduce the fault, one per link. If only one direction of a link is affected, its command
+ * is one-way too.
  */
 export function linkCommands(links: readonly Direction[], settings: LinkSettings | null): string {
   const isBack = (link: Direction) => (other: Direction) => other.from === link.to && other.to === link.from;

@@ -1,8 +1,8 @@
 /**
- * A log file with a size limit. A full file is rotated to `.1`, replacing the previous one, and a new file is started.
- * Writes are synchronous, so that a file always exists before it is renamed. A failure (such as a full disk) is
- * reported once. Anything written during the failure is lost, but the lab keeps running. The next write reopens the
- * file.
+ * A log file with a size limit. When the file is full, it is renamed to `.1`, replacing any earlier `.1` file, and a
+ * new file is started. Writes are synchronous, so that a file always exists before it is renamed. A failure (such as a
+ * full disk) is reported once. Anything written during the failure is lost, but the lab keeps running. The next write
+ * reopens the file.
  */
 import { closeSync, mkdirSync, openSync, renameSync, statSync, writeSync } from 'node:fs';
 import { dirname } from 'node:path';

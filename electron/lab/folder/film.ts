@@ -72,7 +72,7 @@ function filmPart(journalLine: string): string | null {
 }
 
 /**
- * Passes the files' current contents to `onText`. To get later lines without a gap, the caller must start following the
+ * Passes the film recorded so far to `onText`. To avoid missing later lines, the caller must start following the
  * journal at the same time as it calls this function.
  */
 export async function readFilm(sources: FilmSources, since: number, onText: (text: string) => void): Promise<void> {
@@ -101,7 +101,7 @@ export async function readFilm(sources: FilmSources, since: number, onText: (tex
   flush();
 }
 
-/** Reconstructs the state at the beginning of the film, then passes on every later line. */
+/** Reconstructs the state at the beginning of the film, then forwards every later line. */
 class JournalReader {
   private readonly since: number;
   private readonly add: (line: string) => void;
@@ -148,7 +148,7 @@ class JournalReader {
   }
 }
 
-/** Null for a line that was cut off when the host was killed. */
+/** Returns null for a partial line, which can be left behind if the host is killed. */
 function entryOf(line: string): FilmEntry | null {
   try {
     return JSON.parse(line) as FilmEntry;
@@ -157,7 +157,10 @@ function entryOf(line: string): FilmEntry | null {
   }
 }
 
-/** Reads one member's log. A line without a timestamp, as in a stack trace, inherits the previous line's. */
+/**
+ * Reads one member's log. A line without a timestamp, such as part of a stack trace, uses the previous line's
+ * timestamp.
+ */
 class LogReader {
   private readonly member: string;
   private readonly since: number;

@@ -1,7 +1,7 @@
 /**
- * The lab's journal: everything that happened, with one JSON line per entry. The file has a size limit, and one older
- * file is kept. A restarted lab, or a page that opens late, reads its history from the journal (past.ts). A page also
- * uses it to reconstruct earlier moments (film.ts).
+ * The lab's journal, which records everything that happens as JSON lines. The file has a size limit, and one rotated
+ * file is kept. A restarted lab or a newly opened page reads its history from the journal (past.ts). Pages also use the
+ * journal to reconstruct earlier moments (film.ts).
  */
 import type { StampedObservation } from '../../../member/base/observation.ts';
 import { differenceOf, type Difference } from '../../contract/difference.ts';

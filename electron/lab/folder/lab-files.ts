@@ -17,7 +17,7 @@ export const labFiles = {
   journal: (dir: string) => join(dir, 'journal.jsonl'),
   inbox: (dir: string) => join(dir, 'inbox.jsonl'),
   control: (dir: string) => join(dir, 'control.json'),
-  /** Exists from the moment a profile is opened until the lab has started for the first time. */
+  /** This file exists from the moment a profile is opened until the lab's first start. */
   pendingProfile: (dir: string) => join(dir, 'pending.kaplab'),
   memberConfig: (dir: string, name: string) => join(dir, name, 'kapacitor.conf'),
   memberLog: (dir: string, name: string) => join(dir, name, 'kapacitord.log'),
@@ -37,8 +37,9 @@ export function controlAddress(dir: string): string {
 }
 
 /**
- * Says why files in this folder can't be trusted. Null if the folder belongs to this user or does not exist. A lab's
- * plan can name a program to run, so the folder's owner could run commands as the user who starts the lab.
+ * Returns the reason why files in this folder can't be trusted, or null if the folder belongs to this user or does not
+ * exist. A lab's plan can name a program to run, so the folder's owner could run commands as the user who starts the
+ * lab.
  */
 export async function foreignFolder(dir: string): Promise<string | null> {
   const ownUser = process.geteuid?.();
@@ -100,9 +101,8 @@ export async function writeWhole(file: string, text: string, mode = 0o600): Prom
 }
 
 /**
- * Returns the lab that `up` and the window open if no folder is given: the most recently used one in `home`, or null. A
- * lab elsewhere is opened only if its folder is specified, because that folder was chosen deliberately, for example for
- * a test.
+ * Returns the most recently used lab in `home`, or null. `up` and the window open this lab if no folder is given. Labs
+ * outside `home` are never opened by default, because their folders were chosen for a specific purpose, such as a test.
  */
 export async function lastLab(home: string): Promise<string | null> {
   const dir = (await readFile(join(home, 'last-lab'), 'utf8').catch(() => '')).trim();
@@ -119,7 +119,10 @@ function isBelow(home: string, dir: string): boolean {
   return dir !== '' && resolve(dir).startsWith(resolve(home) + sep);
 }
 
-/** Builds a lab name from a shape and the weekday. For example, three members on a Monday give `triangle-mon`. */
+/**
+ * Builds a lab name from the member count (as a shape) and the weekday. For example, three members on a Monday give
+ * `triangle-mon`.
+ */
 export function labName(members: number, weekday: number): string {
   const shapes = ['', 'dot', 'pair', 'triangle', 'square', 'pentagon', 'hexagon'];
   const days = ['sun', 'mon', 'tue', 'wed', 'thu', 'fri', 'sat'];

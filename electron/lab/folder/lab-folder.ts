@@ -18,7 +18,10 @@ export async function defaultFolder(home: string, members: number | undefined): 
   return freshFolder(home, members ?? 3);
 }
 
-/** A lab keeps its size once it has been started. Asking for a different size therefore means a new lab. */
+/**
+ * Chooses the folder for a lab of the given size. A lab keeps its size once it has been started, so requesting a
+ * different size creates a new lab.
+ */
 export async function folderFor(home: string, members: number, present: string): Promise<LabFolder> {
   return (await fits(present, members)) ? { dir: present, name: basename(present) } : freshFolder(home, members);
 }

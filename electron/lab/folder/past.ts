@@ -62,7 +62,10 @@ export async function readPast(journal: string): Promise<Past> {
   };
 }
 
-/** The state changes that restore the alerts, scenario results and marks from earlier runs when a lab starts. */
+/**
+ * Returns the state changes that restore the alerts, scenario results and marks from earlier runs. Applied when a lab
+ * starts.
+ */
 export function restoring({ alerts, scenarios, marks }: Past, state: HostState): readonly Change[] {
   return [
     { part: 'alerts', value: [...alerts] },
@@ -71,7 +74,7 @@ export function restoring({ alerts, scenarios, marks }: Past, state: HostState):
   ];
 }
 
-/** Null for a line that was cut off when the host was killed. */
+/** Returns null for a partial line, which can be left behind if the host is killed. */
 function read(line: string): Dated | null {
   try {
     return JSON.parse(line) as Dated;

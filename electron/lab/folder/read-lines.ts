@@ -1,7 +1,7 @@
 /** Reads a lab's text files line by line, even while the lab is still writing to them. */
 import { closeSync, createReadStream, fstatSync, openSync } from 'node:fs';
 
-/** A file as it was when it was opened. It can be read to the end even if it is renamed in the meantime. */
+/** A snapshot of a file at the time it was opened. Reading still works if the file is renamed in the meantime. */
 export interface OpenedFile {
   readonly descriptor: number;
   readonly size: number;

@@ -17,7 +17,7 @@ export interface MemberContent {
 
 export interface ReadContent {
   readonly name: string;
-  /** The error says why this member can't be compared. */
+  /** The member's content, or an error that says why the member can't be compared. */
   readonly content: Result<MemberContent, string>;
 }
 
@@ -40,7 +40,7 @@ export function comparisonOf(read: readonly ReadContent[], sharesHandlers = true
       texts: Object.fromEntries(readable.map(({ content, own }) => [content.name, own.get(name) ?? null])),
     };
   });
-  // There are hundreds of options, and nearly all are equal, so equal ones are only counted.
+  // There are hundreds of options and nearly all of them match, so matching options are counted but not listed.
   const isShown = (item: ComparedItem): boolean =>
     item.kind !== 'option' || item.isOwn || Object.values(cellsOf(item)).some((cell) => cell !== 'same');
   return { items: items.filter(isShown), equalOptions: items.filter((item) => !isShown(item)).length, unread };
@@ -91,7 +91,7 @@ interface Copy {
   readonly api: KapacitorApi;
 }
 
-/** The error says why the copy ended early. */
+/** Copies the items to the member. If the copy is aborted, the error says why. */
 export async function copyItems({ items, own, model, api }: Copy): Promise<Result<AlignedItem[], string>> {
   const isWanted = (kind: ComparedItem['kind'], id: string): boolean =>
     items.some((item) => item.kind === kind && item.id === id);

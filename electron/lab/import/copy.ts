@@ -23,8 +23,8 @@ export interface CopyOptions {
   readonly replaces: boolean;
   /**
    * Whether the targets belong to a lab. A lab sends all alerts to its own inbox, so a task that is enabled at the
-   * source is enabled in the lab too. On other targets, tasks start disabled, and topics that are in use get no
-   * additional handler, so that nobody receives an alert twice.
+   * source is enabled in the lab too. Other targets must not send duplicate alerts, so their tasks start disabled and
+   * no handlers are added to topics that are in use.
    */
   readonly isLab: boolean;
   readonly signal: AbortSignal;
@@ -36,14 +36,14 @@ export type CopyOutcome = 'copied' | 'replaced' | 'unchanged' | 'failed';
 
 export interface Copied {
   readonly outcome: CopyOutcome;
-  /** Why the copy failed, otherwise null. */
+  /** Why the copy failed, or null if it did not fail. */
   readonly reason: string | null;
 }
 
 export type CopiedItem = ItemName & Copied;
 type CopyAt = Copied & { readonly target: string };
 
-/** The error says why the copy ended early. Every item before that has been reported. */
+/** If the copy is aborted, the error says why. All items processed up to that point have already been reported. */
 export async function copyDefinitions(definitions: Definitions, options: CopyOptions): Promise<Result<void, string>> {
   const { targets, isLab, signal, onItem } = options;
   const [first] = targets;

@@ -11,7 +11,7 @@ const vars = z
 export const templateSchema = z.object({ id: z.string(), type: z.string(), script: z.string() });
 export const taskSchema = z.object({
   id: z.string(),
-  /** Empty for a task with its own script. Otherwise `script` is the template's. */
+  /** The template's ID, or empty if the task has its own script. If set, `script` contains the template's script. */
   'template-id': z.string().default(''),
   type: z.string(),
   dbrps: z.array(z.object({ db: z.string(), rp: z.string() })),
@@ -37,7 +37,7 @@ export type HandlerDefinition = z.infer<typeof handlerSchema> & { readonly topic
 export interface ItemName {
   readonly kind: 'template' | 'task' | 'handler';
   readonly id: string;
-  /** Set for handlers only. */
+  /** The handler's topic. Null for tasks and templates. */
   readonly topic: string | null;
 }
 
@@ -49,7 +49,7 @@ export interface Definitions {
   readonly unreadable: readonly (ItemName & { readonly reason: string })[];
 }
 
-/** Lists are read in pages of a hundred, which is also the original Kapacitor's own limit. */
+/** Lists are read in pages of 100, which is also the limit in Kapacitor 1.5.4. */
 const pageSize = 100;
 
 /**
@@ -82,7 +82,7 @@ class Reader {
     this.signal = signal;
   }
 
-  /** Lists do not say which template a task uses, so each object is requested separately. */
+  /** Fetches each object separately, because list responses do not say which template a task uses. */
   async all<T>(list: 'templates' | 'tasks', kind: ItemName['kind'], schema: z.ZodType<T>): Promise<T[]> {
     const found: T[] = [];
     for (const id of await this.ids(list)) {

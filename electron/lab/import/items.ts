@@ -1,6 +1,6 @@
 /**
- * Turns definitions into requests to the target: each definition's path, what to send, and how to replace an existing
- * one that differs.
+ * Converts definitions into API requests for the target. Each item has a path, a request body, and a method for
+ * replacing an existing definition that differs.
  */
 import {
   handlerSchema,
@@ -19,7 +19,8 @@ export interface Item {
   readonly collection: string;
   readonly body: Body;
   /**
-   * The target's existing definition with that name, in the same format as `body`. Null if the response is unexpected.
+   * Converts the target's response into the same format as `body`, so that the two can be compared. Returns null if the
+   * response is unexpected.
    */
   readonly read: (answer: unknown) => Body | null;
   /** `DELETE`: the old definition is deleted first, because an update could not remove its variables or databases. */

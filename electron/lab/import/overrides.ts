@@ -1,4 +1,4 @@
-/** Reads and changes options through a member's `/config` route, which the original Kapacitor has too. */
+/** Reads and changes options through a member's `/config` route, which Kapacitor 1.5.4 also provides. */
 import toml from '@iarna/toml';
 import { z } from 'zod';
 import { optionAt, sections, type ShownSections } from '../../../member/config/config.ts';
@@ -24,7 +24,7 @@ export function readSections(answer: unknown): ShownSections | null {
 /** Whether this alert service option holds a file path. Such a file won't exist on other computers. */
 export const namesFile = (option: string): boolean => /^ssl-(ca|cert|key)$|-file$/.test(option);
 
-/** Overrides an option, or restores the value from the file. Returns the reason for a failure, or null. */
+/** Overrides an option, or restores the value from the file. Returns an error message, or null on success. */
 export async function setOverride(
   api: KapacitorApi,
   path: string,

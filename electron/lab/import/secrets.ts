@@ -1,7 +1,7 @@
 /**
  * Removes secrets from definitions before they are written to a lab's files. A lab sends its alerts to its own inbox,
- * so it needs no secrets. This finds values whose name suggests a secret (`token`, `password` …), and URLs with
- * credentials or a secret path, such as Slack's. Everything else stays unchanged.
+ * so it needs no secrets. Two kinds are detected: values whose names suggest a secret (`token`, `password` …), and URLs
+ * with credentials or a secret path, such as Slack webhooks. Everything else stays unchanged.
  */
 import { secretNames } from '../../../member/base/hide-passwords.ts';
 import type { Definitions } from './definitions.ts';
@@ -60,7 +60,7 @@ export function withoutSecrets(definitions: Definitions): CleanDefinitions {
   return { definitions: { ...definitions, templates, tasks, handlers }, removed: [...new Set(removed)], secrets };
 }
 
-/** A value that members accept in place of an alert service's secret option. */
+/** Returns a placeholder for an alert service's secret option, in a form that members accept as valid. */
 export function placeholderFor(section: string, option: string): string {
   return option.endsWith('url') ? `https://${section}.invalid/${placeholder}` : placeholder;
 }
@@ -97,7 +97,7 @@ class Cleaner {
   }
 
   value(name: string, value: unknown): unknown {
-    // In a program's arguments, a flag such as `--password` names the value after it.
+    // In an argument list, a flag such as `--password` marks the next argument as a secret.
     if (Array.isArray(value)) return value.map((one, index) => this.value(secretFlag(value[index - 1]) ?? name, one));
     if (typeof value === 'object' && value !== null) return this.object(value);
     if (typeof value !== 'string' || value === '') return value;
@@ -121,7 +121,7 @@ function secretFlag(word: unknown): string | null {
   return typeof word === 'string' && /^-[\w-]+$/.test(word) && tellingName.test(word) ? word : null;
 }
 
-/** Removes what looks like a secret from any text, such as a log line. */
+/** Removes anything that looks like a secret from arbitrary text, such as a log line. */
 export function cleanText(text: string): string {
   return textWithoutSecrets(text).replace(bearer, `$1${placeholder}`);
 }

@@ -1,7 +1,7 @@
 /**
- * Creates the text of kapacitor.conf for one lab member. Everything is bound to 127.0.0.1 (rule D2: members are never
- * reachable from outside by accident), and the vendor's services are never called. The member's own code checks the
- * user's settings before a file is written.
+ * Generates kapacitor.conf for one lab member. All listeners bind to 127.0.0.1 (rule D2: members are never reachable
+ * from outside by accident). The vendor's services are never contacted. The user's settings are validated with the
+ * member's own code before the file is written.
  */
 import { createHash } from 'node:crypto';
 import toml from '@iarna/toml';
@@ -23,7 +23,7 @@ export function memberConfig(plan: Plan, member: PlannedMember): Result<string, 
     const problem = apply(config, setting);
     if (problem !== null) return err(`--set ${setting.member}.${setting.key}: ${problem}`);
   }
-  // Applied after the user's settings, so that none of them can let copied tasks send alerts to their real targets.
+  // Apply this after the user's settings, so that no setting can make copied tasks send alerts to their real targets.
   if (plan.keepsAlerts) {
     apply(config, { member: member.name, key: 'alert.redirect-to', value: inboxUrl(plan) });
     apply(config, { member: member.name, key: 'alert.redirect-only-outside', value: false });
@@ -40,9 +40,9 @@ export function memberConfig(plan: Plan, member: PlannedMember): Result<string, 
 }
 
 /**
- * Returns the configuration file for the next start. If the user has edited the current file, it is kept, and only two
- * kinds of options are updated: those that the lab needs, and those that have changed in the plan. `before` is the plan
- * from the previous start.
+ * Returns the configuration file for the next start. If the user has edited the current file, those edits are kept.
+ * Only the options that the lab requires and the options that have changed in the plan are updated. `before` is the
+ * plan from the previous start.
  */
 export function keptConfig(
   plan: Plan,
@@ -91,12 +91,12 @@ const lockedPaths = [
   'replay.dir',
   'task.dir',
   'load.dir',
-  // The user sets these two options with the switch in the inbox.
+  // The user controls these two options with the toggle on the inbox screen.
   'alert.redirect-to',
   'alert.redirect-only-outside',
 ];
 
-/** The first line contains a checksum of the rest, so that the lab detects edits made by any program. */
+/** Adds a first line with a checksum of the body, so that the lab can detect external edits. */
 function signed(title: string, body: string): string {
   return `${title} (${checksum(body)})\n\n${body}`;
 }
@@ -135,8 +135,7 @@ function labConfig(plan: Plan, member: PlannedMember): Table {
       'delay-per-member': formatGoDuration(BigInt(plan.delayPerMemberMs) * 1_000_000n),
       ...(plan.catchesAlerts ? { 'redirect-to': inboxUrl(plan), 'redirect-only-outside': true } : {}),
     },
-    // The supervisor stores what a member writes to standard error. This includes the last messages of a member that
-    // crashes.
+    // The supervisor captures each member's standard error, which includes its last messages before a crash.
     logging: { file: 'STDERR', level: 'INFO' },
     storage: { boltdb: `${dir}/data/kapacitor.db` },
     replay: { dir: `${dir}/data/replay` },
@@ -176,7 +175,7 @@ export function inboxUrl(plan: Plan): string {
   return `http://127.0.0.1:${plan.inboxPort}`;
 }
 
-/** Where the members find InfluxDB. Null if the lab has none. */
+/** The InfluxDB URL that the members connect to. Null if the lab has no InfluxDB. */
 export function influxUrl(plan: Plan): string | null {
   if (plan.data.kind === 'url') return plan.data.url;
   if (plan.data.kind === 'spawn' && plan.influx !== null) return `http://127.0.0.1:${plan.influx.http}`;
@@ -184,8 +183,8 @@ export function influxUrl(plan: Plan): string | null {
 }
 
 /**
- * Sets one key. Returns why the key's path is invalid, or null. A number in the path is an index into a list of
- * sections.
+ * Sets one key. Returns an error message if the key's path is invalid, or null otherwise. A number in the path is an
+ * index into a list of sections.
  */
 function apply(config: Table, setting: MemberSetting): string | null {
   const path = setting.key.split('.');

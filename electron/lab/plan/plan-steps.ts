@@ -31,7 +31,7 @@ export function planSteps(plan: Plan, hasProfile: boolean): PlanStep[] {
   ];
 }
 
-/** Text such as `9 free, 19090 to 19098`. */
+/** Summarizes the plan's ports, for example `9 free, 19090 to 19098`. */
 export function portsDetail(plan: Plan): string {
   const ports = plan.members.flatMap(({ gossip, rpc, api }) => [gossip, rpc, api]);
   return `${ports.length} free, ${Math.min(...ports)} to ${Math.max(...ports)}`;

@@ -1,9 +1,10 @@
 /**
- * What a lab consists of: members, ports, folders and data source. All of this is decided before anything starts. This
- * module has no side effects: it takes the options, the saved plan and the ports in use, and returns the new plan. That
- * plan is displayed, saved as plan.json and carried out.
+ * A lab's plan: its members, ports, folders and data source, all decided before anything starts. This module has no
+ * side effects. It computes a new plan from the options, the saved plan and the ports in use. The lab then displays
+ * that plan, saves it as plan.json and carries it out.
  *
- * Ports are chosen once and kept. A port that is in use is replaced, and the plan says which program uses it.
+ * Ports are chosen once and kept. If a port is in use, another is chosen, and the plan records which program caused the
+ * conflict.
  */
 import { z } from 'zod';
 import { err, ok, type Result } from '../../../member/base/result.ts';
@@ -46,13 +47,13 @@ export const planSchema = z.object({
   engine,
   settings: z.array(memberSetting),
   /**
-   * The lab contains definitions copied from another Kapacitor, so all its alerts go to the inbox, regardless of their
-   * handlers. Once set, this flag is never cleared. Missing from plans saved by earlier versions.
+   * True if the lab contains definitions copied from another Kapacitor. All its alerts then go to the inbox, regardless
+   * of their handlers. Once set, this flag is never cleared. Missing from plans saved by earlier versions.
    */
   keepsAlerts: z.boolean().default(false),
   /**
-   * Alerts that would leave this computer go to the inbox instead. The user can change this at any time. Missing from
-   * plans saved by earlier versions, whose labs send alerts to the real targets.
+   * If true, alerts that would leave this computer go to the inbox instead. The user can change this at any time.
+   * Missing from plans saved by earlier versions, whose labs send alerts to the real targets.
    */
   catchesAlerts: z.boolean().default(false),
   /**
@@ -91,7 +92,10 @@ const firstMemberPort = 19_090;
 const firstInboxPort = 19_080;
 const firstInfluxPort = 19_060;
 
-/** `secret` is used if the lab does not have one yet. The error says why the requested lab can't be created. */
+/**
+ * Computes the plan, or returns an error that says why the lab can't be created. `secret` is used only if the lab does
+ * not have a secret yet.
+ */
 export function makePlan(
   options: PlanOptions,
   saved: Plan | null,
@@ -140,7 +144,7 @@ export function makePlan(
   return ok(plan);
 }
 
-/** Why a lab with the user's own engine can't contain copied definitions. */
+/** The error message for copying definitions into a lab that runs a user-supplied engine. */
 export function foreignEngineSends(dir: string): string {
   return (
     `the lab in ${dir} cannot combine --engine with copied tasks: only the bundled member sends their alerts to the ` +
@@ -148,7 +152,7 @@ export function foreignEngineSends(dir: string): string {
   );
 }
 
-/** Why the alerts of a lab with the user's own engine can't be redirected. */
+/** The error message for redirecting alerts in a lab that runs a user-supplied engine. */
 export const foreignEngineCatchesNothing =
   'only the bundled member can send its alerts to the inbox instead; another program always sends them to the real targets';
 

@@ -38,7 +38,10 @@ export function releasePorts(dir: string): void {
   rmSync(fileOf(dir), { force: true });
 }
 
-/** The ports of every running lab except the one in `dir`, with their holders. */
+/**
+ * Returns the ports reserved by all running labs except the lab in `dir`. Each port maps to a description of the lab
+ * that holds it.
+ */
 export function reservedPorts(dir: string): ReadonlyMap<number, string> {
   const reserved = new Map<number, string>();
   for (const file of files()) {

@@ -7,7 +7,7 @@ import { readFile, readdir, readlink } from 'node:fs/promises';
 
 const unknownHolder = 'unknown process';
 
-/** Text such as `kafka (pid 2114)` or `unknown process`. */
+/** Describes the process that is using the port, for example `kafka (pid 2114)` or `unknown process`. */
 export async function portHolder(port: number, udp: boolean): Promise<string> {
   const found = await (process.platform === 'linux'
     ? fromProc(port, udp)

@@ -7,7 +7,7 @@ import { reservedPorts } from './port-book.ts';
 import { portHolder } from './port-holder.ts';
 import { freshSecret } from '../access/secret.ts';
 
-/** True if this port is free on 127.0.0.1. A program that listens on all addresses occupies it too. */
+/** Whether this port is free on 127.0.0.1. A port that is bound on all addresses counts as in use. */
 export async function isPortFree(port: number, udp: boolean): Promise<boolean> {
   return (await canListen(port)) && (!udp || (await canBind(port)));
 }
@@ -31,7 +31,7 @@ function canBind(port: number): Promise<boolean> {
   });
 }
 
-/** A plan whose ports were free a moment ago. */
+/** Returns a plan whose ports were free when last checked. */
 export function planOnFreePorts(options: PlanOptions, saved: Plan | null): Promise<Result<Plan, string>> {
   const secret = freshSecret();
   return settle(
@@ -42,9 +42,7 @@ export function planOnFreePorts(options: PlanOptions, saved: Plan | null): Promi
   );
 }
 
-/**
- * Adds a member on ports that were free a moment ago. Ports that the lab itself uses don't count as taken by others.
- */
+/** Adds a member on ports that were free when last checked. The lab's own ports are not reported as conflicts. */
 export function memberOnFreePorts(plan: Plan): Promise<Result<{ plan: Plan; member: PlannedMember }, string>> {
   return settle(
     plan.dir,

@@ -1,6 +1,6 @@
 /**
- * The environment for every child process: this process's own, without options meant only for the parent, and with
- * Electron acting as plain Node.
+ * Builds the environment for a child process. It copies this process's environment, removes variables meant only for
+ * the parent, and makes Electron run as plain Node.
  */
 export function childEnvironment(extra: Readonly<Record<string, string>> = {}): Record<string, string> {
   const environment: Record<string, string> = {};

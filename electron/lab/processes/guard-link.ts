@@ -1,6 +1,6 @@
 /**
- * Starts the guard and tells it the pids of the lab's processes, so that it can kill them if the lab dies. If the guard
- * itself dies, a new one is started and gets all current pids.
+ * Starts the guard and sends it the pids of the lab's processes, so that it can kill them if the lab dies. If the guard
+ * itself dies, it is restarted and sent all current pids.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { childEnvironment } from './child-environment.ts';

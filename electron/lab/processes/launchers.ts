@@ -1,4 +1,4 @@
-/** Small launchers that make the command-line programs callable by name. They run with the binary that runs the lab. */
+/** Small launcher scripts that make the command-line programs callable by name. They use the same binary as the lab. */
 import { dirname, relative, sep } from 'node:path';
 import type { Programs } from './programs.ts';
 

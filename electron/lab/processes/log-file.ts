@@ -6,7 +6,7 @@
 import { BoundedFile } from '../folder/bounded-file.ts';
 
 export interface KeptLine {
-  /** Counts up from 1 while the lab is running. */
+  /** The line's sequence number. Starts at 1 each time the lab starts. */
   readonly seq: number;
   /** When the line arrived, in wall-clock milliseconds. */
   readonly at: number;
@@ -36,7 +36,7 @@ export class LogFile {
     this.file = new BoundedFile(options.file, options.limitBytes ?? 16 * 1024 * 1024, onTrouble);
   }
 
-  /** A chunk of output. It may end in the middle of a line. */
+  /** Appends a chunk of output, which may end in the middle of a line. */
   write(chunk: string): void {
     const lines = (this.rest + chunk).split('\n');
     this.rest = (lines.pop() ?? '').slice(-lineLimit);

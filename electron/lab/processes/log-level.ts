@@ -1,6 +1,9 @@
 import type { LogLine } from '../../contract/notices.ts';
 
-/** Level of a logfmt line. Other lines (a stack trace, a panic) count as errors if they look like one. */
+/**
+ * Returns the level of a logfmt line. Other lines are treated as errors if they look like errors, such as a stack trace
+ * or a panic.
+ */
 export function logLevel(text: string): LogLine['level'] {
   const word = /\blvl=(\w+)/.exec(text)?.[1];
   if (word === 'debug' || word === 'info' || word === 'error') return word;

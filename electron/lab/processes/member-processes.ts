@@ -1,4 +1,4 @@
-/** Turns the plan into processes: folders, configuration files, and the program to start for each member. */
+/** Prepares each member's process from the plan: its folders, its configuration file, and the program to run. */
 import { chmod, mkdir, readdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -73,7 +73,7 @@ export async function readMemberConfig(plan: Plan, name: string): Promise<string
 }
 
 /**
- * A new member that reuses an earlier member's name starts with an empty folder. The old folder is renamed and kept.
+ * Renames the folder left by an earlier member with the same name, so that the new member starts with an empty folder.
  */
 export async function setAsideOldFolder(plan: Plan, name: string): Promise<void> {
   const folder = memberDir(plan, name);

@@ -1,7 +1,7 @@
 /**
- * Stops, reloads, freezes, kills and measures processes on each platform. Uses signals where available. On Windows, and
- * to stop bundled members cleanly on any platform, it sends a message on the private channel instead. No other file
- * sends signals.
+ * Cross-platform functions to stop, reload, freeze, kill and measure processes. They use signals where available. On
+ * Windows they use the private IPC channel instead, or a marker file to thaw a process. Bundled members are stopped
+ * through that channel on every platform. No other file sends signals.
  */
 import { execFile, type ChildProcess } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
@@ -42,7 +42,7 @@ export function kill(target: Target): void {
   target.process.kill('SIGKILL');
 }
 
-/** Each child leads its own process group, so Ctrl C in the lab's terminal reaches only the supervisor. */
+/** Each child gets its own process group, so that Ctrl+C in the lab's terminal reaches only the supervisor. */
 export const spawnsOwnGroup = !isWindows;
 
 function killGroup(pid: number): boolean {
@@ -50,7 +50,7 @@ function killGroup(pid: number): boolean {
     process.kill(-pid, 'SIGKILL');
     return true;
   } catch (error) {
-    // ESRCH: the process has already exited, or has only just started and doesn't lead its own group yet.
+    // ESRCH: the process has already exited, or has only just started and doesn't have its own process group yet.
     if (error instanceof Error && 'code' in error && error.code === 'ESRCH') return false;
     throw error;
   }
@@ -58,7 +58,7 @@ function killGroup(pid: number): boolean {
 
 export function send(target: Target, message: ToMember): void {
   if (!target.hasChannel || !target.process.connected) return;
-  // If the channel closes in the meantime, the process is exiting, which is reported separately.
+  // Ignore send errors. A closed channel means that the process is exiting, which is reported separately.
   target.process.send(message, () => undefined);
 }
 
@@ -102,7 +102,7 @@ function psOutput(pids: readonly number[]): Promise<string> {
   });
 }
 
-/** Lines such as `48207 62464 0:12.34`, where the time may also have hours and days: `1-02:03:04`. */
+/** Parses lines such as `48207 62464 0:12.34`. The time may also include days and hours: `1-02:03:04`. */
 export function useFromPs(output: string): ReadonlyMap<number, ProcessUse> {
   const lines = output.split('\n').map((line) => line.trim().split(/\s+/));
   return new Map(

@@ -1,11 +1,10 @@
-/**
- * Interprets how a process exited, and the messages that a member sends on its private channel. Has no side effects.
- */
+/** Interprets process exits and the messages that members send on their private channel. Has no side effects. */
 import type { FromMember } from '../../../member/api/private-channel.ts';
 import type { ProcessState } from '../../contract/state.ts';
 
 /**
- * What the lab has told a process to do: crash or stop (both faults), or exit together with the lab. Null if nothing.
+ * The kind of exit that the lab has requested: `crash` or `stop` for a fault, or `end` for lab shutdown. Null if no
+ * exit was requested.
  */
 export type Expected = 'crash' | 'stop' | 'end' | null;
 
@@ -48,7 +47,7 @@ export function exitOutcome(exit: Exit): Outcome {
 function reasonOf(exit: Exit): string {
   const how =
     exit.signal === null ? `exit status ${String(exit.code ?? 'unknown')}` : `killed by ${exit.signal} from outside`;
-  // A member that can't start says why in one line: "run: reason".
+  // A member that fails to start prints the cause on one line: "run: reason".
   const line =
     exit.lastLines.findLast((text) => text.startsWith('run: ')) ??
     (exit.signal === null ? exit.lastLines.at(-1) : undefined);

@@ -4,7 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 
-/** Empty if the system has no /proc, or if the process has exited. */
+/** Returns an empty string if the system has no /proc, or if the process has exited. */
 export function processStart(pid: number): string {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');

@@ -1,4 +1,4 @@
-/** Finds the built programs and the resources, starting from the running file. */
+/** Locates the built programs and the resources, relative to the running script. */
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 

@@ -1,6 +1,7 @@
 /**
- * Owns a lab's process table. It starts and controls children, and distinguishes requested exits from crashes. It
- * reports everything that happens to a process as an event. Nothing else in the lab starts processes or sends signals.
+ * Manages a lab's process table. It starts and controls child processes, and distinguishes requested exits from
+ * crashes. Every change to a process is reported as an event. Nothing else in the lab starts processes or sends
+ * signals.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import type { FromMember, ToMember } from '../../../member/api/private-channel.ts';
@@ -18,7 +19,7 @@ export interface ProcessSpec {
   readonly words: readonly string[];
   readonly cwd: string;
   readonly environment: Readonly<Record<string, string>>;
-  /** Bundled members have a private channel, on which they report when they are listening. */
+  /** True for bundled members, which report on a private channel when they have started listening. */
   readonly hasChannel: boolean;
   /** For processes without a channel: polled every 100 ms to check whether the process is serving requests yet. */
   readonly isServing: () => Promise<boolean>;

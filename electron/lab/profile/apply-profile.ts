@@ -11,13 +11,13 @@ import type { Plan } from '../plan/plan.ts';
 import type { RunningLab } from '../running-lab.ts';
 import { inboxPlaceholder, profileText, readProfile, withReplaced, type Profile } from './profile-file.ts';
 
-/** On success, returns a line for the step list. */
+/** On success, returns the text to show in the list of startup steps. */
 export async function applyProfile(running: RunningLab): Promise<Result<string, string>> {
   const { plan } = running.context;
   const file = labFiles.pendingProfile(plan.dir);
   const read = readProfile(await readFile(file, 'utf8'));
   if (!read.ok) return err(`${file}: ${read.error}`);
-  // Only the plan's `keepsAlerts` flag prevents handlers in an untrusted profile from running programs.
+  // The plan's `keepsAlerts` flag is the only thing that stops handlers in an untrusted profile from running programs.
   if (!plan.keepsAlerts) return err(`this lab was not opened from a profile; delete ${file}`);
   const profile = withReplaced(read.value, inboxPlaceholder, inboxUrl(plan));
   const refused = await define(plan, profile);
@@ -34,7 +34,7 @@ export async function applyProfile(running: RunningLab): Promise<Result<string, 
   return ok([...new Set(profile.tasks.map(({ id }) => id))].join(', '));
 }
 
-/** Returns the definitions that members refused, each with the reason. */
+/** Sends the profile's definitions to the members. Returns those that were rejected, each with the reason. */
 async function define(plan: Plan, { templates, tasks, handlers }: Profile): Promise<Result<string[], string>> {
   const refused = new Set<string>();
   for (const [index, { name, api: port }] of plan.members.entries()) {

@@ -57,7 +57,7 @@ export function changedOptions(
   const options: Options = {};
   const leftOut: string[] = [];
   for (const { path, section, key, text, isChanged, isDefault } of all) {
-    // A list such as [[slack]] replaces the built-in one, so a changed list is saved with all its elements.
+    // A list such as [[slack]] replaces the default list entirely, so a changed list must be saved in full.
     const isInChangedList = isAlertService(section) && sections[section].repeats && changedSections.has(section);
     if (!(isInChangedList ? !isDefault || key === sections[section].elementKey : isChanged)) continue;
     if (portableField(path) === null) leftOut.push(path);
@@ -83,7 +83,10 @@ export function withOptions(file: string, options: Options): Result<string, stri
   return problem === null ? ok(changed) : err(problem.message);
 }
 
-/** An enabled alert service must have its secrets set, even though its alerts only go to the inbox. */
+/**
+ * Returns placeholders for an alert service's secrets. An enabled service requires them, even though its alerts only go
+ * to the inbox.
+ */
 function placeholdersBeside(path: string): (readonly [string, string])[] {
   const section = optionAt(path)?.section ?? '';
   if (!isAlertService(section)) return [];

@@ -13,7 +13,7 @@ export interface World {
   readonly names: Names;
 }
 
-/** Null if the condition holds. Otherwise the reason why it does not. */
+/** Returns null if the condition is met. Otherwise returns the reason why it is not. */
 export function unmet(condition: Condition, world: World): string | null {
   const { state, names } = world;
   const named = (text: string): string => fillNames(text, names);
@@ -107,7 +107,10 @@ function seenOtherwise(name: string, as: string, { members }: HostState): string
   return null;
 }
 
-/** Null if the member and all other running members consider each other dead. Otherwise says who still sees whom. */
+/**
+ * Returns null if the member and all other running members consider each other dead. Otherwise describes which members
+ * still see each other.
+ */
 export function lossOf(name: string, state: HostState): string | null {
   const self = state.members.find((member) => member.name === name);
   if (self === undefined) return `there is no ${name}`;

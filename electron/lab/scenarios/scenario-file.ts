@@ -18,7 +18,10 @@ const duration = z.string().transform((text, context) => {
 const level = z.enum(['OK', 'INFO', 'WARNING', 'CRITICAL']);
 const text = z.string().min(1);
 
-/** Conditions about an alert refer to the newest alert with that event and level since the last incident began. */
+/**
+ * A condition on an alert refers to the newest alert that has the given event ID and level and was raised since the
+ * last incident began.
+ */
 export const condition = z.discriminatedUnion('is', [
   /** Every member is running and lists all the others as alive. */
   z.strictObject({ is: z.literal('members-agree') }),
@@ -31,7 +34,7 @@ export const condition = z.discriminatedUnion('is', [
   z.strictObject({ is: z.literal('seen'), member: text, as: z.enum(['alive', 'suspect', 'dead', 'left']) }),
   /** The member and the other running members consider each other dead. */
   z.strictObject({ is: z.literal('split-off'), member: text }),
-  /** How many members own the scenario's topic. */
+  /** The scenario's topic has exactly `count` owners. */
   z.strictObject({ is: z.literal('owners'), count: z.number().int().min(1) }),
   /**
    * The event's newest alert has this level and was delivered. Having no alert counts as OK. With `by: everyone`, this
@@ -55,7 +58,9 @@ export const condition = z.discriminatedUnion('is', [
     notBefore: duration.optional(),
     notAfter: duration.optional(),
   }),
-  /** Every running owner has handled the alert or knows that it was handled, so no further copy will arrive. */
+  /**
+   * Every running owner has handled the alert or been notified that it was handled, so no duplicate can still arrive.
+   */
   z.strictObject({ is: z.literal('settled'), event: text, level }),
   /** Nothing has been delivered for this long. */
   z.strictObject({ is: z.literal('quiet'), for: duration }),
@@ -89,7 +94,7 @@ const items = {
 
 export type ScenarioItem = z.infer<(typeof items)[keyof typeof items]>;
 
-/** Chooses the schema by the item's first key, so that an error refers to that kind of item and not to all kinds. */
+/** Chooses the schema by the item's first key, so that validation errors refer only to that kind of item. */
 const item = z.unknown().transform((value, context): ScenarioItem => {
   const [word = ''] = isObject(value) ? Object.keys(value) : [];
   if (!isItem(word)) {
@@ -119,7 +124,7 @@ const scenarioFile = z.strictObject({
       z.strictObject({
         title: text,
         text,
-        /** Only shown to the speaker. */
+        /** Speaker notes, shown only to the presenter. */
         notes: z.string().default(''),
         do: z.array(item).min(1),
       }),
@@ -135,7 +140,7 @@ export type Scenario = z.infer<typeof scenarioFile> & { readonly name: string };
 export const placeholders = ['first', 'second', 'third', 'newest', 'delay'] as const;
 const unknownPlaceholder = new RegExp(String.raw`\{(?!(?:${placeholders.join('|')})\})[a-z]+\}`);
 
-/** The error gives the line, the location in the file, and the problem. */
+/** Parses a scenario file. An error includes the line number, the path within the document, and the problem. */
 export function readScenario(name: string, source: string): Result<Scenario, string> {
   const lines = new LineCounter();
   const document = parseDocument(source, { lineCounter: lines });

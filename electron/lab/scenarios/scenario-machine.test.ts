@@ -208,7 +208,8 @@ describe('scenario machine', () => {
       alerts: [alert({ deliveries: ['/a', '/b'].map((path) => ({ member: 'kapacitor-3', at: 9_000, path })) })],
     });
     expect(seen({ is: 'delivered', event: 'e', level: 'CRITICAL', by: ['{second}'] }, twoHandlers)).toBeNull();
-    // The members' own alerts, whose timestamps differ because the points reached the members at different times.
+    // Each member raises its own alert. The timestamps differ because the points reached the members at different
+    // times.
     const inline = ['kapacitor-1', 'kapacitor-2', 'kapacitor-3'].map((member, index) =>
       alert({ key: member, at: 8_000 + index, deliveries: [{ member, at: 9_000, path: '/inline' }] }),
     );

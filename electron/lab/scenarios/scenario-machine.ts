@@ -1,10 +1,10 @@
 /**
- * Plays a scenario as a pure state machine. Each input comes with the time and the lab's state. It produces a new
- * machine and at most one action to carry out. The outcome of that action is the next input. The trainer decides when
- * to leave a completed step.
+ * Plays a scenario as a pure state machine. Each input includes the current time and the lab's state, and produces a
+ * new machine state and at most one action to run. The outcome of that action is the next input. The presenter decides
+ * when to move on from a completed step.
  *
- * Each step begins with the lab as the previous step left it. If the lab has been changed in between, or if the step is
- * repeated, the machine first restores that state.
+ * Each step expects the lab to be as the previous step left it. If the lab has been changed in between, or if the step
+ * is repeated, the machine first restores that state.
  */
 import type { HostState, ScenarioResult, ScenarioRun } from '../../contract/state.ts';
 import { spanText } from '../../clusters/instant.ts';
@@ -32,7 +32,7 @@ export interface ScenarioMachine {
    */
   readonly tasks: Tasks;
   readonly error: string | null;
-  /** The first step that failed and was not repeated successfully before the user continued. */
+  /** The first failed step that the user skipped instead of retrying it successfully. */
   readonly skipped: { readonly step: number; readonly error: string } | null;
   readonly names: Names;
   /**
@@ -116,7 +116,7 @@ export function playScenario(before: ScenarioMachine, input: ScenarioInput, mome
   }
 }
 
-/** A failed step can be skipped. */
+/** Advances to the next step. This is allowed even if the current step has failed. */
 function next(machine: ScenarioMachine, moment: Moment): Played {
   const { phase, step, scenario, end } = machine;
   if ((phase !== 'fulfilled' && phase !== 'failed') || step + 1 >= scenario.steps.length) return still(machine);
@@ -251,7 +251,7 @@ function fail(machine: ScenarioMachine, error: string): Played {
   return still({ ...machine, phase: 'failed', error });
 }
 
-/** The wait timer stops while the scenario is paused. */
+/** Pauses or resumes the scenario. The wait timer does not run while the scenario is paused. */
 function pause(machine: ScenarioMachine, paused: boolean, { now }: Moment): Played {
   if (paused === (machine.pausedAt !== null)) return still(machine);
   if (paused) return still({ ...machine, pausedAt: now });

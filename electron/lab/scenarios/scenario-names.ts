@@ -1,7 +1,7 @@
 /**
- * The values of the placeholders in braces. Members are named by their role for the scenario's topic: `{first}` and
- * `{second}` are its owners by rank, followed by the members that do not own it. `{newest}` is the member that joined
- * last. This module has no side effects.
+ * Computes the values of the placeholders in braces. Members are identified by their role for the scenario's topic. The
+ * topic's owners come first, in rank order (`{first}`, `{second}`), followed by the other members. `{newest}` is the
+ * member that joined last. This module has no side effects.
  */
 import { spanText } from '../../clusters/instant.ts';
 import type { HostState } from '../../contract/state.ts';
@@ -9,7 +9,7 @@ import type { placeholders } from './scenario-file.ts';
 
 export type Names = Readonly<Record<(typeof placeholders)[number], string | undefined>>;
 
-/** Owners are unknown until a member has been asked for them. */
+/** Returns the placeholder values. The topic's owners are unknown until they have been fetched from a member. */
 export function namesOf(topic: string, { topics, members, lab }: HostState): Names {
   const owners = topics.find((one) => one.topic === topic)?.owners ?? [];
   const byRank = owners.flatMap((id) => members.find((member) => member.id === id)?.name ?? []);

@@ -1,5 +1,6 @@
 /**
- * Plays a scenario on a lab: passes events to the machine, carries out its actions, and shows progress in the state.
+ * Plays a scenario on a lab. Feeds events to the state machine, runs the resulting actions, and publishes progress in
+ * the lab's state.
  */
 import { readFile, readdir } from 'node:fs/promises';
 import { basename, join } from 'node:path';
@@ -103,8 +104,8 @@ export class ScenarioPlayer {
   }
 
   /**
-   * Plays the scenario to completion without a trainer, then restores the lab. The error says which step failed, and
-   * how.
+   * Plays the scenario to completion without a presenter, then restores the lab. On failure, the error says which step
+   * failed and why.
    */
   async runUnattended(
     scenario: Scenario,

@@ -1,7 +1,7 @@
 /**
- * Records the lab's state at the start of a step, and works out how to restore it. That is needed if the step is
- * repeated, or if the trainer has broken something between two steps. The result is a list of ordinary scenario items.
- * This module has no side effects.
+ * Records the lab's state at the start of a step (a "scene"), and works out how to restore it. Restoring is needed if
+ * the step is repeated, or if the presenter has broken something between two steps. The restore plan is a list of
+ * ordinary scenario items. This module has no side effects.
  */
 import type { HostState, LinkFaultState } from '../../contract/state.ts';
 import type { Incident } from '../../contract/sample-data.ts';
@@ -11,11 +11,14 @@ import type { ScenarioItem } from './scenario-file.ts';
 export interface Scene {
   readonly members: readonly string[];
   readonly redundancy: number;
-  /** Members that were down or frozen, and what had been done to them. */
+  /** The members that were down or frozen, each with its process state. */
   readonly down: readonly { readonly name: string; readonly process: 'crashed' | 'frozen' | 'stopped' }[];
   readonly links: readonly LinkFaultState[];
   readonly incidents: readonly { readonly host: string; readonly kind: Incident }[];
-  /** Running members that were cut off: they and all the others considered each other dead. */
+  /**
+   * Running members that were isolated, meaning that each of them and the rest of the cluster considered each other
+   * dead.
+   */
   readonly splitOff: readonly string[];
   /** The tasks that the scenario has enabled or disabled, with each task's status when the scene was recorded. */
   readonly tasks: Tasks;
@@ -33,7 +36,10 @@ interface EventScene {
   readonly isPending: boolean;
 }
 
-/** Replaces all link faults with these. Scenario files don't need this, but restoring an earlier state does. */
+/**
+ * An item that replaces all link faults with the given faults. Used only to restore an earlier state, never in scenario
+ * files.
+ */
 export interface SetLinks {
   readonly links: readonly LinkFaultState[];
 }

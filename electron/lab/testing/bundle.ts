@@ -1,4 +1,4 @@
-/** Bundles a test program into a temporary file, as the build does, so that children start quickly. */
+/** Bundles a test program into a temporary file, as the build does, so that child processes start quickly. */
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

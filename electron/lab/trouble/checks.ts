@@ -1,7 +1,4 @@
-/**
- * The first things that a person would check in a running lab: ports, leftover processes, disk, and access to its
- * folder.
- */
+/** Basic troubleshooting checks for a running lab: ports, leftover processes, disk space and folder access. */
 import { execFile } from 'node:child_process';
 import { readdir, stat, statfs } from 'node:fs/promises';
 import { connect } from 'node:net';

@@ -100,8 +100,8 @@ export async function writeReport(lab: Lab): Promise<string> {
 }
 
 /**
- * Removes every secret that this lab knows: those in its files, and those in its members' definitions. If a member does
- * not respond, its handlers' secrets are unknown. Then only text that looks like a secret is removed.
+ * Returns a function that removes the secrets found in the lab's files and in its members' definitions. The handler
+ * secrets of an unresponsive member can't be read, so they are removed only if they look like secrets.
  */
 async function removerFor(lab: Lab): Promise<(text: string) => string> {
   const { plan } = lab;

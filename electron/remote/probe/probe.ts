@@ -168,7 +168,7 @@ class Ladder {
     return result;
   }
 
-  /** Asks for the version, which needs no login, and then for a list, which does. Returns the version. */
+  /** Pings the member, which needs no login, and then lists its tasks to test the login. Returns the version. */
   async greet(socket: Socket, options: ProbeOptions): Promise<string> {
     const ping = await this.timed(() => ask(socket, options, '/ping'));
     if (ping.result instanceof ProbeFailure) throw this.failed('kapacitor', ping.result, ping.ms);

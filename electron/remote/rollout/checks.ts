@@ -8,7 +8,7 @@ import type { Definitions, TaskDefinition } from '../../lab/import/definitions.t
 import { withoutSecrets } from '../../lab/import/secrets.ts';
 import type { Change, Step } from './merge.ts';
 
-/** The program `check-scripts` receives a list of these and compiles each script. */
+/** One entry in the input of the `check-scripts` program, which compiles each script. */
 interface ScriptToCheck {
   readonly script: string;
   readonly vars: object;

@@ -47,7 +47,7 @@ async function write(dir: string, connection: string, { copied, unrelated, login
   await writeWhole(fileOf(dir), `${JSON.stringify(record)}\n`);
 }
 
-/** Asks the lab which of the definitions have arrived, and adds only those to the record. */
+/** Checks which of the definitions were actually copied into the lab, and records only those. */
 export async function recordCopy(
   dir: string,
   connection: string,
@@ -64,8 +64,8 @@ export async function recordCopy(
   for (const one of offered) {
     const has = named(inLab, nameOf(one));
     if (has === null) continue;
-    // Copying does not change the status of a task that the lab already has. If that status differs from the cluster's,
-    // it counts as the user's change only if it already did before this copy.
+    // Copying leaves an existing task's status unchanged. A status that differs from the cluster's is therefore treated
+    // as a user edit only if it already differed before this copy.
     const isCopy = isSame(has, cleaned(isTask(has) ? { ...one, status: has.status } : one));
     const before = named(old.copied, nameOf(one));
     if (isCopy) copied.push(isTask(before) && isTask(one) && one.status === before.status ? one : has);

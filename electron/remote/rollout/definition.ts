@@ -1,4 +1,4 @@
-/** Lets a rollout treat templates, tasks and handlers alike. Null stands for a definition that does not exist. */
+/** Lets a rollout treat templates, tasks and handlers alike. Null represents a definition that does not exist. */
 import { isDeepStrictEqual } from 'node:util';
 import { isSameName, type DefinitionName } from '../../contract/connections.ts';
 import { taskFacts } from '../../lab/import/compare.ts';

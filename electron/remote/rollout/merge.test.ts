@@ -32,7 +32,7 @@ const versions = (copied: List, lab: List, ...members: readonly List[]) => ({
   logins: [],
 });
 const compare = (...lists: Parameters<typeof versions>) => withDependentsBlocked(changesOf(versions(...lists)));
-/** For each change: why it is blocked, or what each member gets. */
+/** Returns, for each change, either the reason it is blocked or the result on each member. */
 const outcomes = (changes: readonly Change[]) =>
   changes.map(
     ({ checks, steps }) => checks.find(({ result }) => result === 'error')?.text ?? steps.map(({ wanted }) => wanted),

@@ -121,7 +121,7 @@ function changeOf(
 /** A task with a template is sent without its script. */
 const sent = (one: Definition | null) => (isTask(one) && one['template-id'] !== '' ? { ...one, script: '' } : one);
 
-/** The ID of an unreadable handler is unknown, so it may be any handler that is missing from its topic. */
+/** The ID of an unreadable handler is unknown, so any handler missing from that topic is treated as unreadable. */
 function isUnreadable(all: Definitions, name: DefinitionName): boolean {
   const mayBe = (one: DefinitionName) => isSameName(one.kind === 'handler' ? { ...one, id: name.id } : one, name);
   return all.unreadable.some(mayBe) && named(listOf(all), name) === null;
@@ -171,7 +171,7 @@ function templateChecks(change: Change, member: Member, changes: readonly Change
     return [error(`Its template ${needed} would be missing on ${member.name}. Define the template first.`)];
   const isTemplate = change.kind === 'template' && step.had !== null;
   const users = isTemplate ? tasks.filter((task) => templateOf(task) === change.id) : [];
-  // A rollback takes a task's script from its template, so it can't restore a task whose script differs from that.
+  // A rollback takes a task's script from its template, so it can't restore a task that no longer matches its template.
   const stray = [step.had, ...users]
     .filter(isTask)
     .find(

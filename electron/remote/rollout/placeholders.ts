@@ -6,8 +6,8 @@ import { placeholder } from '../../lab/import/secrets.ts';
 import type { Definition } from './definition.ts';
 
 /**
- * Matches the placeholder only where a secret could be. It is an ordinary word, so it may also appear in a sentence or
- * a comparison.
+ * Matches the placeholder only in positions that can hold a secret. The placeholder is an ordinary word, so it can also
+ * appear in a sentence or a comparison.
  */
 const placeholders = new RegExp(
   String.raw`^${placeholder}$|(?<![=!]=\s*)'${placeholder}'|(?:=|bearer |authorization: *\w+ +|"\s*:\s*"|https?://[^\s'"]*)\b${placeholder}\b`,

@@ -33,7 +33,7 @@ async function definitionsOf(member: FakeKapacitor): Promise<{ api: KapacitorApi
   return { api: api.value, before: before.value };
 }
 
-/** `atSecond` is called once per second on the rollout's own clock. The clusters were compared a minute earlier. */
+/** `atSecond` is called once per second on the rollout's own clock. The comparison is dated one minute earlier. */
 async function rolledOut(
   atSecond: (second: number, rollout: Rollout) => void,
   watchMs = 5_000,

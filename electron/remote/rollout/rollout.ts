@@ -1,6 +1,6 @@
 /**
  * Applies changes to a cluster member by member. Each member must stay healthy for a while before the next one is
- * changed. If a member does not stay healthy, or if the user asks for it, all changed members are restored in reverse
+ * changed. If a member becomes unhealthy or the user requests a rollback, all changed members are restored in reverse
  * order. Handlers belong to the whole cluster, so they are changed last and all at once.
  */
 import { err, type Result } from '../../../member/base/result.ts';
@@ -26,15 +26,13 @@ export interface RolloutOptions {
   readonly lab: string;
   readonly members: readonly RolloutMember[];
   readonly changes: readonly Change[];
-  /**
-   * True if a handler that is changed on one member changes on all of them. Original Kapacitors don't share handlers.
-   */
+  /** True if changing a handler on one member changes it on all members. Kapacitor 1.5.4 does not share handlers. */
   readonly sharesHandlers: boolean;
   /** How long a member must stay healthy before the next one is changed. */
   readonly watchMs: number;
   readonly now: () => number;
   readonly wait: (ms: number) => Promise<void>;
-  /** Remembers that the cluster has these changes, for the next comparison. */
+  /** Records that these changes were applied to the cluster, as the baseline for the next comparison. */
   readonly record: (changes: readonly Change[]) => Promise<Result<void, string>>;
   readonly onState: (state: RolloutState) => void;
 }
@@ -137,7 +135,7 @@ export class Rollout {
     if (obstacle !== null) return obstacle;
     this.mark(member.name, 'changing');
     const errorsBefore = await member.health.errors();
-    // From here on the member may have some of the changes.
+    // From this point on, the member may be partially changed, so a rollback must include it.
     done.push(member);
     const applied = await writeSteps(member.api, own);
     if (!applied.ok) return `${member.name} did not accept the changes: ${applied.error}`;

@@ -1,4 +1,4 @@
-/** Runs the checks before a rollout. The cluster only receives GET requests. */
+/** Runs the pre-rollout checks. Only GET requests are sent to the cluster. */
 import { execFile } from 'node:child_process';
 import { z } from 'zod';
 import { err, ok, type Result } from '../../../member/base/result.ts';

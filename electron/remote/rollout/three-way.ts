@@ -53,7 +53,7 @@ function mergedValue(copied: unknown, lab: unknown, there: unknown, clean: unkno
   return lab === undefined || lab === null ? ok(lab) : err('secret');
 }
 
-/** Replaces the copied lines from `start` up to, but not including, `end`. */
+/** An edit that replaces the copied lines from `start` (inclusive) to `end` (exclusive). */
 interface Edit {
   readonly start: number;
   readonly end: number;
@@ -104,8 +104,8 @@ function collide(a: Edit, b: Edit): boolean {
 }
 
 /**
- * Lines with different secrets can look the same in the lab. If the lab deletes one of them or moves lines around,
- * nobody can tell which secret belongs where.
+ * Lines with different secrets can look identical in the lab. If such a line is deleted or moved in the lab, there is
+ * no way to tell which secret belongs where.
  */
 function mayMixUp(copied: readonly string[], secrets: readonly Edit[], ours: readonly Edit[]): boolean {
   const twins = secrets.filter((a) =>

@@ -42,10 +42,13 @@ export async function undoSteps(api: KapacitorApi, steps: readonly Step[]): Prom
   return writeSteps(api, back);
 }
 
-/** Continues after a refusal, so that a rollback restores as much as it can. The error lists every refusal. */
+/**
+ * Continues if the member rejects a step, so that a rollback restores as much as possible. The error lists every
+ * rejected step.
+ */
 export async function writeSteps(api: KapacitorApi, steps: readonly Step[]): Promise<Result<void, string>> {
   const definitions = definitionsOf(steps.flatMap(({ wanted }) => wanted ?? []));
-  // A member refuses a template that does not fit the old variables of its tasks, so those tasks are deleted first.
+  // A member rejects a template that is incompatible with its tasks' old variables, so those tasks are deleted first.
   const isInTheWay = (had: Definition): boolean =>
     isTask(had) && definitions.templates.some(({ id }) => id === had['template-id']);
   const refusals: string[] = [];

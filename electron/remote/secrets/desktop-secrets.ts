@@ -31,7 +31,7 @@ export async function desktopSecrets(): Promise<SecretStore | null> {
       const { code, error } = await (secret === null
         ? secretTool(['clear', ...attributes(name)])
         : secretTool(['store', '--label', `Kapacitor Lab: ${name}`, ...attributes(name)], secret));
-      // Deleting a secret that does not exist returns 1.
+      // `secret-tool` exits with code 1 when deleting a secret that does not exist.
       return code === 0 || secret === null ? ok(undefined) : err(`the key store did not accept the secret: ${error}`);
     },
   };

@@ -17,7 +17,7 @@ export const noTunnelsOnWindows: SshFailure = {
   hostKey: null,
 };
 
-/** Whether a retry is useless until the user acts. Repeating a refused login could also lock the account. */
+/** Whether retrying is pointless until the user intervenes. Retrying a failed login could also lock the account. */
 export function needsUser(failure: SshFailure): boolean {
   return (
     failure === noTunnelsOnWindows ||

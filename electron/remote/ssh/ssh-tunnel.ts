@@ -44,7 +44,7 @@ export class SshTunnel {
     this.ended = ended;
   }
 
-  /** Hosts are added to `knownHosts`, which defaults to the user's own file. */
+  /** Host keys are added to the `knownHosts` file, which defaults to the user's known_hosts file. */
   static async open(
     settings: TunnelSettings,
     password: string | null,
@@ -57,7 +57,7 @@ export class SshTunnel {
     const target = settings.user === null ? settings.host : `${settings.user}@${settings.host}`;
     const hosts = knownHosts === null ? [] : ['-o', `UserKnownHostsFile=${knownHosts}`];
     const words = ['ssh', ...optionsOf(settings, folder), ...hosts, target];
-    // Detached, so that Ctrl-C in a terminal does not end the tunnel that a rollback still needs.
+    // Run ssh detached, so that Ctrl-C in a terminal does not close the tunnel while a rollback still needs it.
     const ssh = spawn('sh', ['-c', leash, 'ssh-tunnel', ...words], { env, stdio: 'pipe', detached: true });
     let text = '';
     ssh.stderr.setEncoding('utf8').on('data', (part: string) => (text = (text + part).slice(-20_000)));

@@ -13,7 +13,7 @@ export class TunnelKeeper {
   private readonly password: string | null;
   private readonly onChange: () => void;
   private opening: Promise<Result<SshTunnel, SshFailure>>;
-  /** True while no ssh is running. */
+  /** True while no ssh process is running. */
   private isDown = false;
   private failures = 0;
   private timer: NodeJS.Timeout | null = null;

@@ -14,8 +14,8 @@ export interface SomeMember {
 }
 
 /**
- * The `others` callback supplies the rest of the member list. If it is null, the server has no cluster routes, like the
- * original Kapacitor.
+ * The `others` callback supplies the rest of the member list. If it is null, the server has no cluster routes, like
+ * Kapacitor 1.5.4.
  */
 export async function someMember(id: string, others: (() => readonly SomeMember[]) | null): Promise<SomeMember> {
   const asked: string[] = [];

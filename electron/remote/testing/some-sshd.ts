@@ -8,7 +8,7 @@ import type { TunnelSettings } from '../../contract/connections.ts';
 
 const sshd = '/usr/sbin/sshd';
 export const hasSshd = existsSync(sshd);
-/** Gives one process a user database of its own. Debian has it in the package libnss-wrapper. */
+/** A library that gives a process its own user database. On Debian, it is in the libnss-wrapper package. */
 const nssWrapper = `/usr/lib/${machine()}-linux-gnu/libnss_wrapper.so`;
 export const hasPasswordSshd = hasSshd && existsSync(nssWrapper);
 const passwordHash = '$5$kapacitor$irCH9whVQkEWnR4ftibiXS33KxzuuB1gylP.1v2f8N8';

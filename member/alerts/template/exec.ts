@@ -50,7 +50,7 @@ export function runProgram(program: Program, data: TemplateValue): Result<string
   return ok(run.output.join(''));
 }
 
-/** Thrown to abort execution from any depth. Caught in this file. */
+/** Thrown to abort execution at any recursion depth. Caught in this file. */
 class ExecError extends Error {}
 
 type Place = { readonly at: number; readonly text: () => string };
@@ -287,7 +287,7 @@ class Run {
     }
   }
 
-  /** `.A.B`, `$x.A` or `(…).A`. The last name may be a method with arguments. */
+  /** Evaluates a field chain: `.A.B`, `$x.A` or `(…).A`. The last name may be a method with arguments. */
   #fields(
     dot: TemplateValue,
     operand: Extract<Operand, { names: readonly string[] }>,

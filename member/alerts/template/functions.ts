@@ -37,7 +37,7 @@ function argumentText(args: readonly TemplateValue[]): string {
   return sprint(args.map((arg) => arg ?? '<no value>'));
 }
 
-/** A single-argument function available only in some templates, such as `json` in details. */
+/** Creates a single-argument function for use in specific templates, such as `json` in alert details. */
 export function functionOfOne(call: (value: TemplateValue) => TemplateValue): TemplateFunction {
   return fixed(['any'], (value = null) => ok(call(value)));
 }
@@ -363,7 +363,7 @@ function round(ns: bigint, to: bigint): bigint {
   return rest < 0n ? ns - rest - to : ns - rest + to;
 }
 
-/** Changes the date but keeps the time of day, unless a clock change skips that time on the new date. */
+/** Changes the date but keeps the time of day, unless a daylight saving transition skips that time on the new date. */
 function addDate(time: GoTime, years: number, monthsBy: number, days: number): GoTime {
   const shown = shownTime(time);
   const month = shown.month - 1 + monthsBy;

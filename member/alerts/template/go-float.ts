@@ -3,7 +3,7 @@
 interface Decimal {
   /** Significant digits without leading zeros, or `0` for zero. */
   readonly digits: string;
-  /** The first digit's power of ten. */
+  /** The base-10 exponent of the first digit. */
   readonly exponent: number;
 }
 

@@ -1,4 +1,4 @@
-/** Writes template values as JSON, as Go's encoder does, with map keys in byte order. */
+/** Encodes template values as JSON the way Go does, with map keys in byte order. */
 import { byteOrder } from '../../base/byte-order.ts';
 import { jsonFloat, jsonText } from '../../base/json-text.ts';
 import { formatRfc3339 } from '../../base/rfc3339.ts';

@@ -1,5 +1,6 @@
 /**
- * Parses a number in a template. Returns it as an integer and as a float, where possible. Undefined if it is malformed.
+ * Parses a number in a template, as both an integer and a float where possible. Returns undefined if the number is
+ * malformed.
  */
 export function parseNumber(text: string): { readonly int: bigint | null; readonly float: number | null } | undefined {
   const clean = text.replaceAll('_', '');

@@ -8,7 +8,7 @@ const unsafe = 'ZgotmplZ';
 /** Work units charged for each byte that must be processed separately (see `spend`). */
 const byteWork = 300;
 
-/** Converts a value to text. Nil gives an empty string. */
+/** Converts a value to text. Nil becomes an empty string. */
 function textOf(value: TemplateValue): string {
   if (typeof value === 'string') return value;
   return value === null ? '' : sprint([value]);

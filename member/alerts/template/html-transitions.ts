@@ -1,4 +1,4 @@
-/** How text changes the HTML context. Each tag, attribute, quote or comment is one step, as in Go's scanner. */
+/** Tracks how text changes the HTML context. As in Go's scanner, each tag, attribute, quote or comment is one step. */
 import { ownOf } from '../../base/own-members.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { goQuote } from '../../base/go-quote.ts';
@@ -154,7 +154,10 @@ function attributeEnd({ delimiter }: Context, text: string): number {
   return found < 0 ? text.length : found;
 }
 
-/** Where a script, style sheet, text area or title ends. If it does not end in this text, returns the text's length. */
+/**
+ * Returns the index where a script, style, textarea or title element ends, or the text's length if it does not end
+ * here.
+ */
 function specialTagEnd({ element }: Context, text: string): number {
   if (element === 'none') return text.length;
   const found = text.search(new RegExp(`</${element}[> \\t\\n\\f/]`, 'i'));

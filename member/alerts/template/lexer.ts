@@ -1,5 +1,5 @@
 /**
- * Splits a template into tokens as Go's `text/template` does. If there is an error, it is the last token, with Go's
+ * Splits a template into tokens as Go's `text/template` does. On error, the last token is an error token with Go's
  * message.
  */
 import { goQuote } from '../../base/go-quote.ts';

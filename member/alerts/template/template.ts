@@ -22,9 +22,9 @@ export interface Template {
 export interface TemplateOptions {
   /** The template's name in error messages, such as `id`, `message` or `details`. */
   readonly name: string;
-  /** Escape values by context, like `html/template`. */
+  /** Whether to escape values by context, like `html/template`. */
   readonly html: boolean;
-  /** Functions in addition to the built-in ones. */
+  /** Extra functions, in addition to the built-in ones. */
   readonly functions?: ReadonlyMap<string, TemplateFunction>;
   /** The machine's time zone, which `Time.Local` uses. Default: UTC. */
   readonly zone?: TimeZone;

@@ -1,4 +1,7 @@
-/** A parsed template. `at` is an index in the template's text. `text` is what Go's error messages show for a node. */
+/**
+ * The syntax tree of a template. In each node, `at` is an index into the template source, and `text` is how Go's error
+ * messages display the node.
+ */
 
 export interface Tree {
   readonly name: string;
@@ -89,7 +92,7 @@ export function pipeText({ variables, commands, isAssign }: Pipe): string {
   return head + commands.map(commandText).join(' | ');
 }
 
-/** A node as shown in error messages. Only needed for nodes that can cause an error. */
+/** Formats a node for error messages. This is needed only for nodes that can cause an error. */
 export function nodeText(node: Node): string {
   switch (node.kind) {
     case 'text':

@@ -1,6 +1,6 @@
 /**
  * Template values with the types that they would have in Go. A JavaScript number is a float64 and a bigint an int64, so
- * fields are printed as in 1.5.4. The classes below represent all other types.
+ * fields are printed as in Kapacitor 1.5.4. The classes below represent all other types.
  */
 import { utc, type TimeZone } from '../../base/time-zone.ts';
 
@@ -46,7 +46,7 @@ export class GoDuration {
   }
 }
 
-/** A map with string keys. Loops and output follow the byte order of the keys. */
+/** A map with string keys. Iteration and printing follow the byte order of the keys. */
 export class GoMap {
   readonly element: 'string' | 'interface {}';
   readonly entries: ReadonlyMap<string, TemplateValue>;

@@ -172,7 +172,7 @@ export function attempts(outputs: readonly AlertsOutput[]): readonly string[] {
   );
 }
 
-/** The kinds of the outputs in order, without observations. */
+/** Returns the kinds of the outputs in order, excluding observations. */
 export function order(outputs: readonly AlertsOutput[]): readonly string[] {
   return outputs.flatMap((output) => {
     if (output.kind === 'observe') return [];

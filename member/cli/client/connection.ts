@@ -1,6 +1,6 @@
 /**
  * The HTTP client that the command-line programs use for a member's API. It handles the address, authentication and
- * requests. Errors include the server's own message. Tables and files are left to the commands.
+ * requests. Errors include the server's own message. Table formatting and file handling are left to the commands.
  */
 import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { request as httpsRequest } from 'node:https';
@@ -43,8 +43,8 @@ export class Connection {
   }
 
   /**
-   * Calls a path under `/kapacitor/v1` and returns the JSON response. @throws Failure with the server's message, or the
-   * reason the server could not be reached.
+   * Calls a path under `/kapacitor/v1` and returns the JSON response.
+   * @throws Failure with the server's message, or the reason the server could not be reached.
    */
   async json(method: Call['method'], path: string, more: Pick<Call, 'query' | 'json'> = {}): Promise<unknown> {
     const reply = await this.call({ method, path: `${base}${path}`, ...more });

@@ -14,7 +14,7 @@ export interface CommandContext {
   writeFile(path: string, body: Buffer): void;
   nowMs(): number;
   wait(ms: number): Promise<void>;
-  /** Aborted by SIGINT and SIGTERM. */
+  /** A signal that is aborted on SIGINT or SIGTERM. */
   readonly interrupted: AbortSignal;
 }
 

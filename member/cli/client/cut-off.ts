@@ -2,8 +2,8 @@
 const endedBySigpipe = 141;
 
 /**
- * Exits quietly when the output pipe is closed, as in `kapacitor list tasks | head -3`. Go programs such as the
- * original do the same.
+ * Exits quietly when the output pipe is closed, as in `kapacitor list tasks | head -3`. Go programs such as Kapacitor
+ * 1.5.4 do the same.
  */
 export function endWhenCutOff(): void {
   for (const stream of [process.stdout, process.stderr])

@@ -58,7 +58,10 @@ export function parseFlags(
   return { text, texts, bool, words };
 }
 
-/** Parses the boolean strings that Go accepts. @throws Failure with exit code 2 for anything else. */
+/**
+ * Parses the boolean strings that Go accepts.
+ * @throws Failure with exit code 2 for anything else.
+ */
 export function parseBool(text: string, what: string): boolean {
   if (['1', 't', 'T', 'true', 'TRUE', 'True'].includes(text)) return true;
   if (['0', 'f', 'F', 'false', 'FALSE', 'False'].includes(text)) return false;

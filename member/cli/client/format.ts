@@ -1,9 +1,9 @@
-/** Formats cells, dates and sizes like the original (command-lines.md#tables). */
+/** Formats cells, dates and sizes like Kapacitor 1.5.4 (command-lines.md#tables). */
 
 const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 const two = (value: number): string => String(value).padStart(2, '0');
 
-/** Left-aligned cells. The last one is not padded. */
+/** Formats a row of left-aligned cells. The last cell is not padded. */
 export function row(cells: readonly string[], widths: readonly number[]): string {
   return `${cells.map((cell, i) => (i === cells.length - 1 ? cell : pad(cell, widths[i] ?? 0))).join('')}\n`;
 }
@@ -39,7 +39,7 @@ export function sentDate(rfc3339: string): string {
 
 /**
  * Formats a size in decimal units (`62 B`, `1.2 kB`), with two significant digits for values under ten. A failed
- * recording has size −1, which is printed the same way as in the original.
+ * recording has size −1, which is printed the same way as in Kapacitor 1.5.4.
  */
 export function decimalSize(bytes: number): string {
   if (bytes < 0) return '18 EB';

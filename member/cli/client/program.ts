@@ -17,7 +17,7 @@ export interface Program {
   readonly commands: Readonly<Record<string, Command>>;
   /** Exit code for a failed command: 3 for kapacitor, 1 for kapacitorctl. */
   readonly exitCodeOf: (failure: Failure) => number;
-  /** kapacitorctl accepts the common options anywhere, kapacitor only before the command. */
+  /** Whether common options may appear anywhere (kapacitorctl) or only before the command (kapacitor). */
   readonly optionsAnywhere: boolean;
   readonly userAgent: string;
 }
@@ -94,7 +94,7 @@ function unsafeSsl(): boolean {
   }
 }
 
-/** Usage is printed to standard error, as in the original. The exit code is 0 if the command is known. */
+/** Prints usage to standard error, like Kapacitor 1.5.4. The exit code is 0 if the command is known. */
 function help(program: Program, words: readonly string[]): void {
   const [name, ...more] = words;
   if (name === undefined || more.length > 0) throw new Failure(exit.noCommand, usage(program));

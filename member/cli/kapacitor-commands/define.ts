@@ -31,7 +31,7 @@ export const define: Command = {
   async run(context, args) {
     const [id, ...rest] = args;
     if (id === undefined || id.startsWith('-')) throw badArguments('no task ID given: it must come right after define');
-    // The original also accepts `-no-reload x`: a single boolean argument after the flag is taken as its value.
+    // Kapacitor 1.5.4 also accepts `-no-reload x`: a single boolean argument after the flag is treated as its value.
     const flags = parseFlags(joinedNoReload(rest), taskFlags, { interleaved: false });
     if (flags.words.length > 0)
       throw failed(`unexpected argument ${JSON.stringify(flags.words[0])}: flags must come after the single task ID`);
@@ -105,8 +105,8 @@ function fromFile(context: CommandContext, path: string, id: string): JsonObject
 }
 
 /**
- * Parses `db.rp` or `"db"."rp"`. Either name may be quoted, and `\"` is allowed inside quotes. @throws Failure with
- * exit code 2 if there is no dot.
+ * Parses `db.rp` or `"db"."rp"`. Either name may be quoted, and `\"` is allowed inside quotes.
+ * @throws Failure with exit code 2 if there is no dot.
  */
 export function parseDbrp(text: string): { readonly db: string; readonly rp: string } {
   const match = /^("(?:[^"\\]|\\.)*"|[^."]+)\.("(?:[^"\\]|\\.)*"|[^"]+)$/.exec(text);

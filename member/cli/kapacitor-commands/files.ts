@@ -5,8 +5,8 @@ import { failed } from '../client/failure.ts';
 import { type JsonObject } from '../client/shape.ts';
 
 /**
- * Reads a .json, .yaml or .yml file with one object. @throws Failure with exit code 3 that names the file and the
- * problem.
+ * Reads a .json, .yaml or .yml file that contains a single object.
+ * @throws Failure with exit code 3, naming the file and the problem.
  */
 export function readObjectFile(context: CommandContext, path: string): JsonObject {
   const extension = /\.(json|ya?ml)$/.exec(path)?.[1];

@@ -4,7 +4,8 @@ import { selfOf } from '../client/shape.ts';
 import { allOf } from './pages.ts';
 
 /**
- * `enable`, `disable` and `reload`: takes patterns and sends one PATCH per task. It is not an error if no task matches.
+ * Builds the `enable`, `disable` or `reload` command, which accepts patterns and sends one PATCH per task. It is not an
+ * error if no task matches.
  */
 function statusCommand(name: string, statuses: readonly ('enabled' | 'disabled')[], help: string): Command {
   return {

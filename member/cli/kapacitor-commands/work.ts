@@ -5,7 +5,7 @@ import { objectOf, selfOf, textOf, type JsonObject } from '../client/shape.ts';
 const pollMs = 500;
 
 /**
- * Starts a recording or replay, and waits for it to finish unless told not to. Prints only the ID, followed by the
+ * Starts a recording or replay and, if `wait` is set, waits for it to finish. Prints only the ID, followed by the
  * error if it failed.
  */
 export async function startWork(context: CommandContext, path: string, body: JsonObject, wait: boolean): Promise<void> {
@@ -25,7 +25,10 @@ async function followed(context: CommandContext, path: string, started: JsonObje
   return state;
 }
 
-/** Validates an RFC3339 timestamp and returns it unchanged. @throws Failure with exit code 3 for anything else. */
+/**
+ * Validates an RFC3339 timestamp and returns it unchanged.
+ * @throws Failure with exit code 3 if the timestamp is invalid.
+ */
 export function rfc3339(text: string, flag: string): string {
   const valid =
     /^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}(?:\.\d+)?(?:Z|[+-]\d{2}:\d{2})$/.test(text) &&
@@ -45,7 +48,10 @@ const unitMs: Readonly<Record<string, number>> = {
   w: 604_800_000,
 };
 
-/** An InfluxQL duration (`1h30m`, `2d`) in milliseconds. @throws Failure with exit code 3 for anything else. */
+/**
+ * Converts an InfluxQL duration (`1h30m`, `2d`) to milliseconds.
+ * @throws Failure with exit code 3 if the duration is invalid.
+ */
 export function influxDurationMs(text: string, flag: string): number {
   if (!/^(?:\d+(?:ms|[uµsmhdw]))+$/.test(text)) {
     throw failed(`invalid -${flag} ${JSON.stringify(text)}: it must be a duration such as 90s, 15m or 1h30m`);

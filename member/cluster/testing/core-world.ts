@@ -1,6 +1,6 @@
 /**
  * Runs several cluster cores in virtual time, for tests. Calls take a millisecond each way and can be lost. Stores are
- * maps that survive a crash. Gossip is simulated by an object that knows who is running and reachable.
+ * maps that survive a crash. Gossip is simulated by an object that tracks which members are running and reachable.
  */
 import { earliest } from '../../base/deadline.ts';
 import type { MemberId } from '../../base/ids.ts';

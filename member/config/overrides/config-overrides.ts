@@ -1,7 +1,7 @@
 /**
  * Configuration changes made through the API (http-api.md#configuration-overrides), applied on top of the file and the
  * environment. This module has no side effects: for each request, it returns either the new overrides and the rows to
- * write, or a refusal.
+ * write, or an error.
  */
 import { formatGoDuration } from '../../base/duration.ts';
 import { err, ok, type Result } from '../../base/result.ts';
@@ -83,7 +83,7 @@ function overrideOfRow(row: JsonValue): Override | undefined {
   };
 }
 
-/** The request was rejected, and nothing changed. */
+/** The error for a rejected request. The configuration is unchanged. */
 export interface UpdateError {
   readonly status: 400 | 500;
   readonly message: string;
@@ -145,7 +145,7 @@ function lay(
   const laid: Record<string, unknown> = { ...element };
   for (const [key, value] of Object.entries(options)) {
     const field = fields[key];
-    // An empty duration changes nothing, as in 1.5.4.
+    // An empty duration changes nothing, as in Kapacitor 1.5.4.
     if (field === undefined || (field.kind === 'duration' && value === '')) continue;
     const read = readValue(field, numberOfText(field, value));
     if (!read.ok) return err(`cannot set option ${key}: ${read.error}`);
@@ -160,7 +160,7 @@ function lay(
   return ok(laid);
 }
 
-/** Numbers may be written as text, as in the original. */
+/** Numbers may be given as strings, as in Kapacitor 1.5.4. */
 function numberOfText(field: Field<unknown>, value: JsonValue): JsonValue {
   if (typeof value !== 'string' || (field.kind !== 'int' && field.kind !== 'float')) return value;
   return value.trim() !== '' && Number.isFinite(Number(value)) ? Number(value) : value;

@@ -64,10 +64,10 @@ export const http = {
     tradeOff: { gain: 'Slow requests still get their answer.', price: 'A restart can take longer.' },
   }),
   'shared-secret': secret('Signs login tokens. Members and clients that share tokens need the same one.'),
-  // Our own option (rule D26): origins of the web pages that may call this member's API. "*" allows any page, as 1.5.4
-  // does.
+  // Our own option (rule D26): the origins of the web pages that may call this member's API. "*" allows any page, as
+  // 1.5.4 does.
   'allowed-origins': list('Web pages that may call the API, by their origin. `*` allows all of them.'),
-  // Our own option. If set, only the user who runs this member and callers who send this secret may use the API.
+  // Our own option. If set, the API is restricted to the user who runs this member and to callers who send this secret.
   'owner-secret': secret('If set, only the user who runs this member, or who knows this secret, may use the API.'),
 } as const;
 
@@ -88,7 +88,7 @@ export const configOverride = {
 
 export const logging = {
   file: text('Where the log goes: `STDERR`, `STDOUT` or the path of a file.', 'STDERR'),
-  // Any text is accepted, as in 1.5.4. `loadConfig` warns about unknown levels.
+  // Any text is accepted, as in Kapacitor 1.5.4. `loadConfig` warns about unknown levels.
   level: text('The least important lines that are still written: `DEBUG`, `INFO` or `ERROR`.', 'DEBUG', {
     choices: ['DEBUG', 'INFO', 'ERROR'],
     tradeOff: { gain: 'A higher level keeps the log short.', price: 'Details are missing when you look for a cause.' },
@@ -165,7 +165,7 @@ export const alert = {
     check: positiveDuration,
     tradeOff: { gain: 'Less traffic between members.', price: 'A missed change stays unnoticed for longer.' },
   }),
-  // Our own option (rule D18): how long to retry a failed handler. 0 means no retries, as in 1.5.4.
+  // Our own option (rule D18): how long to retry a failed handler. 0 means no retries, as in Kapacitor 1.5.4.
   'handler-retry-for': duration('How long a failed handler is tried again. 0 means one attempt only.', '0s', {
     check: notNegativeDuration,
     tradeOff: { gain: 'Alerts arrive although their receiver was down.', price: 'Some of them arrive very late.' },

@@ -80,8 +80,8 @@ export class AlertsLink {
   }
 
   /**
-   * Finishes the events that this member is already handling, and leaves all others to the other owners
-   * (`alerts/stopping.ts`). Waits for at most `limitMs`.
+   * Finishes the events that this member is already handling and leaves the rest to the other owners
+   * (`alerts/stopping.ts`). Waits at most `limitMs`.
    */
   finish(limitMs: number): Promise<void> {
     return new Promise((resolve) => {

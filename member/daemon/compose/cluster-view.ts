@@ -22,7 +22,7 @@ export function clusterView(cluster: Cluster): ClusterView {
   };
 }
 
-/** What the alerts core needs to know about the members. */
+/** Builds the view of the members that the alerts core needs. */
 export function membersView(cluster: Cluster, fullSyncIntervalMs: number): MembersView {
   const { redundancy, delayPerMemberMs } = cluster.settings();
   return {

@@ -6,7 +6,7 @@ import type { AlertsLink } from './alerts-link.ts';
 import type { ClusterLink } from './cluster-link.ts';
 import type { HandlersApi, OperationError } from './member.ts';
 
-/** The error prefix that the original uses when it rejects a request. */
+/** The error prefixes that Kapacitor 1.5.4 uses when it rejects a request. */
 const prefixes = {
   create: 'failed to create handler: ',
   replace: 'failed to update handler: ',

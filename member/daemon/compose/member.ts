@@ -34,15 +34,14 @@ export interface MemberOptions {
    */
   readonly isReachableFromOutside: boolean;
   /**
-   * What an outsider could gain access to by adding this member to another cluster, such as "it has tasks". Null if
-   * there is nothing.
+   * Describes what an outsider could gain access to by adding this member to another cluster, such as "it has tasks".
+   * Returns null if there is nothing to protect.
    */
   readonly belongings: () => string | null;
-  /** Why this member may not join a cluster, such as an unreadable licence, or null (rule D5). */
+  /** The reason this member may not join a cluster, such as an unreadable licence. Null if it may join (rule D5). */
   readonly clusteringRefusal: string | null;
   /**
-   * `server.id` and `cluster.id` from an installation of the original Kapacitor. Used only if the store has no identity
-   * (rule D1).
+   * `server.id` and `cluster.id` from a Kapacitor 1.5.4 installation. Used only if the store has no identity (rule D1).
    */
   readonly importedIds: { readonly memberId: MemberId; readonly clusterId: ClusterId } | null;
   readonly gossipSettings: GossipSettings;
@@ -92,20 +91,20 @@ export interface RemovedMember {
 
 export interface TopicsApi {
   /**
-   * Lists shared topics and open inline topics, sorted by ID. An invalid pattern returns the same error as in the
-   * original.
+   * Lists shared topics and open inline topics, sorted by ID. An invalid pattern returns the same error as in Kapacitor
+   * 1.5.4.
    */
   list(filter: { readonly pattern: string; readonly minLevel: Level }): Result<readonly TopicSummary[], string>;
   get(topic: string): TopicSummary | undefined;
   /** Undefined for an unknown topic. */
   events(topic: string, minLevel: Level): readonly (EventState & { readonly id: string })[] | undefined;
-  /** An alert node uses this to restore its level. */
+  /** Returns an event's state. An alert node uses it to restore its level. */
   event(topic: string, event: string): EventState | undefined;
   updateEvent(topic: string, event: string, state: EventState): void;
   delete(topic: string): void;
   /** The response to `GET /cluster/topics`. */
   owners(): ClusterTopics;
-  /** What is still in this member's queues. */
+  /** Reports the alerts that are still in this member's queues. */
   backlog(): Backlog;
   waiting(): Waiting;
 }

@@ -38,16 +38,16 @@ export interface ClockPort {
   wallMs(): number;
   startTimer(delayMs: Millis, run: () => void): Timer;
   /**
-   * Runs once everything that has already arrived on sockets has been processed (`setImmediate` after a poll).
-   * Deadlines are checked only then. A response that is already in a socket's buffer must count as received, even if
-   * the process was paused.
+   * Calls `run` once all data that has already arrived on sockets has been processed (`setImmediate` after a poll).
+   * Deadlines are checked only then, because a response that is already in a socket's buffer must count as received,
+   * even if the process was paused.
    */
   afterPendingIo(run: () => void): void;
 }
 
 /** A member's bound UDP and TCP sockets. */
 export interface GossipNetworkPort {
-  /** The IP address (as text) and port at which others reach us. */
+  /** The IP address (as text) and port at which other members reach this member. */
   readonly advertise: { readonly host: string; readonly port: number };
   readonly bindPort: number;
   /**
@@ -78,7 +78,7 @@ export interface SetAsidePort {
   write(name: string, content: JsonValue, done: (result: Result<void, string>) => void): void;
 }
 
-/** Cryptographic functions. The cores have none of their own. */
+/** Cryptographic functions for the cores, which don't implement any themselves. */
 export interface CipherPort {
   /** A keyed hash as text. */
   mac(key: string, text: string): string;
@@ -89,7 +89,7 @@ export interface CipherPort {
 
 export interface MemberPorts {
   readonly clock: ClockPort;
-  /** In production this uses the system's random source, because cluster keys are created from it. */
+  /** In production this is the system's random source, because it is used to generate cluster keys. */
   readonly random: Random;
   readonly gossip: GossipNetworkPort;
   readonly rpc: MemberRpc;

@@ -33,7 +33,10 @@ const metadataTimeoutMs = 1_000;
 const tooManyStates =
   'topics hold more alert IDs than fit into memory, so the state of the oldest ones is forgotten: give the member more memory, or use IDs that repeat';
 
-/** How long shutdown waits for the other members to be notified. Any that miss the notification find out by probing. */
+/**
+ * How long shutdown waits for the other members to be notified. Members that miss the notification detect the shutdown
+ * by probing.
+ */
 const leaveTimeoutMs = 1_000;
 
 /** How long shutdown waits for running handlers. After that, other owners send the unfinished alerts again. */
@@ -176,7 +179,7 @@ export class RunningMember implements Member {
     this.#alerts.stop();
     await new Promise<void>((resolve) => this.#ports.rpc.close(resolve));
     await new Promise<void>((resolve) => this.#ports.gossip.close(resolve));
-    // An empty synced batch waits until all earlier batches are on disk.
+    // Committing an empty synced batch waits until all earlier batches are on disk.
     await new Promise<void>((resolve) => this.#store.commit({ durability: 'sync', writes: [] }, resolve));
   }
 

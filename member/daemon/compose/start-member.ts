@@ -1,7 +1,7 @@
 /**
- * Combines ports into a running member. The daemon calls `startMember` with real adapters and the simulator with
- * simulated ones, so the simulator tests the real product. See `ports.ts` for the inputs and `member.ts` for the
- * result.
+ * Assembles a running member from its ports. The daemon calls `startMember` with real adapters, and the simulator calls
+ * it with simulated ones, so the simulator exercises the production code. See `ports.ts` for the inputs and `member.ts`
+ * for the result.
  */
 import { err, ok, type Result } from '../../base/result.ts';
 import type { ClusterOptions } from '../../cluster/cluster-io.ts';

@@ -9,7 +9,7 @@ export class StoreLink {
   readonly #store: StorePort;
   readonly #files: SetAsidePort;
   readonly #onFatal: (reason: string) => void;
-  /** Rows in `set-aside` that are on disk but not in files yet. */
+  /** The `set-aside` rows that have been stored but not yet exported to files. */
   readonly #unexported = new Map<string, JsonValue>();
   #asideWrites: StoreWrite[] = [];
 

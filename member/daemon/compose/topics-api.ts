@@ -26,7 +26,7 @@ export function topicsApi(alerts: AlertsLink): TopicsApi {
   };
 }
 
-/** Only shared topics, because a task's own topic has no owners (rule D13). */
+/** Lists only shared topics, because a task's inline topics have no owners (rule D13). */
 function ownersView({ state }: AlertsLink): ClusterTopics {
   const all = topics(state, { pattern: '', minLevel: 'OK' });
   const shared = all.ok ? all.value.filter(({ isInline }) => !isInline) : [];

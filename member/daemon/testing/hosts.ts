@@ -18,7 +18,7 @@ export interface Host {
   readonly api: MemberApi;
   /** The log of the member on this host. */
   log(): string;
-  /** Starts a member on the data left by the previous member on this host. `settings` are environment variables. */
+  /** Starts a member, reusing the data of the previous member on this host. `settings` holds environment variables. */
   start(settings?: Readonly<Record<string, string>>): Promise<void>;
   end(signal: NodeJS.Signals): Promise<number | null>;
   /** Sets how this host resolves the other hosts' names. */

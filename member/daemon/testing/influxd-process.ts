@@ -10,7 +10,7 @@ export const hasInfluxd = spawnSync('influxd', ['version'], { encoding: 'utf8' }
 
 export interface InfluxdProcess {
   readonly url: string;
-  /** The JSON response to an InfluxQL statement. */
+  /** Runs an InfluxQL statement and returns the JSON response. */
   query(statement: string): Promise<string>;
   write(db: string, lines: string): Promise<number>;
   /** Stops InfluxDB with SIGTERM or SIGKILL, then restarts it with the same ports and data. */

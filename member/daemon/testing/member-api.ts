@@ -1,4 +1,4 @@
-/** A member's HTTP API for tests. If a request is rejected, the error contains the request and the response. */
+/** A test client for a member's HTTP API. If a request is rejected, the error includes the request and the response. */
 import { until } from '../../shell/testing/until.ts';
 
 export interface Answer {
@@ -9,14 +9,17 @@ export interface Answer {
 export type JsonObject = Readonly<Record<string, unknown>>;
 
 export class MemberApi {
-  /** Ends with `/kapacitor/v1`. */
+  /** The base URL, ending in `/kapacitor/v1`. */
   readonly url: string;
 
   constructor(url: string) {
     this.url = url;
   }
 
-  /** Accepts any response, for tests that expect an error. An object is sent as JSON. */
+  /**
+   * Sends a request and returns the response regardless of its status, for tests that expect an error. An object body
+   * is sent as JSON.
+   */
   async ask(method: string, path: string, body?: object | string): Promise<Answer> {
     const payload = typeof body === 'object' ? JSON.stringify(body) : body;
     const response = await fetch(this.url + path, { method, ...(payload === undefined ? {} : { body: payload }) });
@@ -64,7 +67,7 @@ export class MemberApi {
     await this.#granted('DELETE', path);
   }
 
-  /** Creates a task. By default it uses database d with retention policy r and is enabled. */
+  /** Creates a task. By default, the task is enabled and uses database `d` with retention policy `r`. */
   async define(task: { readonly id: string; readonly script: string } & JsonObject): Promise<void> {
     await this.#granted('POST', '/tasks', { dbrps: [{ db: 'd', rp: 'r' }], status: 'enabled', ...task }, 200);
   }
@@ -75,7 +78,10 @@ export class MemberApi {
     await this.#granted('POST', `/write?${query}`, lines, 204);
   }
 
-  /** If no expected status is passed in `wanted`, any success status is accepted. */
+  /**
+   * Sends a request and checks that the response status is `wanted`. If `wanted` is omitted, any success status is
+   * accepted.
+   */
   async #granted(method: string, path: string, body?: object | string, wanted?: number): Promise<string> {
     const { status, text } = await this.ask(method, path, body);
     const isGranted = wanted === undefined ? status >= 200 && status < 300 : status === wanted;

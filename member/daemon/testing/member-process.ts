@@ -1,4 +1,4 @@
-/** Real members for tests: the bundled program on loopback ports and in its own folder. */
+/** Runs real members for tests. Each runs the bundled program on loopback ports, in its own folder. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -40,15 +40,15 @@ export async function bundleMember(name = 'kapacitord-main'): Promise<{ readonly
 export interface MemberFolder {
   readonly dir: string;
   readonly config: string;
-  /** The API of whichever member runs in this folder. */
+  /** The API client for the member that runs in this folder. */
   readonly api: MemberApi;
   readonly ports: { readonly api: number; readonly gossip: number; readonly rpc: number };
   dispose(): void;
 }
 
 /**
- * A configuration with fixed free ports, so that a restarted member has the same address. `extra` is TOML to append. No
- * InfluxDB is used unless `extra` specifies one.
+ * Creates a folder and a configuration with fixed, unused ports, so that a restarted member keeps its address. `extra`
+ * is TOML to append. InfluxDB is not used unless `extra` configures it.
  */
 export async function memberFolder(extra = ''): Promise<MemberFolder> {
   const dir = mkdtempSync(join(tmpdir(), 'member-'));
@@ -78,7 +78,7 @@ export async function memberFolder(extra = ''): Promise<MemberFolder> {
   };
 }
 
-/** TOML for one InfluxDB. `settings` are additional options for the section. */
+/** Builds the TOML section for one InfluxDB. `settings` holds additional options for the section. */
 export function influxSection(urls: readonly string[], settings: Readonly<Record<string, string | boolean>>): string {
   const options = Object.entries({ enabled: true, name: 'default', default: true, urls, ...settings });
   return ['[[influxdb]]', ...options.map(([key, value]) => `${key} = ${JSON.stringify(value)}`)].join('\n');
@@ -86,7 +86,7 @@ export function influxSection(urls: readonly string[], settings: Readonly<Record
 
 export interface MemberProcess {
   readonly process: ChildProcess;
-  /** What the member reported over its private channel when it was ready. */
+  /** The message that the member sent over its private channel once it was ready. */
   readonly listening: Extract<FromMember, { kind: 'listening' }>;
   log(): string;
   /** Terminates the member and waits for it to exit. Returns the exit code, or null if a signal killed it. */

@@ -1,5 +1,5 @@
 /**
- * Runs a sample from `resources/samples` against a running server that has the 1.5 API (our member or the original).
+ * Runs a sample from `resources/samples` against a running server with the 1.5 API (our member or Kapacitor 1.5.4).
  * Returns the alerts that the topic's handlers received, or the points that the sample wrote.
  */
 import { existsSync, readFileSync } from 'node:fs';
@@ -44,8 +44,8 @@ export function readSample(name: string): Sample {
 export interface Played {
   readonly alerts: readonly AlertBody[];
   /**
-   * The longest time, in milliseconds, from the start of a write to the end of the next. The server may have seen no
-   * points for that long.
+   * The longest time in milliseconds from the start of one write to the end of the next. This is an upper bound on how
+   * long the server went without points.
    */
   readonly longestGapMs: number;
 }
@@ -79,7 +79,7 @@ export async function playStream(api: MemberApi, sample: Sample, inbox: StandIn,
   return { alerts, longestGapMs };
 }
 
-/** Groups lines that have the same timestamp. */
+/** Splits the data into groups of lines that share a timestamp. */
 function portions(data: string): readonly { readonly afterMs: number; readonly lines: string }[] {
   const groups = new Map<string, string>();
   for (const line of data.trimEnd().split('\n')) {
@@ -116,7 +116,9 @@ interface Series {
   readonly values: readonly (readonly (string | number | null)[])[];
 }
 
-/** Supports only numbers, which is enough for the samples. */
+/**
+ * Converts an InfluxDB query response to line protocol. Supports only numeric fields, which is all the samples need.
+ */
 function linesOf(answer: string): string {
   const { results }: { readonly results: readonly { readonly series?: readonly Series[] }[] } = JSON.parse(answer);
   const lines = results.flatMap(({ series = [] }) =>

@@ -1,7 +1,7 @@
 /**
- * Real members for a test file. The program is bundled once. Folders opened by a test or its `beforeEach` are removed
- * after the test. Those opened by a `beforeAll` are removed after the whole file. Any members still running in them are
- * killed first.
+ * Provides real members for a test file. The program is bundled only once. Folders created in a test or in `beforeEach`
+ * are removed after the test, and folders created in `beforeAll` after the whole file. Any members still running in
+ * them are killed first.
  */
 import { spawnSync } from 'node:child_process';
 import { afterAll, afterEach, beforeAll, onTestFinished, TestRunner, vi } from 'vitest';
@@ -11,7 +11,7 @@ import { bundleMember, memberFolder, startMember, type MemberFolder, type Member
 export interface Members {
   /** Path to the bundled kapacitord. */
   readonly program: string;
-  /** A configuration with free ports. `extra` is TOML to append. */
+  /** Creates a folder with a configuration that uses free ports. `extra` is TOML to append. */
   folder(extra?: string): Promise<MemberFolder>;
   /** Resolves once the member is listening. If it exits first, rejects with its log. */
   start(

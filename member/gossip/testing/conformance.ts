@@ -21,7 +21,7 @@ export interface Layer {
   readonly header?: Readonly<Record<string, FieldValue>>;
   readonly nodes?: readonly Readonly<Record<string, FieldValue>>[];
   readonly userState?: ByteString | null;
-  /** Set for a part that readers do not parse. */
+  /** Present only for parts that readers do not parse. */
   readonly hex?: string;
   readonly reject?: string;
   readonly truncated?: number;

@@ -1,7 +1,7 @@
 /**
- * Runs several gossip state machines on a simulated network. Time jumps to the next delivery or deadline, events are
- * sorted by (time, sequence), and a seed determines all random choices. Packets can be lost or delayed, and links can
- * be cut. Members can be killed, paused and resumed.
+ * Runs several gossip state machines on a simulated network. Time jumps straight to the next delivery or deadline.
+ * Events are ordered by time and then by sequence number, and a seed determines all random choices. Packets can be lost
+ * or delayed, links can be cut, and members can be killed, paused and resumed.
  */
 import { never, type Millis } from '../../base/deadline.ts';
 import { randomBelow, randomFloat, seededRandom, type Random } from '../../base/random.ts';
@@ -53,7 +53,7 @@ export class VirtualMember {
     return Object.fromEntries(this.gossip.members().map((member) => [member.name, member.status]));
   }
 
-  /** When this member first reported this kind of event about the named member, at or after a given time. */
+  /** Returns the time at which this member first reported a `kind` event for `name`, at or after `sinceMs`. */
   firstEvent(kind: 'join' | 'leave' | 'update', name: string, sinceMs: Millis = 0): Millis | undefined {
     return this.events.find(({ atMs, event }) => atMs >= sinceMs && event.kind === kind && event.member.name === name)
       ?.atMs;
@@ -92,8 +92,8 @@ export class VirtualNetwork {
   }
 
   /**
-   * Starts members `m1` … `mN`. All join through the first one at short intervals. Waits until they all know each
-   * other.
+   * Starts members `m1` … `mN`, which join through `m1` at short intervals. Waits until every member has discovered all
+   * the others.
    */
   startCluster(size: number, changes: Partial<GossipOptions> = {}): readonly VirtualMember[] {
     const started = Array.from({ length: size }, (_, index) => {
@@ -109,7 +109,7 @@ export class VirtualNetwork {
     return this.command(member, { kind: 'join', addresses: [`${through.endpoint.host}:${through.endpoint.port}`] });
   }
 
-  /** Returns the number that identifies the reply. */
+  /** Sends a command to a member. Returns the request number, which identifies the reply. */
   command(member: VirtualMember, command: GossipCommand): number {
     const request = ++this.#requests;
     this.#deliver(member, { kind: 'command', request, command });
@@ -125,7 +125,7 @@ export class VirtualNetwork {
     }
   }
 
-  /** The member's sockets keep receiving, but nothing is processed, as after SIGSTOP. */
+  /** Pauses the member, as SIGSTOP would. Its sockets keep receiving data, but nothing is processed. */
   pause(member: VirtualMember): void {
     member.state = 'paused';
   }

@@ -4,8 +4,8 @@
  */
 export interface AesGcm {
   /**
-   * 12 bytes that have never been used with the same key. They must come from the system's generator, not from the
-   * seeded one, because a repeated nonce breaks the encryption.
+   * Returns 12 bytes that have never been used with the same key. They must come from the system's random number
+   * generator rather than the seeded one, because a repeated nonce breaks the encryption.
    */
   nonce(): Uint8Array;
   /** Ciphertext followed by the tag. */

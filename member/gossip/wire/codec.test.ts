@@ -1,4 +1,4 @@
-/** Invariants of the codecs: whatever is written can be read back, and no input makes a reader throw. */
+/** Tests two codec invariants: anything that is written can be read back, and no input makes a reader throw. */
 import { crc32 as zlibCrc32 } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';

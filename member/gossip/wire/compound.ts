@@ -24,7 +24,7 @@ export function writeCompound(parts: readonly Uint8Array[]): Uint8Array {
 
 export interface CompoundReading {
   readonly parts: readonly Uint8Array[];
-  /** How many of the parts that the message declares are missing. */
+  /** The number of parts that the message declares but does not contain. */
   readonly missing: number;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Encrypted data: version byte, nonce, ciphertext, tag. The first key encrypts outgoing messages. Incoming messages may
- * use any of the keys.
+ * Encrypted data consists of a version byte, a nonce, the ciphertext and a tag. The first key encrypts outgoing
+ * messages. Incoming messages may use any of the keys.
  */
 import { assert, present } from '../../base/assert.ts';
 import { err, ok, type Result } from '../../base/result.ts';

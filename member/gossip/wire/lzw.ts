@@ -1,6 +1,6 @@
 /**
- * LZW as in GIF, least significant bit first, with 8-bit literals. The output is identical to that of Go's
- * `compress/lzw`. A stream starts with a clear code and ends with the end code.
+ * GIF-style LZW compression, least significant bit first, with 8-bit literals. The output is identical to that of Go's
+ * `compress/lzw`. A stream starts with a clear code and finishes with an end code.
  */
 import { err, ok, type Result } from '../../base/result.ts';
 import { ByteSink } from './bytes.ts';
@@ -120,7 +120,7 @@ function expand(packed: Uint8Array, sink: ByteSink, limit: number): RejectReason
     }
     if (code > highest) return 'lzw';
 
-    // Writes the text for a code from back to front, following the prefixes.
+    // Expand the code from back to front by following its chain of prefixes.
     let start = expansion.length;
     let link = code;
     if (code === highest && previous >= 0) {

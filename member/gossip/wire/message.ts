@@ -4,8 +4,8 @@
  */
 
 /**
- * Where to send the response. The values are zero or empty if a member running a very old version omits them. The
- * response then goes to the packet's source address.
+ * Where to send the response. Very old memberlist versions omit these fields, leaving them zero or empty. In that case,
+ * the response goes to the packet's source address.
  */
 export interface MessageSource {
   readonly sourceAddress: Uint8Array;
@@ -16,7 +16,7 @@ export interface MessageSource {
 export interface Ping extends MessageSource {
   readonly kind: 'ping';
   readonly seqNo: number;
-  /** Which member should respond. Empty means any. */
+  /** The name of the member that should respond. If empty, any member may respond. */
   readonly node: string;
 }
 

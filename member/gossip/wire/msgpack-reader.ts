@@ -45,7 +45,7 @@ export class MsgpackReader {
     }
   }
 
-  /** A byte string. Nil counts as empty. Also accepts an array of small integers. */
+  /** Reads a byte string, or an array of small integers. Nil is treated as empty. */
   bytes(): Uint8Array {
     const type = this.#byte();
     const items = this.#arrayLength(type);
@@ -56,7 +56,7 @@ export class MsgpackReader {
     return bytes;
   }
 
-  /** An integer from 0 to `max`, in any encoding. */
+  /** Reads an integer from 0 to `max`, in any encoding. */
   uint(max: number): number {
     const value = this.#integer(this.#byte());
     if (value >= 0 && value <= max) return value;

@@ -38,7 +38,7 @@ export class MsgpackWriter {
     return this;
   }
 
-  /** An unsigned integer with at most 32 bits. */
+  /** Writes an unsigned integer of up to 32 bits. */
   uint(value: number): this {
     if (value < 0x80) this.#sink.byte(value);
     else if (value < 0x100) this.#header(0xcc, value, 1);

@@ -30,7 +30,8 @@ export function broadcastBudget(envelope: Envelope, packetSizeLimit: number, mes
 }
 
 /**
- * `message` is a complete message with its type byte. Set `hasCrc` only if the receiver is known to support checksums.
+ * Encodes a datagram. `message` must include its type byte. Set `hasCrc` only if the receiver is known to support
+ * checksums.
  */
 export function writePacket(envelope: Envelope, message: Uint8Array, hasCrc: boolean): Uint8Array {
   let bytes = message;
@@ -45,7 +46,7 @@ export function writePacket(envelope: Envelope, message: Uint8Array, hasCrc: boo
 }
 
 export interface PacketReading {
-  /** In the order they appear in the packet. */
+  /** The messages, in the order they appear in the packet. */
   readonly messages: readonly PacketMessage[];
   /** One reason for each part that could not be read. */
   readonly rejections: readonly RejectReason[];
@@ -77,7 +78,7 @@ function crcHeader(bytes: Uint8Array): Uint8Array {
   return Uint8Array.of(typeByte.crc, crc >>> 24, (crc >>> 16) & 0xff, (crc >>> 8) & 0xff, crc & 0xff);
 }
 
-/** If the checksum header is incomplete, returns the bytes unchanged. */
+/** Verifies and strips the checksum header. If the header is incomplete, returns the bytes unchanged. */
 function checkCrc(bytes: Uint8Array): Result<Uint8Array, RejectReason> {
   if (bytes[0] !== typeByte.crc || bytes.length < crcHeaderBytes) return ok(bytes);
   const checked = bytes.subarray(crcHeaderBytes);

@@ -18,7 +18,7 @@ import { limits } from '../settings.ts';
 export type StreamReading =
   | { readonly kind: 'incomplete' }
   | { readonly kind: 'message'; readonly message: StreamMessage }
-  /** If `isAnswered` is true, the error is in the outer layers, and the peer must be sent an error response. */
+  /** If `isAnswered` is true, the error is in an outer layer and must be reported to the peer in an error response. */
   | { readonly kind: 'rejected'; readonly reason: RejectReason; readonly isAnswered: boolean };
 
 const incomplete: StreamReading = { kind: 'incomplete' };
@@ -142,7 +142,10 @@ export class StreamReader {
   }
 }
 
-/** The header, records and user state of a full sync. Parsing resumes after the last complete record. */
+/**
+ * Parses the header, records and user state of a full sync. When more bytes arrive, parsing resumes after the last
+ * complete record.
+ */
 class SyncBody {
   #header: SyncHeader | null = null;
   readonly #records: SyncRecord[] = [];

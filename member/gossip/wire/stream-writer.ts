@@ -12,7 +12,7 @@ import { writeCompressed } from './compress.ts';
 /** The size of an encryption frame's type byte and length. */
 export const frameHeaderBytes = 5;
 
-/** `message` is a complete message with its type byte. */
+/** Encodes `message` for a stream. The message must include its type byte. */
 export function writeStream(envelope: Envelope, message: Uint8Array, isDialler: boolean): Uint8Array {
   let bytes = envelope.isCompressing ? writeCompressed(message) : message;
   const encryption = outgoingEncryption(envelope);

@@ -1,6 +1,6 @@
 /**
- * Maps with fixed keys, which all messages are built from. Keys are written in ascending byte order but accepted in any
- * order. Unknown keys are skipped, and missing keys get zero values.
+ * MessagePack maps with a fixed set of keys. Every message is built from such maps. Keys are written in ascending byte
+ * order but accepted in any order. Unknown keys are skipped, and missing keys get zero values.
  */
 import { nilBytes } from './bytes.ts';
 import type { MsgpackReader } from './msgpack-reader.ts';
@@ -49,7 +49,7 @@ export class WireMap<Values extends object> {
   readonly #fields: readonly Field[];
   readonly #byKey: ReadonlyMap<string, Field>;
 
-  /** `fields` gives each value's key on the wire and its format. */
+  /** `fields` specifies the wire key and format of each value. */
   constructor(fields: { readonly [Name in keyof Values]: readonly [key: string, format: Format<Values[Name]>] }) {
     this.#fields = Object.entries<readonly [string, Format<unknown>]>(fields)
       .map(([name, [key, format]]) => ({ name, key, format }))

@@ -25,7 +25,7 @@ export const aggregate: HandlerKind = {
     if (!template.ok) return template;
     const tried = renderMessage(template.value, 0, 0n);
     if (!tried.ok) return err(`failed to evaluate message template with aggregate message data: ${tried.error}`);
-    // In 1.5.4, a zero or negative interval crashes the whole process.
+    // In Kapacitor 1.5.4, a zero or negative interval crashes the whole process.
     if (interval <= 0n) return err(`invalid aggregate interval ${formatGoDuration(interval)}, must be greater than 0`);
     const render = (count: number): string => {
       const rendered = renderMessage(template.value, count, interval);

@@ -1,6 +1,6 @@
 /**
- * `opsgenie2`: creates an alert through version 2 of OpsGenie's API. When the event recovers, the alert gets a note or
- * is closed.
+ * `opsgenie2`: creates an alert through version 2 of OpsGenie's API. On recovery, it either adds a note to the alert or
+ * closes it.
  */
 import { encodeBase64 } from '../../base/base64.ts';
 import { list, needed, secret, text } from '../../base/config-fields.ts';

@@ -119,7 +119,7 @@ export const pagerduty2 = alertService({
   accepted: [200, 202],
 });
 
-/** Always writes the seconds with nine decimal places. */
+/** Formats a timestamp with exactly nine decimal places in the seconds. */
 function withNanoseconds(timeNs: bigint): string {
   const [seconds = '', fraction = ''] = formatRfc3339(timeNs).slice(0, -1).split('.');
   return `${seconds}.${fraction.padEnd(9, '0')}Z`;

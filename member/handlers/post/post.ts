@@ -94,7 +94,7 @@ export const post: ServiceKind<'httppost', typeof section> = {
       })),
       captureResponse: script.switchOn('capture-response'),
       timeout: script.span('timeout'),
-      // Accepted but ignored, as in 1.5.4.
+      // Accepted but ignored, as in Kapacitor 1.5.4.
       skipSSLVerification: script.withoutArguments,
     },
     problem: (options) =>
@@ -187,7 +187,10 @@ function render(event: AlertEvent, options: PostOptions, environment: HandlerEnv
 
 interface Body {
   readonly text: string;
-  /** If null, only the endpoint's own headers set the content type, as 1.5.4 does for templates. */
+  /**
+   * The content type. If null, it is set only by the endpoint's own headers. Kapacitor 1.5.4 does the same for
+   * templates.
+   */
   readonly contentType: string | null;
 }
 
@@ -198,10 +201,10 @@ function jsonBody(event: AlertEvent): Result<Body, string> {
     : err(`failed to marshal alert data json: ${json.error}`);
 }
 
-/** Caches compiled body templates. They are dropped together with their endpoint's configuration. */
+/** A cache of compiled body templates. Each entry is dropped along with its endpoint's configuration. */
 const compiled = new WeakMap<HttpPostEndpoint, Result<Template, string>>();
 
-/** The compiled `alert-template` of an endpoint. Also used to check its configuration. */
+/** Returns an endpoint's compiled `alert-template`. Also used to validate the endpoint's configuration. */
 export function bodyTemplate(endpoint: HttpPostEndpoint, zone: TimeZone): Result<Template, string> {
   const known = compiled.get(endpoint);
   if (known !== undefined) return known;

@@ -86,7 +86,10 @@ const types: ReadonlyMap<string, { readonly type: TrapVariable['type']; readonly
     ['t', { type: 'timeticks', range: [0n, 2n ** 32n - 1n] }],
   ]);
 
-/** Numbers that are too large are rejected. Kapacitor 1.5.4 would discard their high bits. */
+/**
+ * Converts trap data to a variable. Numbers that are too large are rejected, whereas Kapacitor 1.5.4 discards their
+ * high bits.
+ */
 function variableOf({ oid, type, value }: TrapData): Result<TrapVariable, string> {
   const known = types.get(type);
   if (known === undefined) return err(`Snmptrap Datatype not known: ${type}`);
@@ -104,8 +107,8 @@ function isOid(text: string): boolean {
 }
 
 /**
- * As in the original, the trap options are validated when a script is defined. A topic handler's options are validated
- * only when it sends a trap.
+ * Validates the trap options when a script is defined, as 1.5.4 does. A topic handler's options are not validated until
+ * it sends a trap.
  */
 function problem(options: JsonObject): string | undefined {
   const oid = textOf(options['trap-oid']);

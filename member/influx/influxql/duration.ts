@@ -24,7 +24,7 @@ export function parseDuration(text: string): bigint | undefined {
   return text.startsWith('-') ? -total : total;
 }
 
-/** Uses the largest unit that gives a whole number. */
+/** Formats a duration in the largest unit that gives a whole number. */
 export function formatDuration(ns: bigint): string {
   if (ns === 0n) return '0s';
   for (const unit of ['w', 'd', 'h', 'm', 's', 'ms', 'u']) {

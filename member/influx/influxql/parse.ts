@@ -1,7 +1,7 @@
 /**
- * Parses the subset of InfluxQL that batch queries need: SELECT statements as in 1.5.4, without subqueries or `tz()`.
- * Has no side effects. Checking function arguments is left to the InfluxDB server that runs the query. Error messages
- * match the original's.
+ * Parses the subset of InfluxQL that batch queries need: SELECT statements without subqueries or `tz()`. The syntax and
+ * error messages match Kapacitor 1.5.4. Parsing has no side effects. Checking function arguments is left to the
+ * InfluxDB server that runs the query.
  */
 import { parseDuration } from './duration.ts';
 import { scanRegex, scanToken, skipBlank } from './scan.ts';
@@ -360,8 +360,8 @@ class Parser {
   }
 
   /**
-   * Returns a token's position as 1.5.4 reports it. A string is reported one character before its opening quote, and
-   * the end of the input one character past its real position.
+   * Returns a token's position as Kapacitor 1.5.4 reports it. A string is reported one character before its opening
+   * quote. The end of the input is reported one character past its real position.
    */
   private shownStart({ kind, start }: Token): number {
     if (kind === 'end') return start + 1;

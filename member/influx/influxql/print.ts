@@ -1,10 +1,10 @@
-/** Prints a statement parsed by `parse.ts` so that InfluxDB interprets it the same way. */
+/** Converts a statement parsed by `parse.ts` back to text that has the same meaning to InfluxDB. */
 import { formatFloatPlain } from '../../base/plain-float.ts';
 import { formatDuration } from './duration.ts';
 import { isKeyword } from './keywords.ts';
 import type { Expression, Fill, Measurement, SelectStatement } from './tree.ts';
 
-/** `condition` is the text after `WHERE`. Empty means none. */
+/** Prints a SELECT statement. `condition` is the text after `WHERE`, or empty if there is no `WHERE` clause. */
 export function printSelect(statement: SelectStatement, condition: string): string {
   const { fields, into, sources, dimensions, fill, order } = statement;
   let text = `SELECT ${fields
@@ -53,7 +53,8 @@ export function printExpression(expression: Expression): string {
 }
 
 /**
- * InfluxQL has no exponent notation. Kapacitor 1.5.4 rounds to three decimal places, but here the value stays exact.
+ * Prints a number without an exponent, which InfluxQL does not support. The value stays exact, whereas Kapacitor 1.5.4
+ * rounds it to three decimal places.
  */
 function printNumber(value: number): string {
   const text = formatFloatPlain(value);

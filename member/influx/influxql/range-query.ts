@@ -18,7 +18,7 @@ export type QueryDimension =
 
 export interface RangeQuerySettings {
   readonly dimensions: readonly QueryDimension[];
-  /** Undefined keeps the fill option in the query's text. */
+  /** If undefined, the fill option in the query text is kept. */
   readonly fill: Fill | undefined;
 }
 
@@ -40,7 +40,7 @@ export class RangeQuery {
     this.condition = conditionText(statement.condition);
   }
 
-  /** As in 1.5.4, any grouping in the query text is ignored. Only the node's own settings apply. */
+  /** As in Kapacitor 1.5.4, any grouping in the query text is ignored. Only the node's own settings apply. */
   static parse(text: string): Result<RangeQuery, string> {
     const parsed = parseSelect(text);
     return parsed.ok ? ok(new RangeQuery(parsed.value, { dimensions: [], fill: undefined })) : err(parsed.error);
@@ -55,8 +55,8 @@ export class RangeQuery {
   }
 
   /**
-   * The query for points from `startNs` up to but not including `stopNs`. If `isGroupAligned`, the intervals of `GROUP
-   * BY time` begin at the start of the range.
+   * Returns the query text for the range from `startNs` (inclusive) to `stopNs` (exclusive). If `isGroupAligned` is
+   * true, the `GROUP BY time` intervals are aligned with the start of the range.
    */
   text(startNs: bigint, stopNs: bigint, isGroupAligned: boolean): string {
     const range = `time >= '${formatRfc3339(startNs)}' AND time < '${formatRfc3339(stopNs)}'`;
@@ -67,7 +67,10 @@ export class RangeQuery {
   }
 }
 
-/** An OR needs parentheses. Without them, the time range would apply only to its last part. */
+/**
+ * Prints a condition, wrapping an OR expression in parentheses. Otherwise the time range would apply only to its last
+ * operand.
+ */
 function conditionText(condition: Expression | undefined): string {
   if (condition === undefined) return '';
   const text = printExpression(condition);

@@ -1,5 +1,5 @@
 /**
- * Splits InfluxQL into tokens. Only the parser knows whether a `/` begins a regex, so it requests regex tokens
+ * Splits InfluxQL into tokens. Only the parser can determine whether a `/` begins a regex, so it requests regex tokens
  * explicitly.
  */
 import { isKeyword } from './keywords.ts';
@@ -7,7 +7,7 @@ import { isKeyword } from './keywords.ts';
 export interface Token {
   readonly kind:
     'end' | 'identifier' | 'keyword' | 'string' | 'number' | 'integer' | 'duration' | 'symbol' | 'regex' | 'bad';
-  /** Keywords are converted to upper case. Strings and names have no quotes or escapes. */
+  /** The token's text. Keywords are upper-cased, and strings and names are unquoted and unescaped. */
   readonly text: string;
   readonly start: number;
   readonly end: number;

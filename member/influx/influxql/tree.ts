@@ -22,7 +22,7 @@ export interface SelectField {
   readonly alias: string;
 }
 
-/** Has either a name or a pattern. Parts that the query omits are empty. */
+/** A measurement, specified by either a name or a pattern. Parts that the query omits are empty. */
 export interface Measurement {
   readonly database: string;
   readonly retentionPolicy: string;
@@ -42,7 +42,7 @@ export interface SelectStatement {
   readonly dimensions: readonly Expression[];
   readonly fill: Fill;
   readonly order: { readonly name: string; readonly isAscending: boolean } | undefined;
-  /** 0 means not given, as in 1.5.4. */
+  /** 0 means no limit was specified, as in Kapacitor 1.5.4. */
   readonly limit: number;
   readonly offset: number;
   readonly seriesLimit: number;

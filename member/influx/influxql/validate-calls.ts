@@ -1,4 +1,4 @@
-/** Validates the combination of functions in a SELECT, and their arguments. Error messages match the original's. */
+/** Validates the combination of functions in a SELECT, and their arguments. Error messages match Kapacitor 1.5.4. */
 import { printExpression } from './print.ts';
 import type { Expression, SelectStatement } from './tree.ts';
 
@@ -31,8 +31,8 @@ const goTypes: Readonly<Record<Expression['kind'], string>> = {
 };
 
 /**
- * Validates a statement's function calls and returns any error. Unlike in 1.5.4, nested functions don't need `GROUP BY
- * time` in the query text, because the node's `groupBy` adds it.
+ * Validates a statement's function calls and returns any error. Unlike in Kapacitor 1.5.4, nested functions don't need
+ * `GROUP BY time` in the query text, because the node's `groupBy` adds it.
  */
 export function callProblem(statement: SelectStatement): Problem {
   const distinct = distinctProblem(statement);

@@ -2,7 +2,7 @@ import type { Expression, SelectStatement } from './tree.ts';
 import { walkExpression } from './tree.ts';
 import { callProblem } from './validate-calls.ts';
 
-/** Validates the statement as a whole. Error messages match the original's. */
+/** Validates the statement as a whole. Error messages match Kapacitor 1.5.4. */
 export function validateSelect(statement: SelectStatement): string | undefined {
   const names = statement.fields.flatMap((field) => namesIn(field.expression));
   if (names.length === 1 && names[0] === 'time') return 'at least 1 non-time field must be queried';

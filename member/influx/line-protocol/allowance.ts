@@ -1,10 +1,10 @@
 /**
- * Limits the memory used for one request body. A short string can need a lot of memory, because each new measurement,
- * field or type starts a block or a column. Callers deduct memory from the allowance before allocating it. If the
- * allowance runs out, the body is rejected.
+ * Limits the memory used to parse one request body. Even a short body can need a lot of memory, because each new
+ * measurement, field or type creates a block or a column. Callers deduct memory from the allowance before allocating
+ * it. If the allowance runs out, the body is rejected.
  */
 
-/** In bytes (estimated). A typical body needs roughly its own size in memory. */
+/** The estimated memory that one body may use, in bytes. A typical body needs about as much memory as its own size. */
 const bodyAllowance = 256 * 1024 * 1024;
 /**
  * Maximum number of fields in one line, or in one measurement within a body. Even Telegraf's largest plugins have only

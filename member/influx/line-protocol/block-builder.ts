@@ -22,7 +22,7 @@ export class BlockBuilder {
   /** The block is full when it has this many rows. */
   limit = maxBlockRows;
   private readonly allowance: Allowance;
-  /** Indexed by the field's number in the measurement. */
+  /** The columns, indexed by each field's position in the measurement. */
   private readonly columns: (ColumnBuilder | undefined)[] = [];
   /** The indexes of the fields that have a column. */
   private readonly used: number[] = [];
@@ -47,8 +47,8 @@ export class BlockBuilder {
   }
 
   /**
-   * The column for a value in the current row. Undefined if earlier rows have a different type or there is no room for
-   * another column. The block must then end before this row.
+   * Returns the column in which to store a field of the current row. Returns undefined if earlier rows have a different
+   * type or there is no room for another column. In that case, the block must end before this row.
    */
   column(field: number, type: FieldType): ColumnBuilder | undefined {
     const known = this.columns[field];

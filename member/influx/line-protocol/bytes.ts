@@ -14,7 +14,7 @@ export function isDigit(byte: number): boolean {
   return byte >= 0x30 && byte <= 0x39;
 }
 
-/** Whitespace that the original skips at the start of a line and before each part of it. */
+/** Whether the byte is whitespace that Kapacitor 1.5.4 skips at the start of a line and before each section of it. */
 export function isBlank(byte: number | undefined): boolean {
   return byte === space || byte === 0x09 || byte === 0;
 }

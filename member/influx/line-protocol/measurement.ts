@@ -1,7 +1,7 @@
 import { TagTable } from '../tag-table.ts';
 import { viewOf } from './same-bytes.ts';
 
-/** A field name in a measurement, as bytes for comparison and as text. */
+/** A measurement's field name, stored both as text and as bytes for fast comparison. */
 export interface KnownField {
   readonly name: string;
   /** The name's bytes as they appear in a line. Undefined if the name needs escaping. */
@@ -13,8 +13,8 @@ export class Measurement {
   readonly name: string;
   readonly tagTable = new TagTable();
   /**
-   * In order of first appearance. Lines usually repeat this order, so the next field can be guessed instead of looked
-   * up.
+   * The fields, in order of first appearance. Lines usually repeat this order, so the next field can be predicted
+   * instead of looked up.
    */
   readonly fields: KnownField[] = [];
   private readonly indexes = new Map<string, number>();
@@ -23,7 +23,7 @@ export class Measurement {
     this.name = name;
   }
 
-  /** Undefined for an unknown name. */
+  /** Returns a field's index, or undefined if the name has not been seen before. */
   knownIndex(name: string): number | undefined {
     return this.indexes.get(name);
   }

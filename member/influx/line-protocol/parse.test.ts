@@ -56,7 +56,7 @@ function pointsOf(body: WriteBody): PlainPoint[] {
   return points;
 }
 
-/** Reads line by line with the slow, complete reader, and returns plain objects. */
+/** The reference implementation. It parses each line with the slow, full-featured scanner and returns plain objects. */
 function reference(body: string, precision: Precision): PlainPoint[] | string {
   const buffer = bytes(body);
   const points: PlainPoint[] = [];

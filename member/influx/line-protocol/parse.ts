@@ -2,9 +2,9 @@
  * Parses line protocol into blocks directly from the request bytes, without allocating a string per token or an object
  * per point.
  *
- * `LineProtocolParser` lives as long as its member, and remembers the series and field names that it has seen. Lines in
- * common forms are read in a single pass. Any other line (with escapes, quotes in names, exponents, huge numbers or
- * errors) is read again from its start by `scan-line.ts`, which implements all of 1.5.4's rules.
+ * A `LineProtocolParser` lasts for the member's lifetime and caches the series and field names that it has seen.
+ * Typical lines are read in a single pass. Any other line (with escapes, quotes in names, exponents, huge numbers or
+ * errors) is reread from the start by `scan-line.ts`, which implements all the rules of Kapacitor 1.5.4.
  */
 import { byteOrder } from '../../base/byte-order.ts';
 import { err, ok } from '../../base/result.ts';
@@ -94,8 +94,8 @@ export class LineProtocolParser {
   }
 
   /**
-   * Returns all points in a body, or its errors, one per line: `unable to parse 'LINE': REASON`. If there is any error,
-   * no points are returned.
+   * Returns all points in a body. If any line is invalid, returns no points, only one error per invalid line: `unable
+   * to parse 'LINE': REASON`.
    */
   parse(body: Uint8Array, request: ParseRequest): Result<WriteBody, string> {
     this.begin(body, request);
@@ -146,9 +146,9 @@ export class LineProtocolParser {
     this.buffer = noBytes;
     this.view = noView;
     this.blocks = [];
-    // Creates a new `Map` instead of clearing the old one. When a `Map` is cleared, its old internal table points to
-    // the new one. Once any of these tables reaches the old generation, all later tables and their rows survive minor
-    // garbage collections.
+    // Create a new `Map` instead of clearing the old one. When a `Map` is cleared, V8 links its old internal table to
+    // the new table. Once any table in that chain reaches the old generation, all later tables and their rows survive
+    // minor garbage collections.
     this.builders = new Map();
     this.current = undefined;
     if (errors.length > 0) return err(errors.join('\n'));
@@ -162,8 +162,8 @@ export class LineProtocolParser {
   // ---- common forms of lines ----
 
   /**
-   * Reads the line at `position` and advances past it. If the line is not in a common form, returns false with no
-   * lasting side effects.
+   * The fast path. Reads the line at `position` and advances past it. If the line needs the slow path, returns false
+   * with no lasting side effects.
    */
   private readCommonLine(): boolean {
     const start = this.position;
@@ -195,7 +195,7 @@ export class LineProtocolParser {
       const byte = buffer[i];
       if (byte === space) break;
       // An escaped space, comma or equals sign stays in the key, which is looked up as written. Any other backslash
-      // needs the slow path. For example, the original reads a double backslash in several passes.
+      // needs the slow path. For example, Kapacitor 1.5.4 unescapes a double backslash in several passes.
       if (byte === backslash && buffer[i + 1] !== space && buffer[i + 1] !== comma && buffer[i + 1] !== equals)
         return -1;
       if (byte === undefined || byte === newline) return -1;
@@ -211,7 +211,7 @@ export class LineProtocolParser {
     return entry;
   }
 
-  /** Adds a new key if it has no escapes, and its tags are sorted and have values. Otherwise returns -1. */
+  /** Adds a new key, provided that it has no escapes and its tags are sorted and non-empty. Otherwise returns -1. */
   private addPlainKey(start: number, end: number, keyHash: number): number {
     const { buffer, texts, tagKeys, tagValues } = this;
     const first = buffer[start];
@@ -315,9 +315,7 @@ export class LineProtocolParser {
     return -1;
   }
 
-  /**
-   * Reads a number with at most 15 digits and an optional decimal point between them. An `i` suffix marks an integer.
-   */
+  /** Reads a number of up to 15 digits, which may contain a decimal point. An `i` suffix marks an integer. */
   private readNumber(builder: BlockBuilder, field: number): boolean {
     const buffer = this.buffer;
     let i = this.position;
@@ -478,7 +476,7 @@ export class LineProtocolParser {
     const count = measurement.fields.length;
     if (count >= maxFields) this.isTooWide = true;
     // The limit is doubled because the measurement may already have `maxFields` fields from earlier requests, and the
-    // current request may add as many again.
+    // current request may add another `maxFields`.
     if (count >= 2 * maxFields)
       throw new BodyTooCostly(`measurement '${measurement.name.slice(0, 100)}' has more than ${maxFields} fields`);
     this.allowance.take(costs.field);

@@ -1,6 +1,6 @@
 /**
- * Reads one line, reproducing every escape, special case and error message in 1.5.4 (InfluxDB's `models` package).
- * `parse.ts` uses this for lines that its fast path can't handle.
+ * Reads one line, reproducing every escape, special case and error message of Kapacitor 1.5.4 (InfluxDB's `models`
+ * package). `parse.ts` uses this for lines that its fast path can't handle.
  */
 import { byteOrder } from '../../base/byte-order.ts';
 import type { FieldType, FieldValue } from '../block.ts';
@@ -20,7 +20,7 @@ export interface ScannedLine {
   readonly tagKeys: readonly string[];
   readonly tagValues: readonly string[];
   readonly fields: readonly ScannedField[];
-  /** Undefined if the line has none. */
+  /** The timestamp, or undefined if the line has none. */
   readonly time: PointTime | undefined;
 }
 
@@ -56,7 +56,10 @@ export function lineEnd(buffer: Uint8Array, start: number): number {
   return buffer.length;
 }
 
-/** `line` must not contain leading spaces or the newline. The error contains only the reason, not the line. */
+/**
+ * Parses one line, which must not have leading spaces or a trailing newline. An error gives only the reason and does
+ * not quote the line.
+ */
 export function scanLine(line: Uint8Array, precision: Precision): Result<ScannedLine, string> {
   const key = scanKey(line);
   if (!key.ok) return key;
@@ -104,7 +107,7 @@ function scanKey(line: Uint8Array): Result<Key, string> {
   });
   pairs.sort((a, b) => byteOrder(a.raw, b.raw));
   if (pairs.some((pair, index) => index > 0 && pair.raw === pairs[index - 1]?.raw)) return err('duplicate tags');
-  // After unescaping, the keys may be in a different order, and two of them may be equal. The last one then wins.
+  // Unescaping can change the order of the keys or make two keys equal. If two are equal, the last one wins.
   const byKey = new Map(pairs.map((pair) => [pair.key, pair.value]));
   const tagKeys = [...byKey.keys()].sort(byteOrder);
   const measurement = unescapeName(line.subarray(0, name.value.hasTags ? name.value.end - 1 : name.value.end));
@@ -152,7 +155,7 @@ function scanTags(line: Uint8Array, start: number): Result<{ end: number; starts
   }
 }
 
-/** Validates the fields as the original does. The values are read in a second pass, which has different rules. */
+/** Validates the fields as 1.5.4 does. The values are read in a second pass, which has different rules. */
 function scanFields(line: Uint8Array, from: number): Result<{ start: number; end: number }, string> {
   let i = from;
   while (isBlank(line[i])) i++;

@@ -10,7 +10,7 @@ export interface PointTime {
   readonly nanos: number;
 }
 
-/** `n`, `u`, `ms`, `s`, `m`, `h`. The original treats any other value as `n`. */
+/** The unit of a timestamp. Kapacitor 1.5.4 treats any other value as `n`. */
 export type Precision = 'n' | 'u' | 'ms' | 's' | 'm' | 'h';
 
 export function precisionOf(text: string): Precision {

@@ -5,9 +5,9 @@ import type { FieldType, FieldValue } from '../block.ts';
 import { comma, dot, isDigit, letterI, minus, quote, space } from './bytes.ts';
 
 const invalidNumber = err('invalid number');
-/** For integers with at least this many digits, the original checks that the value fits in 64 bits. */
+/** For integers with at least this many digits, Kapacitor 1.5.4 checks that the value fits in 64 bits. */
 const checkedIntLength = 19;
-/** For floats with at least this many characters, the original checks that the value is in range. */
+/** For floats with at least this many characters, Kapacitor 1.5.4 checks that the value is in range. */
 const checkedFloatLength = 25;
 
 /** Returns the index at which the number ends, or an error if there is no valid number. */

@@ -18,7 +18,7 @@ export class SeriesTable {
   private pool = new Uint8Array(32 * 1024);
   private view = viewOf(this.pool);
   private hashes = new Int32Array(1024);
-  /** For each entry, the one that followed it last time. Used as the first guess for the next line. */
+  /** For each entry, the entry that followed it most recently. It is the first candidate checked for the next line. */
   private followers = new Int32Array(1024);
   private slots = new Int32Array(4096).fill(-1);
   private count = 0;
@@ -40,8 +40,8 @@ export class SeriesTable {
   }
 
   /**
-   * Guesses that the next entry is the one that followed `previous` last time. Returns that entry if the buffer has its
-   * key at `position`, followed by a space. Otherwise returns -1.
+   * Checks whether the entry that last followed `previous` follows it again. Returns that entry if the buffer contains
+   * its key at `position`, followed by a space. Otherwise returns -1.
    */
   guess(previous: number, buffer: Uint8Array, view: DataView, position: number): number {
     if (previous < 0) return -1;
@@ -154,7 +154,10 @@ export class SeriesTable {
   }
 }
 
-/** With FNV, keys that differ only in their last byte get similar low bits. This function mixes the bits. */
+/**
+ * Mixes the bits of a hash. This is needed because FNV gives similar low bits to keys that differ only in their last
+ * byte.
+ */
 function spread(hash: number): number {
   const mixed = Math.imul(hash ^ (hash >>> 15), 0x2c1b3c6d);
   return mixed ^ (mixed >>> 13);

@@ -1,4 +1,4 @@
-/** Writes points as line protocol, as 1.5.4 sends them to InfluxDB. */
+/** Writes points as line protocol, exactly as Kapacitor 1.5.4 sends them to InfluxDB. */
 import { byteOrder } from '../../base/byte-order.ts';
 import { formatGoDuration } from '../../base/duration.ts';
 import { formatFloatPlain } from '../../base/plain-float.ts';
@@ -46,7 +46,7 @@ export function formatRow(block: Block, row: number): string {
 function formatValue({ type, value }: LineField): string {
   if (typeof value === 'boolean') return String(value);
   if (typeof value === 'string') return quoted(value);
-  // The original has no field type for durations and writes them as text.
+  // Kapacitor 1.5.4 has no field type for durations, so it writes them as strings.
   if (type === 'duration') return quoted(formatGoDuration(BigInt(value)));
   if (type === 'int' || typeof value === 'bigint') return `${value}i`;
   return formatFloatPlain(value);

@@ -16,9 +16,8 @@ export interface BatchHeader {
 }
 
 /**
- * Points that belong together, in order. A batch can have several parts, because a field may change its type within a
- * batch but not within a block of rows. Batches are immutable. A window's batch collects its points only when they are
- * requested.
+ * An immutable, ordered collection of related points. A batch can have several parts, because a field's type may change
+ * within a batch but not within a block of rows. A window's batch collects its points lazily.
  */
 export abstract class Batch {
   readonly header: BatchHeader;
@@ -39,7 +38,7 @@ export abstract class Batch {
 export class PartBatch extends Batch {
   readonly #parts: readonly RowSelection[];
 
-  /** Leaves out empty parts. Keeps the selections without copying them, so they must not be changed afterwards. */
+  /** Empty parts are dropped. The selections are not copied, so the caller must not modify them afterwards. */
   constructor(header: BatchHeader, parts: readonly RowSelection[]) {
     const filled = parts.filter(({ count }) => count > 0);
     super(

@@ -15,7 +15,7 @@ export function runText(taskId: string, type: TaskType, stats: RunStats, view: D
       : `graph [throughput="${throughput}"];`;
   let text = `digraph ${taskId} {\n${graph}\n`;
   for (const node of stats.nodes) {
-    // As in 1.5.4, the graph of a batch task begins at its queries.
+    // As in Kapacitor 1.5.4, the graph of a batch task begins at its queries.
     if (node.kind === 'batch') continue;
     const pairs = shown(node);
     text +=
@@ -31,7 +31,9 @@ export function runText(taskId: string, type: TaskType, stats: RunStats, view: D
   return `${text}}`;
 }
 
-/** Leaves out `collected` and `emitted`, which are shown on the edges instead. */
+/**
+ * Returns the statistics to show on a node. `collected` and `emitted` are omitted because they are shown on the edges.
+ */
 function shown(node: NodeStats): readonly (readonly [string, string])[] {
   return Object.entries(node.values)
     .filter(([key]) => key !== 'collected' && key !== 'emitted')

@@ -1,11 +1,13 @@
 import type { Millis } from '../../base/deadline.ts';
 
-/** The moving average covers this many timed executions. This is the default of `[stats] timing-movavg-size`. */
+/**
+ * The number of timed executions in the moving average. It matches the default value of `[stats] timing-movavg-size`.
+ */
 const memory = 1000;
 
 /**
- * Times a sample of node executions, excluding time spent in child nodes. The result for each node is its highest
- * moving average so far, in nanoseconds per point or batch, as in 1.5.4.
+ * Measures a sample of node executions, excluding time spent in child nodes. As in Kapacitor 1.5.4, each node reports
+ * its highest moving average so far, in nanoseconds per point or batch.
  */
 export class ExecutionTimer {
   private readonly clock: () => Millis;

@@ -20,8 +20,8 @@ export interface Evaluated {
   readonly selected: Int32Array;
   count: number;
   /**
-   * The results, one per name. If a later expression uses a name that is both an earlier result and a field, the
-   * expression reads the field. The field's value then also replaces that result in this list.
+   * The results, one per name. If a later expression uses a name that refers to both an earlier result and a field, the
+   * field takes precedence. Its value then also replaces the earlier result in this list.
    */
   readonly results: readonly RowField[];
   /** The fields and tags that were read, with no duplicate names. */
@@ -82,8 +82,9 @@ export class Expressions {
   }
 
   /**
-   * Calls `done` once, or several times in row order if a name resolves differently in different rows. The `into` array
-   * must have room for `count` rows. If it is omitted, each call to `done` gets a new array.
+   * Evaluates the expressions for the selected rows. Calls `done` once, or several times in row order if a name
+   * resolves differently in different rows. `into` must have room for `count` rows. If it is omitted, each call to
+   * `done` gets a new array.
    */
   evaluate(
     rows: Rows,
@@ -160,7 +161,7 @@ export class Expressions {
       columns[i] = column;
       if (column === result || column.type === 'missing' || name === 'time') continue;
       setField(references, name, column);
-      // As in 1.5.4, the point's own value replaces an earlier result with the same name.
+      // As in Kapacitor 1.5.4, the point's own value replaces an earlier result with the same name.
       if (place >= 0) results[place] = { name, column };
     }
   }

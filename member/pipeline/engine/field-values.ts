@@ -4,8 +4,8 @@ import type { KeptPoint } from './kept-points.ts';
 import type { Rows } from './rows.ts';
 
 /**
- * The `blocks` array is reused if it held at most this many blocks, so that it need not grow again. A longer array is
- * discarded to free its memory.
+ * The maximum length at which the `blocks` array is reused, which avoids growing it again. A longer array is discarded
+ * to free its memory.
  */
 const keptBlocks = 64;
 
@@ -17,7 +17,7 @@ export class FieldValues {
   type: ValueType = 'missing';
   /** Number of values. */
   count = 0;
-  /** Number of points without the field, before and after the first value. */
+  /** The number of points that lack the field, counted separately before and after the first value. */
   missingBefore = 0;
   missingAfter = 0;
   /**
@@ -109,7 +109,7 @@ export class FieldValues {
     return this.sourceOf(index)?.nanos[this.rows[index] ?? 0] ?? 0;
   }
 
-  /** The points whose values are stored here. Pass them to `rehouse`, and then to `moveTo`. */
+  /** Returns the points whose values are stored here. Pass them to `rehouse` and then to `moveTo`. */
   points(): KeptPoint[] {
     const points: KeptPoint[] = [];
     for (let index = 0; index < this.count; index++) {

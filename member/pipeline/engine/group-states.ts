@@ -16,7 +16,7 @@ export class GroupStates<State> {
 
   set(group: number, state: State): void {
     if (this.states[group] === undefined) this.held++;
-    // Fills the gap, so that the array has no holes.
+    // Fill the gap so that the array has no holes.
     while (this.states.length < group) this.states.push(undefined);
     this.states[group] = state;
   }
@@ -64,7 +64,7 @@ export class SeenGroups {
     this.held++;
   }
 
-  /** Returns whether the group had been seen. */
+  /** Removes the group. Returns true if it had been seen. */
   delete(group: Group): boolean {
     if (this.seen[group.number] !== 1) return false;
     this.seen[group.number] = 0;

@@ -15,7 +15,7 @@ export interface Grouping {
   readonly byName: boolean;
 }
 
-/** `dimensions` are the arguments of `groupBy`, either `*` or tag names. They have already been checked. */
+/** Builds a `Grouping` from the already validated arguments of `groupBy`, which are either `*` or tag names. */
 export function groupingOf(dimensions: readonly ScriptValue[], excluded: readonly string[], byName: boolean): Grouping {
   const names = dimensions.flatMap((value) => (value.type === 'string' ? [value.value] : []));
   return {
@@ -29,7 +29,9 @@ export function groupingOf(dimensions: readonly ScriptValue[], excluded: readonl
 /** The maximum length of a series key in InfluxDB. The combined length of a point's tags can't exceed it. */
 const longestKey = 65_535;
 
-/** Returns the original's error for invalid dimensions, or our own error for names that are too long. */
+/**
+ * Validates the dimensions. Error messages match Kapacitor 1.5.4, except that we also reject names that are too long.
+ */
 export function checkDimensions(
   dimensions: readonly ScriptValue[],
   excluded: readonly string[],
@@ -73,7 +75,7 @@ export class Grouper {
     this.grouping = grouping;
   }
 
-  /** The groups of the selected rows. The values for other rows are undefined. */
+  /** Returns the group of each selected row. The entries for other rows are unspecified. */
   groupsOf(rows: Rows, selected: Int32Array, count: number): Uint32Array {
     const { tagNames, isByAllTags, byName } = this.grouping;
     if (tagNames.length === 0 && !isByAllTags && !byName) return noGroups(rows.length);
@@ -100,8 +102,8 @@ export class Grouper {
   }
 
   /**
-   * Usually returns the same `GroupSpace` as for the previous point. Tag sets in one table share their `keys` array, so
-   * it is enough to compare references.
+   * Finds the `GroupSpace` for a point, which is usually the same as for the previous point. Tag sets in one table
+   * share their `keys` array, so comparing references is enough.
    */
   private spaceFor(name: string, keys: readonly string[]): GroupSpace {
     const { grouping, space } = this;

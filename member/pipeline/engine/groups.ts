@@ -31,14 +31,14 @@ export class Group {
     return this.space.dimensions;
   }
 
-  /** Values of the grouping tags. A missing tag becomes an empty string, as in 1.5.4. */
+  /** Values of the grouping tags. A missing tag becomes an empty string, as in Kapacitor 1.5.4. */
   get tags(): TagSet {
     return this.space.tags.at(this.tagId);
   }
 
   /**
-   * The group as templates show it: `host=a,region=b`. If points are also grouped by measurement, its name and a
-   * newline come first. Empty without grouping.
+   * The group ID as it appears in templates: `host=a,region=b`. If points are also grouped by measurement, the ID
+   * starts with the measurement name and a newline. It is empty for ungrouped points.
    */
   get id(): string {
     const { tagNames, byName } = this.dimensions;
@@ -56,7 +56,7 @@ export class Group {
 export class GroupSpace {
   readonly dimensions: Dimensions;
   readonly name: string;
-  /** The run's table, which contains the groups' tags. */
+  /** The run's tag table, which holds the groups' tags. */
   readonly tags: TagTable;
   /** Tag names in byte order, without duplicates. */
   readonly keys: readonly string[];
@@ -73,17 +73,15 @@ export class GroupSpace {
 
 /** Assigns a number to each group in a run. Group 0 is for ungrouped points. */
 export class GroupTable {
-  /** Contains the groups' tags and every tag set that nodes create. */
+  /** The table that holds the groups' tags and every tag set created by a node. */
   readonly tags = new TagTable();
   readonly none: Group;
   private readonly groups: Group[] = [];
   private readonly spaces = new Map<string, GroupSpace>();
-  /** Caches the `GroupSpace` and tag keys of the last batch that was not grouped by measurement. */
+  /** The cached `GroupSpace` and tag keys of the last batch that was not grouped by measurement. */
   private batchSpace: GroupSpace | undefined;
   private batchKeys: readonly string[] = [];
-  /**
-   * Caches the last arguments to `of()` and the resulting `GroupSpace`. Consecutive points usually need the same one.
-   */
+  /** A cache of the last arguments to `of()` and the resulting `GroupSpace`, which consecutive points usually share. */
   private lastName = '';
   private lastDimensions: Dimensions | undefined;
   private lastSpace: GroupSpace | undefined;

@@ -9,7 +9,9 @@ import type { Rows } from './rows.ts';
 
 const missing: Column = { type: 'missing', values: [] };
 
-/** A name can resolve differently in different rows of a block. Those rows must be evaluated separately. */
+/**
+ * Indicates that a name resolves differently in different rows of a block, so those rows must be evaluated separately.
+ */
 export const mixed = 'mixed';
 
 export class LambdaInput {
@@ -124,8 +126,8 @@ function withClashes(
 }
 
 /**
- * Calls `evaluate` for each half of the rows. With repeated splitting, rows that differ are eventually evaluated
- * individually.
+ * Splits the rows in half and calls `evaluate` on each half. Repeated splitting eventually separates the rows in which
+ * names resolve differently.
  */
 export function inHalves(
   selected: Int32Array,

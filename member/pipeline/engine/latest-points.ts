@@ -7,8 +7,9 @@ import type { RowField, Rows } from './rows.ts';
 const initialCapacity = 16;
 
 /**
- * Keeps the latest point of each group. Points are copied from their block into columns, where a group's next point
- * overwrites the previous one. This creates no objects, and no block is kept in memory for just a few of its rows.
+ * Keeps the latest point of each group. Points are copied from their block into columns, where each point overwrites
+ * the group's previous one. This avoids allocating objects and avoids keeping a whole block in memory for just a few
+ * rows.
  */
 export class LatestPoints {
   private banks: Bank[] = [];
@@ -145,7 +146,7 @@ class LatestColumn {
   readonly name: string;
   readonly type: ValueType;
   private present = new Uint8Array(initialCapacity);
-  /** Used while all values are numbers. */
+  /** The values, as long as all of them are numbers. */
   private numbers: Float64Array | undefined = new Float64Array(initialCapacity);
   private cells: Cell[] = [];
 

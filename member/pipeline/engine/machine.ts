@@ -1,8 +1,8 @@
 /**
- * The base class of every running node. A machine receives blocks of rows, batches, barriers and deleted groups, and
- * immediately passes its results to its outputs. There are no queues or promises, and nothing is allocated per point.
- * Bad data or failing external systems never make a machine throw. It passes expected errors to `report`, which counts
- * them. If the task can't continue, it calls `fail`.
+ * The base class of every running node. A machine receives blocks of rows, batches, barriers and group deletions, and
+ * immediately passes its results to its outputs. There are no queues or promises, and nothing is allocated per point. A
+ * machine never throws because of bad data or a failing external system. Instead, it passes expected errors to
+ * `report`, which counts them, and calls `fail` if the task can't continue.
  */
 import { never } from '../../base/deadline.ts';
 import type { Millis } from '../../base/deadline.ts';
@@ -28,7 +28,7 @@ export interface Barrier {
   readonly nanos: number;
 }
 
-/** Everything that a machine needs to know about its run. */
+/** A machine's interface to the run that it belongs to. */
 export interface MachineContext {
   readonly environment: PipelineEnvironment;
   readonly groups: GroupTable;
@@ -48,29 +48,29 @@ export interface MachineContext {
   fail(message: string): void;
   /** True if this node or a downstream one has failed. The node then emits nothing. Set by the run. */
   isStopped: boolean;
-  /** Asks the run to call the machine's `flush` before the current step ends. */
+  /** Requests a call to the machine's `flush` before the current step ends. */
   wantsFlush(machine: Machine): void;
   /** Looks up another node in the run by name. All nodes exist once the run has started. */
   machineOf(name: string): Machine | undefined;
   /**
-   * Wrap every callback from outside the run in this function. After the callback, the run flushes its nodes and checks
-   * their deadlines again.
+   * Every callback that originates outside the run must be wrapped in this function, so that the run flushes its nodes
+   * and rechecks their deadlines afterwards.
    */
   readonly outside: (work: () => void) => void;
-  /** Observes everything that nodes emit. */
+  /** An observer of everything that the nodes emit. */
   readonly watch: RunWatch | null;
-  /** Shared by all nodes of the run. */
+  /** Tracks the currently executing node. Shared by all nodes in the run. */
   readonly place: Place;
 }
 
-/** Tracks which node is currently executing. If that node throws, the error message can then name it. */
+/** Tracks which node is currently executing, so that the error message can name the node if it throws. */
 export interface Place {
   machine: Machine | undefined;
 }
 
 /**
- * Work units (see `spend`) per block or batch passed to a child, per point in it, and per row of the block. Unselected
- * rows count too, because the columns that nodes create are as long as the block.
+ * The work units charged when a block or batch is passed to a child (see `spend`): a fixed cost, a cost per point and a
+ * cost per row. Unselected rows are charged too, because the columns that nodes create span the whole block.
  */
 const edgeWork = 300;
 const pointWork = 40;
@@ -104,7 +104,10 @@ export abstract class Machine {
 
   // ---- methods that a node may override ----
 
-  /** Called before any data arrives, on parents before their children. An error prevents the task from starting. */
+  /**
+   * Called before any data arrives. Parents are started before their children. An error prevents the task from
+   * starting.
+   */
   start(): Result<void, string> {
     return ok(undefined);
   }
@@ -149,7 +152,7 @@ export abstract class Machine {
     return {};
   }
 
-  /** Collects the data for `snapshot` and then calls `done`, always before the machine closes. */
+  /** Collects the data for `snapshot` and then calls `done`. The callback always runs before the machine closes. */
   prepareSnapshot(done: () => void): void {
     done();
   }

@@ -27,7 +27,7 @@ export abstract class MomentMachine extends Machine {
   private readonly grid: TimeGrid;
   private readonly turn = new RehousingTurn();
 
-  /** Points count as simultaneous if their timestamps are equal after rounding to this many nanoseconds. */
+  /** Points count as simultaneous if their timestamps are equal after rounding to a multiple of `toleranceNs`. */
   constructor(context: MachineContext, toleranceNs: bigint) {
     super(context);
     this.output = new RowOutput(context.groups.tags);

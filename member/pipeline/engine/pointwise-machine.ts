@@ -15,18 +15,21 @@ export interface AddedField {
 }
 
 /**
- * A node that looks at each point, with separate state per group, and either passes it on or drops it. It may add a
- * field. Each batch starts with new state.
+ * A node that examines one point at a time and either passes it on or drops it, optionally adding a field. State is
+ * kept per group and is reset for each batch.
  */
 export abstract class PointwiseMachine<State> extends Machine {
   private readonly states = new GroupStates<State>();
 
-  /** Undefined if points stay unchanged. */
+  /** The field that this node adds to each point, or undefined if points pass through unchanged. */
   protected abstract added(): AddedField | undefined;
   protected abstract newState(): State;
-  /** Called for each point in order. Write the value of the added field to `values[row]`. */
+  /** Called for each point in order. Implementations write the added field's value to `values[row]`. */
   protected abstract visit(rows: Rows, row: number, state: State, values: Float64Array): boolean;
-  /** Called before the points of a block are visited. May remove some. Returns how many are left. */
+  /**
+   * Called before the points of a block are visited. It may remove points from the selection, and returns the number
+   * that remain.
+   */
   protected prepare(_rows: Rows, _selected: Int32Array, count: number): number {
     return count;
   }

@@ -30,7 +30,7 @@ export class Predicate {
     this.run = { now: 0, groups: undefined, states: program.createStates(), onError: ignoreError };
   }
 
-  /** On failure, returns the original's error message without its prefix. */
+  /** Compiles a condition. Error messages match Kapacitor 1.5.4, minus the prefix. */
   static compile(expression: Node, world: LambdaWorld): Result<Predicate, string> {
     const program = LambdaProgram.compile(expression, lambdaOptions(world));
     return program.ok ? ok(new Predicate(program.value, world.clock)) : err(program.error);

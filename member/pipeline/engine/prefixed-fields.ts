@@ -26,7 +26,7 @@ export class PrefixedNames {
     const full = this.last[place] === name ? this.lastFull[place] : undefined;
     if (full !== undefined) return full;
     const found = this.of(name);
-    // If a point lacks some fields, positions may be skipped. They are filled, so that the arrays have no holes.
+    // Positions can be skipped if a point lacks some fields. Fill them so that the arrays have no holes.
     for (let i = this.last.length; i < place; i++) {
       this.last.push(name);
       this.lastFull.push(found);
@@ -48,14 +48,14 @@ export class PrefixedNames {
 
 /** Combines the fields of several points, each with its own prefix. The object is reused for each point. */
 export class PrefixedFields implements FieldSource {
-  /** One for each prefix. Undefined if the point is missing. */
+  /** One point per prefix, or undefined where the point is missing. */
   readonly points: (KeptPoint | undefined)[];
-  /** The reference point that determines which fields a missing point gets. */
+  /** The point whose field names are used to fill in for a missing point. */
   like: KeptPoint | undefined;
   private readonly names: readonly PrefixedNames[];
   private readonly filler: Filler | undefined;
 
-  /** Without a filler, a missing point has no fields. */
+  /** If `filler` is omitted, a missing point contributes no fields. */
   constructor(prefixes: readonly string[], filler?: Filler) {
     this.names = prefixes.map((prefix) => new PrefixedNames(prefix));
     this.points = prefixes.map(() => undefined);

@@ -8,7 +8,7 @@ import { RowsCollector } from './rows-collector.ts';
 export interface FieldSource {
   /**
    * Writes the fields to the current row. If a name appears twice, the last value wins. Returns false as soon as a
-   * field does not fit. This method is then called again with a new block.
+   * field is incompatible with the block, in which case the caller retries with a new block.
    */
   writeTo(block: RowsBuilder): boolean;
 }

@@ -13,7 +13,7 @@ const cellWork = 50;
 
 /**
  * Builds a block row by row. A row does not fit if its measurement, tag table or any field type differs from the
- * block's. Such a row is rejected, and the caller must take the finished block and start a new one.
+ * block's. Such a row is rejected, so the caller must finish the block and start a new one.
  */
 export class RowsBuilder {
   length = 0;
@@ -75,7 +75,7 @@ export class RowsBuilder {
     return true;
   }
 
-  /** Whether all rows of a block would fit, judging by its name, tag table and fields. */
+  /** Whether all rows of the given block would fit into this builder, based on its name, tag table and fields. */
   takes({ name, database, retentionPolicy, tagTable, fields }: Rows): boolean {
     if (name !== this.name || tagTable !== this.tagTable) return false;
     if (database !== this.database || retentionPolicy !== this.retentionPolicy) return false;

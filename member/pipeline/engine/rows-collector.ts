@@ -25,7 +25,7 @@ export class RowsCollector {
     return this.finished.splice(0);
   }
 
-  /** Points with equal timestamps keep their order. */
+  /** Returns the points sorted by time. Points with equal timestamps keep their order. */
   sortedByTime(): readonly RowSelection[] {
     const parts = this.take();
     const points = parts.flatMap(({ rows, selected, count }) =>

@@ -8,8 +8,8 @@ export interface RowField {
 }
 
 /**
- * Rows on an edge: a block in which fields may also be results of lambdas, and each row has a group (its number in the
- * run's `GroupTable`). A separate selection says which rows are included: the first `count` entries of `selected`.
+ * A block as it travels along an edge. Its fields may include lambda results, and each row has a group number from the
+ * run's `GroupTable`. Which rows are included is passed separately, as the first `count` entries of a `selected` array.
  */
 export interface Rows extends Omit<Block, 'fields'> {
   readonly fields: readonly RowField[];
@@ -41,7 +41,7 @@ export function rowRange(start: number, end: number): Int32Array {
   return allRows(end).subarray(start, end);
 }
 
-/** The group numbers of ungrouped rows, which are all 0. Must not be changed. */
+/** Returns an array of zeros, the group number of ungrouped rows. The array must not be modified. */
 export function noGroups(length: number): Uint32Array {
   if (zeros.length < length) zeros = new Uint32Array(2 * length);
   return zeros;
@@ -55,7 +55,7 @@ export function isUngrouped({ groups }: Rows): boolean {
   return groups === zeros;
 }
 
-/** The rows of a block before any grouping. */
+/** Wraps a block as ungrouped `Rows`. */
 export function ungrouped(block: Block): Rows {
   return copied(block, block, block.fields, noGroups(block.length));
 }
@@ -73,7 +73,8 @@ export function withTimes(rows: Rows, times: Pick<Rows, 'seconds' | 'nanos'>): R
 }
 
 /**
- * Copies each property by name. Spread syntax would take microseconds and create objects with different hidden classes.
+ * Copies the properties one by one, because spread syntax would take microseconds and create objects with different
+ * hidden classes.
  */
 function copied(
   block: Omit<Block, 'fields'>,

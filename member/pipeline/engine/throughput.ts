@@ -1,8 +1,8 @@
 import type { Millis } from '../../base/deadline.ts';
 
 /**
- * Points per second in the last whole second. Points are counted when they arrive, and the rate is calculated when
- * requested.
+ * Measures points per second over the last full second. Points are counted as they arrive, and the rate is calculated
+ * on demand.
  */
 export class Throughput {
   private readonly startMs: Millis;

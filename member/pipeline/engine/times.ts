@@ -6,7 +6,7 @@ export interface Times {
   readonly nanos: Int32Array;
 }
 
-/** Seconds from year 1 to 1970. Go's calendar begins at year 1, and alignment is relative to it. */
+/** The number of seconds from year 1 to 1970. Go aligns timestamps relative to year 1, where its calendar begins. */
 const secondsToEpoch = 62135596800;
 const nsToEpoch = BigInt(secondsToEpoch) * 1_000_000_000n;
 
@@ -68,9 +68,9 @@ const nanosPerSecond = 1_000_000_000;
 type GridKind = 'all' | 'within seconds' | 'of seconds' | 'other';
 
 /**
- * Like `truncateNs` and `roundNs`, but for a timestamp given as seconds and nanoseconds. The result stays in `seconds`
- * and `nanos` until the next call. Allocates no object per timestamp, and avoids bigints if the unit divides evenly
- * into a second or is a whole number of seconds.
+ * Like `truncateNs` and `roundNs`, but for a timestamp given as seconds and nanoseconds. The result is stored in the
+ * `seconds` and `nanos` fields until the next call, so no object is allocated per timestamp. Bigints are avoided if the
+ * unit divides evenly into a second or is a whole number of seconds.
  */
 export class TimeGrid {
   seconds = 0;

@@ -1,7 +1,7 @@
 /**
- * Calculates where the points of a time window would be in 1.5.4's ring buffer. The original removes old points by
- * their position in the ring, not only by time. So after the ring has wrapped around, points that are too old may stay
- * for one more window. Scripts can observe this, so it is reproduced. The points themselves are in the `WindowStore`.
+ * Simulates the ring buffer that Kapacitor 1.5.4 uses for time windows. That buffer evicts old points by position as
+ * well as by time, so after it wraps around, expired points may stay for one more window. We reproduce this because
+ * scripts can observe it. Only positions are tracked here; the points themselves are in the `WindowStore`.
  */
 import { grown } from '../../base/grown.ts';
 import { isWithin } from './window-store.ts';
@@ -57,8 +57,8 @@ export class WindowRings {
   }
 
   /**
-   * Removes points before the given time. Without `isInclusive`, also removes points at exactly that time. Stops where
-   * the original's loop stops.
+   * Removes points before the given time. Unless `isInclusive` is true, also removes points at exactly that time. Stops
+   * at the same position as the loop in Kapacitor 1.5.4.
    */
   purge(group: number, seconds: number, nanos: number, isInclusive: boolean): void {
     const length = this.lengths[group] ?? 0;

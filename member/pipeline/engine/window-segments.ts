@@ -13,7 +13,7 @@ const gatheredLimit = 4096;
 
 export class Segment {
   rows: Rows;
-  /** Number of points in use, plus one while the block is being read or filled. */
+  /** A reference count: the number of points in use, plus one while the block is being read or filled. */
   held = 1;
   private lastName = '';
   private lastColumn: Column | undefined;
@@ -46,7 +46,7 @@ export class WindowSegments {
   rowCount = 0;
   private readonly segments: (Segment | undefined)[] = [];
   private readonly free: number[] = [];
-  /** Keyed by measurement. */
+  /** The combined blocks that are currently being filled, keyed by measurement. */
   private readonly gathering = new Map<string, Gathering>();
 
   at(index: number): Segment | undefined {

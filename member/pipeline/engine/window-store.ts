@@ -1,6 +1,6 @@
 /**
- * Stores the points for all of a node's windows. Each group has a queue, linked through typed arrays, whose entries
- * refer to the blocks the points arrived in. A block is dropped when its last point is removed.
+ * Stores the points for all of a node's windows. Each group has a queue, implemented as a linked list in typed arrays.
+ * Queue entries refer to the blocks that the points arrived in. A block is dropped when its last point is removed.
  */
 import { assert } from '../../base/assert.ts';
 import { grown } from '../../base/grown.ts';
@@ -77,7 +77,7 @@ export class WindowStore {
     return this.sizes[group] ?? 0;
   }
 
-  /** Whether the group's oldest point is after the given time or, with `isInclusive`, at that time. */
+  /** Whether the group's oldest point is after the given time (or exactly at that time, if `isInclusive` is true). */
   keepsOldest(group: number, seconds: number, nanos: number, isInclusive: boolean): boolean {
     const head = this.heads[group] ?? none;
     if (head === none) return false;
@@ -178,7 +178,7 @@ export class WindowStore {
 
 export interface OpenSegment {
   readonly index: number;
-  /** For each selected row, in order, its position in the stored block. */
+  /** The position in the stored block of each selected row, in selection order. */
   readonly rowAt: Int32Array;
 }
 
@@ -213,7 +213,7 @@ class WindowBatch extends Batch {
   }
 }
 
-/** Whether a time is later than another one or, with `isInclusive`, equal to it. */
+/** Whether the first time is later than the second (or equal to it, if `isInclusive` is true). */
 export function isWithin(
   seconds: number,
   nanos: number,

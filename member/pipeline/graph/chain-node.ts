@@ -10,7 +10,7 @@ import type {
 } from '../../tick/evaluate/describe.ts';
 import type { EdgeType, Graph, PipelineNode } from './node.ts';
 
-/** What a node's source file adds to TICKscript. */
+/** The TICKscript methods and help text that a node's source file contributes. */
 export interface NodeModule {
   /** Editor help for each of the module's methods. */
   readonly help: HelpTable;

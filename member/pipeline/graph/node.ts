@@ -6,7 +6,7 @@ import type { Machine, MachineContext } from '../engine/machine.ts';
 
 export type EdgeType = 'none' | 'stream' | 'batch';
 
-/** Shared by the nodes of one script. */
+/** State shared by all nodes in one script. */
 export interface Graph {
   /** The graph's roots: the script's source node, then one for each `stats` node. */
   readonly sources: PipelineNode[];
@@ -36,7 +36,9 @@ export abstract class PipelineNode implements ScriptObject {
     return `${this.kind}${this.id}`;
   }
 
-  /** Adds a child. As in 1.5.4, a child with several parents is renumbered each time it is linked to one. */
+  /**
+   * Adds a child. As in Kapacitor 1.5.4, a child with several parents is renumbered each time it is linked to a parent.
+   */
   link<N extends PipelineNode>(child: N): N {
     child.id = this.graph.nextId++;
     this.children.push(child);
@@ -49,7 +51,7 @@ export abstract class PipelineNode implements ScriptObject {
     this.graph.sources.push(this);
   }
 
-  /** Returns the original's error message if the properties are invalid. */
+  /** Returns an error message, worded as in Kapacitor 1.5.4, if the properties are invalid. */
   validate(): string | undefined {
     return undefined;
   }
@@ -59,13 +61,13 @@ export abstract class PipelineNode implements ScriptObject {
     return true;
   }
 
-  /** An error prevents the task from starting. */
+  /** Creates the machine that runs this node. An error prevents the task from starting. */
   abstract createMachine(context: MachineContext): Result<Machine, string>;
 }
 
 /**
- * Wherever a node is expected, a script may pass an alert node's handler instead. The handler then stands in for that
- * alert node.
+ * Returns the node that a script object refers to. Wherever a node is expected, a script may pass an alert handler
+ * instead, which resolves to its alert node.
  */
 export function nodeOf(object: ScriptObject): PipelineNode {
   if (object instanceof PipelineNode) return object;

@@ -1,6 +1,6 @@
 import type { Graph, PipelineNode } from './node.ts';
 
-/** Returns every node once, parents before children, in the order in which 1.5.4 prints and starts them. */
+/** Returns every node once, parents before children, in the order in which Kapacitor 1.5.4 prints and starts them. */
 export function walkOrder(graph: Graph): readonly PipelineNode[] {
   const finished: PipelineNode[] = [];
   const seen = new Set<PipelineNode>();

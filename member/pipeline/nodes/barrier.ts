@@ -124,7 +124,7 @@ class BarrierMachine extends Machine {
     this.earliestDeadline = next;
   }
 
-  /** Downstream nodes have finished and accept no more barriers, so stop scheduling them. */
+  /** Stops scheduling barriers, because downstream nodes have finished and no longer accept them. */
   override finish(): void {
     this.earliestDeadline = never;
   }
@@ -144,12 +144,12 @@ class BarrierMachine extends Machine {
     const { group, barrierSeconds: seconds, barrierNanos: nanos } = progress;
     this.emitBarrier({ group, name: 'barrier', seconds, nanos });
     if (!this.node.isDeleting) return;
-    // Acts as if the previous node had deleted the group. This also removes the group's point counts.
+    // Act as if the upstream node had deleted the group, which also removes the group's point counts.
     for (const edge of this.inputs) edge.groupCounts?.delete(group);
     this.onDeleteGroup(group);
   }
 
-  /** Keeps a regular interval and skips ticks that were missed. */
+  /** Returns the time of the next tick. Ticks stay evenly spaced, and missed ticks are skipped. */
   private nextTick(last: Millis, now: Millis): Millis {
     return last + this.intervalMs * (Math.floor((now - last) / this.intervalMs) + 1);
   }
@@ -172,7 +172,7 @@ class BarrierMachine extends Machine {
     return progress;
   }
 
-  /** Points older than the last barrier are dropped. */
+  /** Whether to accept a point. Points older than the last barrier are dropped. */
   private takes(progress: Progress, seconds: number, nanos: number, now: Millis): boolean {
     if (isBefore(seconds, nanos, progress.barrierSeconds, progress.barrierNanos)) return false;
     progress.pointSeconds = seconds;

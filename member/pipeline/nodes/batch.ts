@@ -32,7 +32,7 @@ export class BatchNode extends PipelineNode {
     super(graph, 'none', 'batch');
   }
 
-  /** As in 1.5.4, the graph begins at the queries. */
+  /** As in Kapacitor 1.5.4, the graph begins at the queries. */
   override get isDrawn(): boolean {
     return false;
   }

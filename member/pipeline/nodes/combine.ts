@@ -191,7 +191,8 @@ function forEachCombination(from: number, choose: number, visit: (indexes: reado
 }
 
 /**
- * For each expression, the first matching point that has not been used yet. Undefined if any expression has no match.
+ * Assigns to each expression the first matching point that is still unused. Returns undefined if any expression has no
+ * match.
  */
 function assigned(indexes: readonly number[], matches: readonly (readonly boolean[])[]): number[] | undefined {
   const free = [...indexes];

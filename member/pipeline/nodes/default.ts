@@ -88,7 +88,7 @@ class DefaultMachine extends Machine {
 
   override onBatch(batch: Batch): void {
     const { header } = batch;
-    // As in 1.5.4, the header of a batch counts as a point without fields.
+    // As in Kapacitor 1.5.4, the batch header is counted as a point without fields.
     this.fieldsDefaulted += this.fields.length;
     const tags = this.tagged(header.tags);
     const group = this.context.groups.ofBatch(header.name, tags, header.group.dimensions.byName);
@@ -169,7 +169,7 @@ export const defaultModule = chainMethod('default', adding(DefaultNode), [
   "|default()\n    .field('load', 0.0)",
 ]);
 
-/** A null counts as a missing field. */
+/** Whether the row has a value for the field. A null is treated as missing. */
 function isPresent(column: Column, row: number): boolean {
   return column.type !== 'missing' && hasCell(column, row);
 }

@@ -50,7 +50,10 @@ export class DerivativeNode extends PipelineNode {
 interface Previous {
   /** Whether a usable point has arrived. */
   isKnown: boolean;
-  /** Always a number, so that V8 can update it in place. Otherwise V8 would allocate an object for each point. */
+  /**
+   * The previous value. It is always a number so that V8 can update it in place instead of allocating an object for
+   * each point.
+   */
   value: number;
   seconds: number;
   nanos: number;

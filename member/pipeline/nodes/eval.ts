@@ -40,8 +40,8 @@ class EvalNode extends PipelineNode {
   names: readonly string[] = [];
   tagNames: readonly string[] = [];
   /**
-   * Which fields the resulting point has. Undefined: only the results. Empty: the results and all previous fields.
-   * Otherwise: only the results and fields named here.
+   * The fields to keep in the resulting point. If undefined, only the results are kept. If empty, the results and all
+   * existing fields are kept. Otherwise, only the listed results and fields are kept.
    */
   kept: readonly string[] | undefined;
 
@@ -146,8 +146,8 @@ class EvalMachine extends GroupMachine {
 
   /**
    * Returns a field listed in `keep`. Rows without the field are dropped with an error, unless a lambda has checked for
-   * the field with `isPresent`. For such rows, 1.5.4 sets the field to a useless value (`{}`). Here the field stays
-   * missing.
+   * the field with `isPresent`. In that case we leave the field missing, whereas Kapacitor 1.5.4 sets it to a
+   * meaningless value (`{}`).
    */
   private keptField(name: string, rows: Rows, evaluated: Evaluated): readonly RowField[] {
     const result = columnNamed(evaluated.results, name) ?? columnNamed(evaluated.references, name);

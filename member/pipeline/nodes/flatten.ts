@@ -85,7 +85,8 @@ class FlattenMachine extends MomentMachine {
   private collectFields(collected: readonly KeptPoint[]): void {
     const { tags, delimiter } = this.node;
     this.fields.clear();
-    // As in 1.5.4, if a point lacks one of the later tags, the prefix built so far carries over to the next point.
+    // As in Kapacitor 1.5.4, if a point lacks one of the later tags, the prefix built so far carries over to the next
+    // point.
     let prefix = '';
     points: for (const { rows, row } of collected) {
       const own = rows.tagTable.at(rows.tagIds[row] ?? 0);

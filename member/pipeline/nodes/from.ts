@@ -69,8 +69,8 @@ export class FromNode extends PipelineNode {
   }
 
   /**
-   * Adds a condition. As in the original, a second condition is merged into the first one's lambda in place. So if a
-   * script variable holds that lambda, the variable changes too.
+   * Adds a condition. As in Kapacitor 1.5.4, a second condition is merged by mutating the first condition's lambda. If
+   * a script variable holds that lambda, the variable changes too.
    */
   addCondition(lambda: LambdaNode): void {
     const first = this.condition;
@@ -111,7 +111,7 @@ class FromMachine extends Machine {
     this.node = node;
     this.condition = condition;
     this.grouper = new Grouper(context.groups, groupingOf(node.dimensions, [], node.isByMeasurement));
-    // All groups share the condition's state, because 1.5.4 evaluates the condition before it groups points.
+    // All groups share the condition's state, because Kapacitor 1.5.4 evaluates the condition before it groups points.
     if (condition !== undefined) condition.isGrouped = false;
   }
 

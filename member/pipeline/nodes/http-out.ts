@@ -45,7 +45,7 @@ export class HttpOutMachine extends GroupMachine {
   private readonly points = new LatestPoints();
   /** The latest batch, by group number. */
   private readonly batches: (Batch | undefined)[] = [];
-  /** For each group number, the group's position in order of first arrival. 0 if the group does not exist. */
+  /** The order in which the groups first arrived, indexed by group number. 0 means that the group does not exist. */
   private readonly places: number[] = [];
   private lastPlace = 0;
 
@@ -96,7 +96,7 @@ export class HttpOutMachine extends GroupMachine {
     if (group.number < this.batches.length) this.batches[group.number] = undefined;
   }
 
-  /** Null for a group that has received only a barrier. */
+  /** Returns a group's latest result row, or null if the group has received only a barrier. */
   private latestOf(group: number): ResultRow | null {
     const point = this.points.at(group);
     if (point !== undefined) return pointRow(point.rows, point.row);

@@ -148,7 +148,7 @@ class HttpPostMachine extends Machine {
     this.isClosed = true;
   }
 
-  /** Processes waiting items until one must be posted, and starts that request. */
+  /** Processes queued items until it reaches one that must be posted, then starts the request for that item. */
   private proceed(): void {
     while (!this.isPosting) {
       const { first } = this.waiting;

@@ -77,7 +77,7 @@ class KapacitorLoopbackMachine extends Machine {
     this.write([this.block(rows, selected, count, measurement === '' ? rows.name : measurement)], count);
   }
 
-  /** As in 1.5.4, points in a batch keep the batch's name, regardless of `measurement`. */
+  /** As in Kapacitor 1.5.4, points in a batch keep the batch's name, regardless of `measurement`. */
   override onBatch(batch: Batch): void {
     if (batch.count === 0) return;
     const blocks = batch
@@ -101,7 +101,7 @@ class KapacitorLoopbackMachine extends Machine {
       this.pointsWritten += count;
       return;
     }
-    // As in 1.5.4, each point counts as an error, but only one line is logged.
+    // As in Kapacitor 1.5.4, each point counts as an error, but only one line is logged.
     this.errorCount += count - 1;
     this.report('failed to write point over loopback', written.error, ['points', count]);
   }

@@ -40,7 +40,10 @@ export class StatsNode extends PipelineNode {
     this.intervalNs = intervalNs;
   }
 
-  /** Points are counted on the edges to a node's children. If the node has no children, a child is added. */
+  /**
+   * Adds a `stats` node that observes `node`. Points are counted on outgoing edges, so a node without children is given
+   * a dummy child.
+   */
   static addTo(node: PipelineNode, intervalNs: bigint): StatsNode {
     const stats = new StatsNode(node.graph, node, intervalNs);
     stats.addAsSource();
@@ -61,7 +64,10 @@ class StatsMachine extends Machine {
   private readonly fields = new FieldList();
   private counts = new GroupCounts();
   private deadline = never;
-  /** With `align`, the first points are stamped with the start time, as in 1.5.4. Undefined afterwards. */
+  /**
+   * The start time. With `align`, it is the timestamp of the first points, as in Kapacitor 1.5.4. Undefined once those
+   * points have been emitted.
+   */
   private startNs: bigint | undefined;
 
   constructor(context: MachineContext, node: StatsNode) {

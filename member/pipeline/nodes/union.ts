@@ -21,7 +21,7 @@ const unionDefinition: ObjectDefinition<UnionNode> = nodeDefinition({
   },
 });
 
-/** `union`: combines the points from several nodes. The result is sorted by time if every source is. */
+/** `union`: combines the points from several nodes. If every source is sorted by time, so is the result. */
 class UnionNode extends PipelineNode {
   readonly definition = unionDefinition;
   readonly kind = 'union';
@@ -76,7 +76,7 @@ class UnionMachine extends Machine {
     this.push(source, { kind: 'barrier', barrier });
   }
 
-  /** Group deletions are not forwarded, as in 1.5.4. */
+  /** Group deletions are not forwarded, as in Kapacitor 1.5.4. */
   override onDeleteGroup(): void {}
 
   /** Passes on everything that is still waiting. */

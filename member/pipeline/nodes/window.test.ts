@@ -79,8 +79,8 @@ function countWindows(points: readonly SeriesPoint[], period: number, every: num
 }
 
 /**
- * The windows that the engine creates. Their end times come from the posted counts, and their points from the posted
- * batches.
+ * Runs the engine and returns its windows. The end times are read from the posted counts, and the points from the
+ * posted batches.
  */
 function played(points: readonly SeriesPoint[], properties: string): Window[] {
   const script = new RunningScript(`
@@ -107,8 +107,8 @@ windows
 }
 
 /**
- * After an empty window, the group's later windows may begin with points that are too old. The original reads stale
- * slots in its ring buffer in this case, and the engine reproduces that.
+ * Removes expired points from the windows. After an empty window, a group's later windows may begin with such points,
+ * because the engine reproduces the way Kapacitor 1.5.4 reads stale slots in its ring buffer.
  */
 function withoutTooOld(got: readonly Window[], wanted: readonly Window[]): Window[] {
   const odd = new Set<string>();

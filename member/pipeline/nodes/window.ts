@@ -36,7 +36,7 @@ const windowDefinition: ObjectDefinition<WindowNode> = nodeDefinition({
   },
 });
 
-/** Maximum number of points in a window. Each group stores that many. */
+/** Maximum number of points in a count-based window. The limit applies to each group. */
 const longestPeriod = 100_000_000n;
 
 /** `window`: creates batches from the points in a time period, or from a fixed number of the latest points. */
@@ -59,7 +59,7 @@ class WindowNode extends PipelineNode {
     if (this.periodNs !== 0n) return 'cannot specify both period and periodCount';
     if (this.isAligned) return 'can only align windows based off time, not count';
     if (this.everyCount <= 0n) return 'everyCount must be greater than zero';
-    // The original accepts out-of-range counts and then crashes when the first point arrives.
+    // Kapacitor 1.5.4 accepts out-of-range counts and then crashes when the first point arrives.
     if (this.periodCount < 0n || this.periodCount > longestPeriod)
       return `periodCount must be from 1 to ${longestPeriod}, got ${this.periodCount}`;
     return undefined;
@@ -183,7 +183,7 @@ class TimeWindowMachine extends WindowMachine {
     if (this.node.everyNs !== 0n) this.rings.push(group, segment, segmentRow, seconds, nanos);
   }
 
-  /** A barrier ends windows that are due, but is not itself passed on. */
+  /** A barrier triggers any windows that are due, but is not forwarded. */
   override onBarrier(barrier: Barrier): void {
     const { group, seconds, nanos } = barrier;
     this.see(group);

@@ -1,7 +1,7 @@
 /**
- * Checks that a preview shows what a task really does. The recorded cases from Kapacitor 1.5.4 run twice: as a preview,
- * and in a normal pipeline with generated lambdas and whole blocks. Other tests compare the normal pipeline with the
- * recordings.
+ * Checks that a preview matches what a real task does. Each case recorded with Kapacitor 1.5.4 runs twice: once as a
+ * preview, and once in a normal pipeline with generated lambdas and whole blocks. Other tests compare the normal
+ * pipeline with the recordings.
  */
 import { describe, expect, test } from 'vitest';
 import { groupNames, readGroup } from '../../../e2e/recordings/packs.ts';
@@ -144,7 +144,7 @@ function show({ script, dbrps, writes }: ReturnType<typeof inputOf>): unknown {
   };
 }
 
-/** Removes the effects, which other tests check, and the nodes' execution times. */
+/** Removes the nodes' execution times and effects. Other tests cover the effects. */
 function withoutEffects(node: ReturnType<Watcher['nodeOf']>): unknown {
   const { sent: _sent, cutSent: _cutSent, stats, ...seen } = node;
   return { ...seen, stats: { ...stats, avg_exec_time_ns: 0 } };

@@ -1,4 +1,4 @@
-/** Keeps the values that each alert node checks, so that a chart can show them. */
+/** Records the values that each alert node checks, so that a chart can show them. */
 import type { Batch } from '../engine/batch.ts';
 import type { MachineContext } from '../engine/machine.ts';
 import { valueAt } from '../engine/result-rows.ts';
@@ -62,7 +62,7 @@ export class Curves {
       lines.set(key, line);
     }
     const timeMs = (rows.seconds[row] ?? 0) * 1_000 + (rows.nanos[row] ?? 0) / 1e6;
-    // Skips points that are repeated by overlapping windows.
+    // Skip points that are repeated by overlapping windows.
     if (timeMs <= (line.timesMs.at(-1) ?? -Infinity)) return;
     this.left--;
     line.timesMs.push(timeMs);

@@ -1,7 +1,4 @@
-/**
- * Records what nodes would send or change, without any real side effects. Every request succeeds, and its response
- * arrives after the call.
- */
+/** Records what nodes would send or change, without any real side effects. Every request succeeds asynchronously. */
 import { ok } from '../../base/result.ts';
 import type { WriteBody } from '../../influx/block.ts';
 import { formatRow } from '../../influx/line-protocol/write.ts';
@@ -28,7 +25,7 @@ const noFiles: SideloadFiles = new Map();
 export function effectPorts({ node, watcher, later, isFunction }: EffectOptions): EffectPorts {
   return {
     http: {
-      // Only the member knows which endpoints exist.
+      // A preview has no access to the member's configured endpoints, so any name is accepted.
       endpoint: () => ({ rowTemplate: '' }),
       post: ({ target, headers, body }, done) => {
         watcher.sent(node, { kind: 'http-post', target: targetText(target), headers, body });

@@ -9,7 +9,10 @@ export interface PreviewInput {
   readonly script: string;
   /** The task type selected by the user, which the script must match. Null accepts any type. */
   readonly type: TaskType | null;
-  /** Added to the `dbrp` statements in the script. If there are none at all, the sample's database is used. */
+  /**
+   * Databases and retention policies to use in addition to the script's `dbrp` statements. If neither specifies any,
+   * the sample's database is used.
+   */
   readonly dbrps?: readonly Dbrp[];
   readonly vars?: ReadonlyMap<string, Var>;
   readonly taskId?: string;
@@ -34,7 +37,7 @@ export interface PreviewInput {
    * `open`: the task is treated as still running.
    */
   readonly ending?: 'closed' | 'open';
-  /** For a stream task. The writes are processed in order. */
+  /** The input for a stream task. The writes are processed in order. */
   readonly writes?: readonly PreviewWrite[];
   /** For a batch task: InfluxDB's responses, keyed by the name of the `query` node (`query1`). */
   readonly answers?: Readonly<Record<string, readonly PreviewAnswer[]>>;
@@ -54,7 +57,7 @@ export interface PreviewWrite {
   readonly points: string | readonly PreviewRow[];
 }
 
-/** A bigint is an integer, and a number is a float. */
+/** A row of sample data. In its fields, a bigint represents an integer and a number represents a float. */
 export interface PreviewRow {
   readonly name: string;
   readonly tags: Readonly<Record<string, string>>;

@@ -10,11 +10,13 @@ export type PreviewOutcome = PreviewRefusal | PreviewShown;
 
 export interface PreviewRefusal {
   readonly kind: 'refused';
-  /** `script`: the script is invalid or can't start. `data`: the sample can't be read. */
+  /**
+   * The source of the error: `script` if the script is invalid or can't start, or `data` if the sample can't be read.
+   */
   readonly of: 'script' | 'data';
   /** The same error message that the API would return. */
   readonly message: string;
-  /** Line in the script, starting at 1. 0 if the error has no position. */
+  /** The 1-based line number in the script, or 0 if the error has no position. */
   readonly line: number;
   readonly char: number;
 }
@@ -81,7 +83,7 @@ export interface PreviewNode {
 
 export interface PreviewPoint {
   readonly name: string;
-  /** The group as templates show it. Empty without grouping. */
+  /** The group ID as it appears in templates. Empty for ungrouped points. */
   readonly group: string;
   readonly tags: Readonly<Record<string, string>>;
   readonly fields: Readonly<Record<string, ResultValue>>;
@@ -157,6 +159,6 @@ export interface PreviewAlert {
   readonly recoverable: boolean;
   /** True if another alert inhibits this event's category. The event then reaches no handler. */
   readonly isInhibited: boolean;
-  /** The handlers defined in the script. Only the member knows the topic's own handlers. */
+  /** The handlers defined in the script. Topic handlers are not included, because a preview has no access to them. */
   readonly handlers: readonly { readonly kind: string; readonly options: JsonValue }[];
 }

@@ -1,13 +1,13 @@
 /**
  * Runs a script with sample data. Returns every node's points, the alerts, what would be sent, and how much of the
- * sample was processed. It has no external effects, so a web worker can run it while the user types. Lambdas are
- * closures, and the time comes from the sample. It is in this layer because it needs the pipeline, the alerts and
- * InfluxDB's data, and because the page can't import any layer above (`tasks`, `daemon`).
+ * sample was processed. A preview has no external effects, so a web worker can run it while the user types. Lambdas are
+ * compiled to closures, and the clock follows the sample. This module lives in the pipeline layer because it needs the
+ * pipeline, alerts and InfluxDB data types, and the page can't import any higher layer (`tasks`, `daemon`).
  *
- * Guarantees: it never throws, whatever the script and the sample contain. It finishes within its limits
- * (`PreviewLimits`), but a single step can be interrupted only when a node emits rows. It keeps a limited number of the
- * nodes' results and counts the rest. It knows nothing about topic handlers, files, or configured endpoints and
- * InfluxDB servers. As a last resort, a page can terminate its worker.
+ * A preview never throws, regardless of the script or sample. It finishes within its limits (`PreviewLimits`), although
+ * a single step can be interrupted only when a node emits rows. As a last resort, the page can terminate its worker.
+ * Only a limited number of results are kept, and the rest are just counted. A preview has no access to topic handlers,
+ * files, configured endpoints or InfluxDB servers.
  */
 import type { Millis } from '../../base/deadline.ts';
 import { err, ok } from '../../base/result.ts';
@@ -141,7 +141,7 @@ interface PlayOptions {
   readonly input: PreviewInput;
 }
 
-/** Fails with the same error that starting the task would cause. */
+/** Runs the task on the sample. If the task can't start, returns the same error as a real task would. */
 function play(
   definition: PipelineDefinition,
   dbrps: readonly Dbrp[],
@@ -188,7 +188,7 @@ class Player {
     this.startNs = world.wallNs;
   }
 
-  /** If this instant is in the future, advances the clock to it and runs everything that becomes due. */
+  /** If `wallNs` is in the future, advances the clock to that time and runs everything that becomes due. */
   advanceTo(wallNs: bigint): void {
     const { run, world, bounds } = this;
     const end = Number(wallNs - this.startNs) / 1e6;

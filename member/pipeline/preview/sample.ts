@@ -43,7 +43,7 @@ interface ReadOptions {
   readonly isStill: boolean;
 }
 
-/** Fails with the same error as a write to the member. */
+/** Parses the sample's writes. Invalid data produces the same error as a real write to the member. */
 export function readWrites(writes: readonly PreviewWrite[], options: ReadOptions): Result<Sample, string> {
   const { limits, wallNs } = options;
   const parser = new LineProtocolParser({ seriesLimit: limits.inputRows + 1 });
@@ -121,7 +121,7 @@ function sameTimeEnd(block: Block, start: number, limit: number): number {
   return row;
 }
 
-/** Blocks are immutable, so a part can share their arrays. */
+/** Returns a range of a block's rows. Blocks are immutable, so the result can share the block's arrays. */
 function part(block: Block, start: number, end: number): Block {
   if (start === 0 && end === block.length) return block;
   return {

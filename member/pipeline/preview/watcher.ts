@@ -78,7 +78,10 @@ export class Watcher {
     else seen.sent.push(effect);
   }
 
-  /** Lines with tags or values are the normal output of `log` nodes. Other lines are kept only if they are errors. */
+  /**
+   * Records log entries that have tags or values, which are the normal output of `log` nodes. Of all other entries,
+   * only errors are recorded.
+   */
   log(entry: LogEntry): void {
     if (entry.tags !== undefined || entry.values !== undefined) this.sent(entry.node, { kind: 'log', ...entry });
     else if (entry.level === 'error') {

@@ -18,7 +18,7 @@ import type { Watcher } from './watcher.ts';
 export interface WorldOptions {
   readonly taskId: string;
   readonly server: ServerInfo;
-  /** When the run begins. */
+  /** The run's start time. */
   readonly startNs: bigint;
   readonly zone: TimeZone;
   readonly limits: PreviewLimits;
@@ -77,7 +77,7 @@ export class PreviewWorld implements RunWatch {
     };
   }
 
-  /** Sends all pending responses, including responses to requests that are made in the process. */
+  /** Sends all pending responses, including those to any new requests that they trigger. */
   answerAll(): void {
     for (let answer = this.answers.shift(); answer !== undefined; answer = this.answers.shift()) {
       this.options.bounds.spend(1);

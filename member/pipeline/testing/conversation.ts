@@ -162,7 +162,7 @@ class Talk {
           .map((line) => `  ${line}`),
       ]),
       ...loopbacks.slice(this.told.loopbacks).flatMap(({ blocks }) => blocks.flatMap(writtenBack)),
-      // Events that a topic receives are printed separately.
+      // Skip "alert triggered" entries, because the events that a topic receives are printed separately.
       ...logs
         .slice(this.told.logs)
         .filter(({ message }) => message !== 'alert triggered')

@@ -47,7 +47,7 @@ export class FakeWorld {
   /** InfluxDB's response to writes and statements. Null means success. */
   influxFailure: InfluxFailure | null = null;
   readonly statements: string[] = [];
-  /** The files in every sideload source. */
+  /** The files that every sideload source returns. */
   sideloadFiles: SideloadFiles = new Map();
   openSideloads = 0;
   /** The number of replicas of each resource, by name. Resources whose name begins with `stuck` can't be changed. */
@@ -112,17 +112,17 @@ export class FakeWorld {
     };
   }
 
-  /** The wall clock started at 2027-01-15T08:00:00Z. */
+  /** The current wall-clock time, which starts at 2027-01-15T08:00:00Z. */
   get wallNs(): bigint {
     return startNs + BigInt(Math.round(this.nowMs * 1e6));
   }
 
-  /** Queues a response to be sent along with the pending responses to requests. */
+  /** Adds a response to the queue that `answerAll` sends. */
   later(answer: () => void): void {
     this.answers.push(answer);
   }
 
-  /** Sends all pending responses, including responses to requests that are made in the process. */
+  /** Sends all pending responses, including those to any new requests that they trigger. */
   answerAll(): void {
     for (let answer = this.answers.shift(); answer !== undefined; answer = this.answers.shift()) answer();
   }

@@ -31,7 +31,7 @@ export type Recording = Readonly<Record<string, unknown>>;
 const collector = 'http://collector/@CASE@';
 const outsideOnePipeline = ['tasks', 'files', 'tcp', 'replay', 'influx', 'handlers', 'topics', 'template', 'vars'];
 
-/** Why a single pipeline can't replay a case. Undefined if it can. */
+/** Returns the reason why a single pipeline can't replay the case, or undefined if it can. */
 export function needsMore(spec: CaseSpec): string | undefined {
   if (spec.steps?.some(({ write }) => write === undefined) === true) return 'steps';
   return outsideOnePipeline.find((key) => spec[key] !== undefined);
@@ -80,7 +80,7 @@ class Player {
     this.run = run;
   }
 
-  /** Returns the error message. Undefined if the write succeeded. */
+  /** Writes the lines. Returns the error message, or undefined on success. */
   write(database: string, retentionPolicy: string, lines: string): string | undefined {
     const request = { database, retentionPolicy, precision: 'n', nowNs: this.world.wallNs } as const;
     const body = this.parser.parse(new TextEncoder().encode(lines), request);
@@ -104,10 +104,7 @@ class Player {
   }
 }
 
-/**
- * Does what the conformance runner does: ignores values that depend on the current time, and counts identical posts
- * once.
- */
+/** Masks values that depend on the current time and removes duplicate posts, as the conformance runner does. */
 function withoutClock({ dot: _dot, posts, ...recording }: Recording): Recording {
   const present = /20[2-9]\d-\d\d-\d\d[T ]\d\d:\d\d:\d\d(\.\d+)?(Z| (\+|&#43;)0000 UTC)/g;
   const text = JSON.stringify({ ...recording, posts }).replaceAll(present, '@NOW@');

@@ -1,6 +1,6 @@
 /**
- * Data and scripts for load tests, created from a fixed seed. They have the same structure as in the shared benchmark
- * (`npm run bench`).
+ * Data and scripts for load tests, generated from a fixed seed. They have the same structure as those in the shared
+ * benchmark (`npm run bench`).
  */
 import { randomFloat, seededRandom } from '../../base/random.ts';
 

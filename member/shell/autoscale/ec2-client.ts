@@ -8,7 +8,7 @@ export interface Ec2Options {
   readonly region: string;
   readonly accessKey: string;
   readonly secretKey: string;
-  /** Empty means the real AWS endpoint. */
+  /** The API endpoint. If it is empty, the real AWS endpoint is used. */
   readonly endpoint: string;
   readonly sender: HttpSender;
   /** Milliseconds since 1970. A signature is valid only for a few minutes. */
@@ -67,7 +67,10 @@ function endpointOf(region: string): string {
   return `https://autoscaling.${region}.amazonaws.com${region.startsWith('cn-') ? '.cn' : ''}/`;
 }
 
-/** If the group does not exist, 1.5.4 assumes a capacity of 0, and then fails to change it. */
+/**
+ * Returns an error if the group does not exist. Kapacitor 1.5.4 instead assumes a capacity of 0 and then fails to
+ * change it.
+ */
 function readCapacity(xml: string): Result<number, string> {
   const capacity = element(xml, 'DesiredCapacity');
   return capacity !== undefined && /^\d+$/.test(capacity) ? ok(Number(capacity)) : err('there is no such group');

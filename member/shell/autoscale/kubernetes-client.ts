@@ -73,7 +73,7 @@ function accepted(outcome: OutgoingOutcome): Result<string, string> {
   return err(textBelow(status.value, 'message') || `Code: ${outcome.status}`);
 }
 
-/** A missing replica count means zero, because the API omits zeros. */
+/** Parses a `scale` resource. A missing replica count means zero, because the API omits zeros. */
 function readScale(body: string): Result<Scale, string> {
   const scale = jsonObject(body);
   if (!scale.ok) return err(`failed to decode k8s server response into a scale: Code: 200: ${scale.error}`);

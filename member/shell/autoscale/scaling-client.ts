@@ -1,4 +1,4 @@
-/** Code shared by all scaling system clients. */
+/** Code shared by the Kubernetes, Swarm and EC2 clients. */
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { isObject } from '../../base/shape.ts';
@@ -28,12 +28,12 @@ export interface ServersOptions {
   readonly sender: HttpSender;
 }
 
-/** An unresponsive server must not block a task forever, as it could in 1.5.4. */
+/** The request timeout, so that an unresponsive server can't block a task forever. Kapacitor 1.5.4 has none. */
 export const timeoutMs = 30_000;
 
 export type Ask = (exchange: Exchange) => Promise<OutgoingOutcome>;
 
-/** Each request goes to the next server in the list. */
+/** Returns a function that sends requests to the servers in round-robin order. */
 export function askInTurn({ servers, headers, tls, sender }: ServersOptions): Ask {
   let turn = 0;
   return (exchange) => {

@@ -22,7 +22,7 @@ import {
 
 /** Reacts to changes in a section. */
 export interface SectionListener {
-  /** Returns the reason if the new values can't be used. The change is then rejected, and nothing is saved. */
+  /** Validates the new values. If it returns an error message, the change is rejected and nothing is saved. */
   readonly problem?: (config: MemberConfig) => string | undefined | Promise<string | undefined>;
   /** Called when the new values have been stored and are active. */
   readonly apply?: () => void;

@@ -1,6 +1,7 @@
 /**
- * A member's files contain keys, passwords and data, so only its owner may read them. Files have mode 0600, folders
- * 0700. Earlier versions left the mode to the umask, so existing files get the correct mode when they are opened.
+ * A member's files contain keys, passwords and data, so only the user who runs the member may read them. Files have
+ * mode 0600, folders 0700. Earlier versions relied on the umask, so the mode of an existing file is corrected when it
+ * is opened.
  */
 import { chmodSync, closeSync, fchmodSync, fstatSync, lstatSync, mkdirSync, openSync, readdirSync } from 'node:fs';
 import { homedir } from 'node:os';
@@ -61,7 +62,10 @@ function needsTightening({ mode, uid }: { readonly mode: number; readonly uid: n
   return (mode & forOthers) !== 0 && uid === process.getuid?.();
 }
 
-/** Some file systems, such as FAT, have no file modes. The member must be able to start there too. */
+/**
+ * Changes a mode, ignoring errors from file systems that have no modes, such as FAT. The member must still start on
+ * those.
+ */
 function tighten(change: () => void): void {
   try {
     change();

@@ -57,7 +57,7 @@ class Peer {
     return this.command({ kind: 'join', addresses: [other.address] });
   }
 
-  /** How many of this member's probes had this result, for one target or for all. */
+  /** Counts this member's probe observations of the given kind, for one target or for all targets. */
   probes(kind: 'probe-started' | 'probe-acked', member?: string): number {
     return this.observations.filter((one) => one.kind === kind && one.member === (member ?? one.member)).length;
   }
@@ -101,7 +101,7 @@ async function startThree(changes: Partial<GossipLinkOptions> = {}): Promise<rea
   return three;
 }
 
-/** Waits until each peer knows of `size` members, all alive. */
+/** Waits until each peer lists `size` members, all alive. */
 async function areAlive(peers: readonly Peer[], size: number): Promise<void> {
   await until(
     () => peers.map((peer) => Object.values(peer.view()).join()),

@@ -34,7 +34,7 @@ export interface GossipSocketsOptions {
   readonly onError: (text: string) => void;
 }
 
-/** What has been sent and received since the member started. */
+/** Traffic sent and received since the member started. */
 export interface TrafficCounters {
   packetsSent: number;
   packetBytesSent: number;
@@ -159,7 +159,8 @@ export class GossipSockets {
   }
 
   /**
-   * Sets the faults for outgoing data (rule D30). `incomingCuts`: gossip addresses whose incoming traffic is blocked.
+   * Sets the faults for outgoing data (rule D30). `incomingCuts` lists the gossip addresses whose incoming traffic is
+   * blocked.
    */
   setLinkFaults(outgoing: readonly LinkFault[], incomingCuts: readonly string[] = []): void {
     this.#faults.replace(outgoing, incomingCuts);
@@ -167,8 +168,8 @@ export class GossipSockets {
   }
 
   /**
-   * Calls `run` once every packet that has already arrived has been processed. After a pause, a process must read what
-   * others sent in the meantime before it decides whether they are alive.
+   * Calls `run` once every packet that has already arrived has been processed. After a pause, a member must read the
+   * packets that its peers sent in the meantime before it decides whether those peers are alive.
    */
   afterPendingPackets(run: () => void, turns = drainTurns): void {
     const received = this.counters.packetsReceived;
@@ -367,7 +368,7 @@ function growReceiveBuffer(packets: PacketSocket): void {
   }
 }
 
-/** Every host here is already an IP address, so no lookup is necessary. */
+/** Replaces the DNS lookup and returns the host unchanged, because every host here is already an IP address. */
 function passThrough(
   host: string,
   family: unknown,
@@ -382,7 +383,7 @@ function isWildcard(host: string): boolean {
   return host === '' || host === '0.0.0.0' || host === '::';
 }
 
-/** A dual-stack socket reports IPv4 peers in IPv6 form. */
+/** Removes the `::ffff:` prefix that a dual-stack socket adds to IPv4 addresses. */
 function plainIp(address: string): string {
   return address.startsWith('::ffff:') && address.includes('.') ? address.slice('::ffff:'.length) : address;
 }

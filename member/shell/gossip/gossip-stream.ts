@@ -1,6 +1,6 @@
 /**
- * One TCP connection for gossip. While faults cut or slow its link, data waits here, as it would on a real link. After
- * the state machine has closed the stream, the connection stays open for a short time to send the remaining data.
+ * One TCP connection for gossip. While a fault cuts or delays the link, data is queued here, as it would be on a real
+ * link. After the state machine has closed the stream, the connection stays open briefly to send the remaining data.
  */
 import type { Socket } from 'node:net';
 import type { Endpoint } from '../../gossip/input.ts';
@@ -31,7 +31,7 @@ export class GossipStream {
     socket.once('close', () => this.destroy());
   }
 
-  /** Runs `connect`, which must call `adopt`, as soon as the link allows a connection. */
+  /** Calls `connect` as soon as the link allows a connection. `connect` must call `adopt`. */
   dial(connect: () => void): void {
     this.#enqueue(connect, this.#delayMs());
   }

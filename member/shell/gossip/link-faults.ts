@@ -15,7 +15,7 @@ export class LinkFaults {
     this.#random = random;
   }
 
-  /** Replaces all faults. `incomingCuts`: addresses whose incoming traffic is blocked. */
+  /** Replaces all faults. `incomingCuts` lists the addresses whose incoming traffic is blocked. */
   replace(outgoing: readonly LinkFault[], incomingCuts: readonly string[] = []): void {
     this.#outgoing = new Map(
       outgoing.flatMap((fault) => fault.peerAddresses.map((address) => [address, fault] as const)),
@@ -34,7 +34,9 @@ export class LinkFaults {
     return this.#incomingCuts.size > 0 && this.#incomingCuts.has(formatEndpoint(from));
   }
 
-  /** A stream needs both directions, so a cut in either one stops it. */
+  /**
+   * Whether streams to this peer are stalled. A stream needs both directions, so a cut in either direction stalls it.
+   */
   isStalled(peer: Endpoint | null): boolean {
     return peer !== null && (this.#faultOf(peer)?.cut === true || this.isCutFrom(peer));
   }

@@ -26,7 +26,7 @@ export const nodeAesGcm: AesGcm = {
   },
 };
 
-/** The options have been checked, so keys always have a valid length. */
+/** Picks the cipher for the key's length. The length is always valid, because the options have been validated. */
 function cipherOf(key: Uint8Array): CipherGCMTypes {
   return key.length === 16 ? 'aes-128-gcm' : key.length === 24 ? 'aes-192-gcm' : 'aes-256-gcm';
 }

@@ -31,7 +31,9 @@ export const basePath = '/kapacitor/v1';
 export const previewPath = '/kapacitor/v1preview';
 
 export interface ApiServerOptions {
-  /** Called for each request, because the routes are created after the port has been bound. */
+  /**
+   * Returns the router. It is looked up for each request, because the routes are created after the port has been bound.
+   */
   readonly router: () => Router;
   /** Resolves when the member is ready. The port is bound before that, so earlier requests must wait. */
   readonly ready: Promise<void>;
@@ -40,8 +42,8 @@ export interface ApiServerOptions {
   readonly now: () => number;
   readonly isAccessLogged: boolean;
   /**
-   * In a cluster, successful writes and monitoring calls are not logged, because InfluxDB and monitoring tools
-   * constantly send them to every member.
+   * Whether the member is in a cluster. If so, successful writes and monitoring calls are not logged, because InfluxDB
+   * and monitoring tools constantly send them to every member.
    */
   readonly isInCluster?: () => boolean;
   /** Authorizes requests. If omitted, no credentials are required. */
@@ -50,7 +52,7 @@ export interface ApiServerOptions {
   /** Processes a write on the fast path. If omitted, the fast path is disabled. */
   readonly takeWrite?: (query: Query, body: Buffer) => LaneOutcome;
   readonly guard: GuardSettings;
-  /** If given, other users of this computer can use only the routes that are open to everybody. */
+  /** If set, other users on this computer can call only the public routes. */
   readonly ownerGate?: OwnerGate;
   /** How long a request or response may go without progress. Default: 30 s. */
   readonly patienceMs?: number;
@@ -174,7 +176,10 @@ function createAnswerRest({ version, now }: ApiServerOptions): () => string {
   };
 }
 
-/** If the body can't be read, that is the client's fault. Anything else is our error and is logged. */
+/**
+ * Responds to a request that threw an exception. An unreadable body is a client error. Any other exception is a server
+ * error and is logged.
+ */
 function answerFailure(
   error: unknown,
   request: IncomingMessage,
@@ -228,7 +233,7 @@ function closeServer(server: Server, streams: ReadonlySet<ServerResponse>, limit
   });
 }
 
-/** What is needed to serve a request. */
+/** The context needed to serve a request. */
 interface Serving {
   readonly requestId: string;
   /** Streaming responses, which must be ended when the server closes. */

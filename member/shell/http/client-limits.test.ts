@@ -159,7 +159,7 @@ test('a stream stays open if its reader keeps up, however long nothing is sent',
   const lastWord = new Promise<string>((resolve) => (speak = resolve));
   const port = await start({ lastWord });
   const answer = await fetch(`http://127.0.0.1:${port}/quiet`);
-  // Waits for three timeout periods: each incomplete request returns only when the server times it out.
+  // Let three timeout periods pass. Each call sends an incomplete request and returns when the server times it out.
   for (let i = 0; i < 3; i++) await leave(port, 'GET /ping HTTP/1.1\r\n');
   speak('last word');
   expect(await answer.text()).toBe('first word, last word');

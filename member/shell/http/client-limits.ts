@@ -41,7 +41,7 @@ export class ClientLimits {
     this.awaited.delete(socket);
   }
 
-  /** Call this before storing bytes. Returns false if there is no room. The bytes are then not counted. */
+  /** Reserves memory before bytes are stored. Returns false, and reserves nothing, if the limit would be exceeded. */
   hold(bytes: number): boolean {
     if (this.held + bytes > heldLimit) return false;
     this.held += bytes;
@@ -79,7 +79,7 @@ export class ClientLimits {
 
 /**
  * Handles a socket's `timeout` event, which means that no data has been transferred for a while. Only clients with
- * unread data are disconnected. Others may stay idle forever.
+ * unread data are disconnected. All other clients may stay idle indefinitely.
  */
 export function endUnread(socket: Socket): void {
   if (socket.writableLength > 0) socket.destroy();

@@ -1,4 +1,4 @@
-/** Reads a request's credentials (http-api.md#who-may-call). `users/admission.ts` checks them. */
+/** Reads a request's credentials (http-api.md#who-may-call). They are verified in `users/admission.ts`. */
 import { err, ok, type Result } from '../../base/result.ts';
 import type { Query } from './query.ts';
 

@@ -4,7 +4,7 @@
  * because a page can point its own host name at this address (DNS rebinding).
  */
 export interface GuardSettings {
-  /** Origins or plain host names. `*` disables the check. 1.5.4 has no such check. */
+  /** Allowed origins or plain host names. `*` disables the check, which matches the behaviour of Kapacitor 1.5.4. */
   readonly allowedOrigins: readonly string[];
   /**
    * This member's own names: its hostname and the names it advertises. IP addresses and `localhost` are always
@@ -13,7 +13,7 @@ export interface GuardSettings {
   readonly hosts: readonly string[];
 }
 
-/** The information in a request about where it came from. Missing headers are undefined. */
+/** The parts of a request that show where it came from. Missing headers are undefined. */
 export interface Arrival {
   readonly path: string;
   readonly host: string | undefined;

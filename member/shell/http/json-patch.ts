@@ -33,7 +33,7 @@ interface Room {
 
 const tooLarge = `the document would grow beyond ${valueLimit} values, ${textLimit} characters or ${depthLimit} levels`;
 
-/** Counts the values before they are added to the document. Returns false if there are too many. */
+/** Counts a value against the size limits before it is added to the document. Returns false if a limit is exceeded. */
 function takeRoom(value: WireValue, depth: number, room: Room): boolean {
   if (typeof value === 'string') room.text -= value.length;
   if (--room.values < 0 || room.text < 0 || depth > depthLimit) return false;

@@ -7,7 +7,7 @@ export interface LaneHead {
   /** The part after the `?`, not decoded. */
   readonly queryText: string;
   readonly contentLength: number;
-  /** Where the body begins. */
+  /** The offset of the body's first byte. */
   readonly bodyStart: number;
 }
 
@@ -28,8 +28,8 @@ const headEnd = Buffer.from('\r\n\r\n');
 const firstBytes = Buffer.from('POST /');
 
 /**
- * Caches recently parsed request heads. One writer's heads usually differ only in their content length, so they often
- * repeat.
+ * Caches recently parsed request heads. The same heads recur often, because a writer's requests usually differ only in
+ * content length.
  */
 export class LaneHeadReader {
   private known = new Map<string, LaneHead>();
@@ -48,13 +48,19 @@ export class LaneHeadReader {
   }
 }
 
-/** Node's parser may treat a header with bare newlines as complete, so the fast path must not wait for more bytes. */
+/**
+ * Whether the bytes contain an LF without a preceding CR. Node's parser may treat such a header as complete, so the
+ * fast path must not wait for more bytes.
+ */
 function hasBareNewline(bytes: Buffer): boolean {
   for (let at = bytes.indexOf(0x0a); at >= 0; at = bytes.indexOf(0x0a, at + 1)) if (bytes[at - 1] !== 0x0d) return true;
   return false;
 }
 
-/** `partial`: the header is not complete yet. `foreign`: the full server must handle this request. */
+/**
+ * Parses a request head. Returns `partial` if it is incomplete, or `foreign` if the full server must handle the
+ * request.
+ */
 export function readLaneHead(bytes: Buffer): LaneHead | 'partial' | 'foreign' {
   const known = Math.min(bytes.length, firstBytes.length);
   if (bytes.compare(firstBytes, 0, known, 0, known) !== 0) return 'foreign';

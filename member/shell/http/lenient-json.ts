@@ -1,6 +1,6 @@
 /**
- * Reads a request body like Go's streaming decoder: uses the first JSON value and ignores the rest, and keeps 64-bit
- * integers exact. `JSON.parse` can do neither.
+ * Reads a request body like Go's streaming decoder. It uses the first JSON value, ignores the rest of the body, and
+ * keeps 64-bit integers exact. `JSON.parse` does none of this.
  */
 import { err, ok, type Result } from '../../base/result.ts';
 import type { WireValue } from '../../base/wire-value.ts';

@@ -1,4 +1,4 @@
-/** Listen addresses in Go's format: `host:port`, `:port`, `[::1]:port`. */
+/** Parses listen addresses in Go's format: `host:port`, `:port`, `[::1]:port`. */
 import { err, ok, type Result } from '../../base/result.ts';
 
 export interface ListenAddress {
@@ -22,7 +22,10 @@ export function isLoopback(host: string): boolean {
   return host === 'localhost' || host === '::1' || /^127\.\d+\.\d+\.\d+$/.test(host);
 }
 
-/** Explains why listening failed, and includes the address. Common errors use the same messages as Go. */
+/**
+ * Returns the error message for a failure to listen, including the address. Common errors have the same wording as in
+ * Go.
+ */
 export function listenFailure(error: NodeJS.ErrnoException, kind: 'tcp' | 'udp', address: string): string {
   const reasons: Readonly<Record<string, string>> = {
     EADDRINUSE: 'address already in use',

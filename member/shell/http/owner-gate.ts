@@ -42,7 +42,7 @@ export class OwnerGate {
   }
 }
 
-/** All digests have the same length, so the comparison takes constant time for any input. */
+/** Hashes a secret, so that the compared values have equal length and the comparison takes constant time. */
 function digest(text: string): Buffer {
   return createHash('sha256').update(text).digest();
 }

@@ -9,7 +9,7 @@ export interface Query {
   entries(): readonly (readonly [string, string])[];
 }
 
-/** Writers send the same parameters with every request, so recent ones are cached. */
+/** A cache of recently parsed queries. Writers send the same parameters with every request. */
 const kept = new Map<string, Query>();
 const keptLimit = 32;
 

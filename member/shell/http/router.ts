@@ -13,11 +13,14 @@ export interface Route {
   /** The complete path. */
   readonly pattern: string;
   readonly handle: Handler;
-  /** Needs no credentials while `pprof-enabled` is on. */
+  /** True if the route needs no credentials while `pprof-enabled` is on. */
   readonly isDebug?: boolean;
-  /** Never needs credentials. */
+  /** True if the route never needs credentials. */
   readonly needsNoLogin?: boolean;
-  /** Other users on this computer may also call this route. All other routes are restricted to the member's owner. */
+  /**
+   * True if other users on this computer may call this route. All other routes are restricted to the user who runs the
+   * member.
+   */
   readonly isForEverybody?: boolean;
   /** True if the route uses its own encoding, so its responses are never compressed. */
   readonly isPlain?: boolean;

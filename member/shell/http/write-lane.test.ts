@@ -57,7 +57,7 @@ async function scene(outcome: (body: string) => LaneOutcome = () => undefined, g
   );
   if (!opened.ok) throw new Error(opened.error);
   servers.push(opened.value);
-  // The server does not see that it is ready until the next turn of the event loop.
+  // The server does not become ready until the next turn of the event loop.
   await new Promise((resolve) => setImmediate(resolve));
   return { port: opened.value.address.port, writes, server: opened.value };
 }

@@ -9,8 +9,8 @@ import { LaneHeadReader, type LaneHead } from './lane-head.ts';
 import { largestBody } from './read-body.ts';
 
 /**
- * Undefined: accepted. A promise: accepted, and the response is sent when it resolves. `declined`: nothing was done,
- * and the full server must respond.
+ * The fast path's result. Undefined means that the write was accepted. A promise also means accepted, but the response
+ * waits until it resolves. `declined` means that nothing was done and the full server must respond.
  */
 export type LaneOutcome = undefined | Promise<void> | 'declined';
 
@@ -78,7 +78,7 @@ export class WriteLane {
     this.socket.end();
   };
 
-  /** If the connection breaks, there is nobody left to notify. */
+  /** Just closes the socket, because an error can't be reported over a broken connection. */
   private readonly onError = (): void => {
     this.socket.destroy();
   };

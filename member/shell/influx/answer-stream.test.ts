@@ -74,7 +74,7 @@ test('while there is no room, the rest of the answer stays with InfluxDB; later 
   let taken = 0;
   const done = vi.fn();
   client.select('SELECT 1', { line: () => taken++, done, hasRoom: () => hasRoom });
-  // The response is 50 MB, and the network buffers hold only a few megabytes.
+  // Wait until the server's writes stall. The response is 50 MB, but the network buffers hold only a few megabytes.
   let before = -1;
   await vi.waitUntil(
     () => {

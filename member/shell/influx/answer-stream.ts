@@ -7,7 +7,7 @@ export interface AnswerStreamOptions {
   readonly sender: HttpSender;
   /** How many URLs to try. */
   readonly attempts: number;
-  /** Called again for each URL. */
+  /** Builds the request. Called once for each URL that is tried. */
   readonly request: () => OutgoingRequest;
   readonly nextUrl: () => void;
   readonly lines: AnswerLines;

@@ -1,4 +1,4 @@
-/** Sends queries and writes to one InfluxDB 1.x, using the first of its URLs that responds. */
+/** Sends queries and writes to one InfluxDB 1.x installation, using the first of its URLs that responds. */
 import type { InfluxFailure } from '../../pipeline/environment.ts';
 import { streamAnswer } from './answer-stream.ts';
 import { err, ok, type Result } from '../../base/result.ts';
@@ -108,14 +108,14 @@ export function createInfluxClient(settings: InfluxSettings, sender: HttpSender)
 }
 
 /**
- * Whether the status means that the server is busy, starting, or unreachable behind a proxy, rather than that the
- * request is invalid.
+ * Whether the status means that the server is unavailable (busy, starting, or unreachable behind a proxy). Other errors
+ * mean that the request is invalid.
  */
 function isUnable(status: number): boolean {
   return status >= 500 || status === 429;
 }
 
-/** The query is in the URL, where proxies and access logs expect it, as in 1.5.4. */
+/** Builds a query request. As in 1.5.4, the query goes in the URL, where proxies and access logs expect it. */
 function queryRequest(parameters: Readonly<Record<string, string>>): Asked {
   return { method: 'POST', path: `/query?${new URLSearchParams({ db: '', ...parameters }).toString()}`, body: '' };
 }

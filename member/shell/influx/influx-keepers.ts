@@ -103,7 +103,7 @@ interface Listening {
   readonly logger: Logger;
 }
 
-/** Over UDP each database needs its own port, because a datagram does not name its database. */
+/** Opens the UDP listeners. Each database needs its own port, because datagrams carry no database name. */
 async function listen({ element, databases, own, ports, listeners, udp, logger }: Listening): Promise<void> {
   for (const { db, rp } of databases) {
     const place = placeKey(db, rp);
@@ -142,7 +142,7 @@ async function openAgain(
   return openUdpListener({ host, port: 0 }, options);
 }
 
-/** 0 if there is no port. */
+/** Returns the port of a UDP destination, or 0 if it has none. */
 function portOf(destination: string): number {
   return Number(/^udp:.*:(\d+)$/.exec(destination)?.[1] ?? 0);
 }

@@ -1,7 +1,7 @@
 /**
- * Maintains a member's subscriptions on one InfluxDB. Creates them at startup and whenever they are missing or
- * incorrect. Checks them periodically, backing off while InfluxDB is not responding. The member keeps running without
- * InfluxDB and just logs the outage.
+ * Maintains a member's subscriptions on one InfluxDB server. Creates them at startup and whenever they are missing or
+ * incorrect. Checks them periodically, backing off while InfluxDB is not responding. During an outage, the member logs
+ * the failure and keeps running.
  */
 import { hidePasswords } from '../../base/hide-passwords.ts';
 import { err, ok, type Result } from '../../base/result.ts';
@@ -15,7 +15,7 @@ export interface SubscriptionKeeper {
   sync(): Promise<Result<void, string>>;
   /** Number of this member's subscriptions at the last check. */
   count(): number;
-  /** The causes of duplicate points that the last check found. */
+  /** Warnings from the last check about anything that causes duplicate points. */
   warnings(): readonly string[];
   close(): void;
 }
@@ -23,7 +23,9 @@ export interface SubscriptionKeeper {
 export interface KeeperOptions {
   readonly client: InfluxClient;
   readonly logger: Logger;
-  /** Called before every check, because the subscription name changes with the cluster's ID. */
+  /**
+   * Returns the required subscriptions. Called before every check, because their name changes with the cluster's ID.
+   */
   readonly wanted: () => Wanted;
   readonly syncIntervalMs: number;
   /** If InfluxDB has still not responded this long after startup, failures are logged as errors. */
@@ -105,7 +107,10 @@ export function startSubscriptionKeeper(options: KeeperOptions): SubscriptionKee
   };
 }
 
-/** A call during a run queues another run, because the current one may have missed whatever prompted the call. */
+/**
+ * Serializes calls to `work`. A call made during a run queues another run, because the current run may have started too
+ * early to see the change.
+ */
 function oneAtATime<T>(work: () => Promise<T>): () => Promise<T> {
   let running: Promise<T> | undefined;
   let next: Promise<T> | undefined;

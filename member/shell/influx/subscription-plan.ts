@@ -1,6 +1,6 @@
 /**
- * Compares a member's existing subscriptions on an InfluxDB with the required ones. Returns the statements that correct
- * them.
+ * Compares a member's existing InfluxDB subscriptions with the required ones, and returns the statements needed to
+ * reconcile them.
  */
 import { isUuid } from '../../base/ids.ts';
 import { quoteName, quoteText } from './influx-client.ts';
@@ -21,18 +21,18 @@ export interface Wanted {
   /** The address to which InfluxDB must send the points of this database and retention policy. */
   readonly destination: (db: string, rp: string) => string;
   /**
-   * False if this member's address is a loopback address and InfluxDB runs on another host. The address then points to
-   * InfluxDB's own host, where another member may be running.
+   * Whether the address identifies this member. False if it is a loopback address and InfluxDB runs on another host.
+   * The address then points to InfluxDB's own host, where another member may be running.
    */
   readonly ownsAddress: boolean;
-  /** Empty means every database. */
+  /** The databases and retention policies to subscribe to. Empty means every database. */
   readonly included: Readonly<Record<string, readonly string[]>>;
   readonly excluded: Readonly<Record<string, readonly string[]>>;
 }
 
 export interface SubscriptionPlan {
   readonly statements: readonly string[];
-  /** Other subscriptions that also send to this member, so that it receives every point twice. */
+  /** Other subscriptions that also send to this member, causing it to receive every point twice. */
   readonly foreign: readonly Subscription[];
   /** Database and retention policy of every subscription that exists after the statements have run. */
   readonly subscribed: readonly { readonly db: string; readonly rp: string }[];

@@ -17,8 +17,8 @@ interface Count {
 export function createDataNotices(observe: (observation: Observation) => void): DataNotices {
   let counts = new Map<string, Count>();
   /**
-   * The count for the database and retention policy of the previous write. It is cached, because consecutive writes
-   * usually go to the same place.
+   * The counter for the previous write's database and retention policy. It is cached, because consecutive writes
+   * usually have the same destination.
    */
   let latest: Count | undefined;
   let timer: NodeJS.Timeout | undefined;

@@ -1,4 +1,4 @@
-/** Inputs besides the API: `[[udp]]` with line protocol, and `[[graphite]]` over TCP or UDP. */
+/** Data inputs other than the HTTP API: `[[udp]]` with line protocol, and `[[graphite]]` over TCP or UDP. */
 import { err, ok, type Result } from '../../base/result.ts';
 import type { MemberConfig } from '../../config/config.ts';
 import { createGraphiteReader, type GraphiteReader } from '../../influx/graphite.ts';
@@ -12,7 +12,7 @@ export type InputOptions = Omit<UdpListenerOptions, 'database' | 'retentionPolic
 
 type Opened = Promise<Result<PointListener, string>>;
 
-/** Opens every enabled input, or none if one fails. */
+/** Opens all enabled inputs. If any of them fails, none is left open. */
 export async function openInputs(
   config: MemberConfig,
   options: InputOptions,
@@ -87,7 +87,10 @@ async function openGraphite(element: MemberConfig['graphite'][number], options: 
   });
 }
 
-/** Invalid lines are skipped. Only the first is logged, because a buggy client repeats its mistake on every line. */
+/**
+ * Converts Graphite lines to line protocol and skips invalid ones. Only the first invalid line is logged, because a
+ * buggy client repeats its mistake on every line.
+ */
 function toLineProtocol(lines: Buffer, reader: GraphiteReader, nowNs: bigint, logger: Logger): Buffer {
   let text = '';
   let wrong = 0;

@@ -17,7 +17,7 @@ interface Scene {
   backlog: number;
 }
 
-/** Creates tasks that take `costMs` of simulated time to process a body, and then invoke the `also` callback. */
+/** Creates tasks that spend `costMs` of simulated time on each body and then call the `also` callback. */
 function scene(
   tasks: readonly string[],
   costMs: number,

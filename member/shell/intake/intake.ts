@@ -2,10 +2,11 @@
  * All points pass through here on their way to the tasks, whatever their source. Bodies are processed in arrival order,
  * one task at a time. The intake yields to the event loop every few milliseconds, so that alerts, pings and gossip are
  * not delayed. A writer gets its response once every task has accepted the body and no task's backlog is too large.
- * Points that tasks write back have a separate queue and are never delivered while a task is executing. So tasks that
- * send points to each other in a loop neither recurse nor block other tasks. The two queues take turns, and external
- * writers wait while write-back traffic is heavy. A body with more hops than there are tasks must be in a loop. Such
- * points are rejected, because they would exhaust memory.
+ *
+ * Points that tasks write back have a separate queue and are never delivered while a task is executing. As a result,
+ * tasks that send points to each other in a loop neither recurse nor block other tasks. The two queues take turns, and
+ * external writers wait while write-back traffic is heavy. A body that has been written back more times than there are
+ * tasks must be in a loop. Such points are rejected, because they would exhaust memory.
  */
 import { err, ok, type Result } from '../../base/result.ts';
 import type { WriteBody } from '../../influx/block.ts';
@@ -15,7 +16,10 @@ import { backlogLimit, type TaskRunner } from '../../tasks/task-runner.ts';
 export type IntakeWay = 'write_points' | 'stats';
 
 export interface Intake {
-  /** Returns undefined if all tasks have already processed the body. `way` is `write_points` by default. */
+  /**
+   * Accepts a body from the source `way` (default: `write_points`). Returns undefined if all tasks have already
+   * processed it.
+   */
   readonly accept: (body: WriteBody, db: string, rp: string, way?: IntakeWay) => Promise<void> | undefined;
   /**
    * Accepts points that a task writes back, all for one database and retention policy. May be called while a task is
@@ -45,8 +49,8 @@ export interface IntakeOptions {
 const sliceMs = 5;
 const backlogPollMs = 5;
 /**
- * Limits on the number of queued rows that tasks have written back. At the first limit, further rows are rejected if
- * they are in a loop. At the second, all further rows are rejected.
+ * Limits on the number of queued write-back rows. Above `circlingLimit`, rows that are in a loop are rejected. Above
+ * `returningLimit`, all write-back rows are rejected.
  */
 const circlingLimit = 5_000;
 const returningLimit = 4_000_000;
@@ -176,7 +180,7 @@ class TaskIntake implements Intake {
     this.options.settled();
   };
 
-  /** Returns the queue whose turn it is. Empty if nothing may be processed now. */
+  /** Returns the queue to process next, or an empty list if nothing may be processed now. */
   private nextQueue(isBackedUp: boolean): Waiting[] {
     const { outside, returning } = this;
     if (returning.length === 0) return outside;

@@ -27,7 +27,7 @@ class FakeMember {
   readonly calls: string[] = [];
   readonly rows = new Map<string, JsonValue>();
   readonly specs = new Map<string, HandlerSpec>();
-  /** Why the cluster refuses to change a handler, or null. */
+  /** The error with which the cluster rejects handler changes, or null. */
   refusal: string | null = null;
   catalog: Catalog = { tasks: new Map(), templates: new Map() };
 
@@ -201,8 +201,8 @@ describe('[load]', () => {
       'delete handler system/h',
       'delete handler cpu/j',
     ]);
-    // The load service has forgotten the removed task. 1.5.4 would delete a task of the same name that a user defines
-    // later.
+    // The load service no longer tracks the removed task. Kapacitor 1.5.4 still would, and would delete any task that a
+    // user later defined with the same name.
     expect(await load()).toEqual([]);
   });
 

@@ -2,14 +2,14 @@
  * `[load]` creates and updates templates, tasks and handlers from files in a folder, as the API does. It removes them
  * when their files are gone. `TaskApi` and `TopicApi` do the work. Loading stops at the first file that can't be
  * loaded. The error contains the file name and the API's error message, and nothing is removed. If this happens at
- * startup, the member does not start. Messages match those in 1.5.4. The following rules differ from 1.5.4:
+ * startup, the member does not start. Messages match Kapacitor 1.5.4's, but these rules differ:
  *
  * - Tasks and templates that have not changed since they were last loaded are left alone. This matters because
  *   `logrotate` may send SIGHUP every night, and a restarted task loses its windows.
  * - Handlers are removed whatever the name of their topic.
  * - A removed object is forgotten, so a later one with the same name is not removed.
  * - If the whole folder is missing, nothing is removed, because this is probably a mistake.
- * - In a cluster, a change to a handler is retried until the topic's owners are alive and this member's clock is right.
+ * - In a cluster, a handler change is retried until the topic's owners are alive and this member's clock is correct.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -71,7 +71,10 @@ export class LoadService {
     return this.errors;
   }
 
-  /** A failed reload is easy to miss, because the member keeps running until its next start. */
+  /**
+   * Warns about a failed reload. The failure is otherwise easy to miss, because the member keeps running and only fails
+   * at its next start.
+   */
   warnings(): readonly string[] {
     if (this.lastError === null) return [];
     const advice = 'correct it and reload, or this member may not start again';
@@ -177,7 +180,7 @@ export class LoadService {
     return this.loaded({ folder: 'templates', topic: '', id });
   }
 
-  /** An existing task is updated and restarted. */
+  /** Creates a task, or updates and restarts it if it already exists. */
   private async loadTask(id: string, body: WireObject): Promise<Done> {
     const { tasks } = this.options;
     if (!tasks.catalog().tasks.has(id)) {
@@ -203,7 +206,7 @@ export class LoadService {
   private async setHandler({ topic, id, body }: LoadedHandler): Promise<Done> {
     const { topics } = this.options;
     const held = topics.handlers.get(topic, id);
-    // An unchanged definition is skipped, because every owner would have to confirm a change.
+    // Skip an unchanged definition, because replacing it would require confirmation from every owner.
     if (held !== undefined && isSame(held, body)) return done;
     const made =
       held === undefined
@@ -290,7 +293,7 @@ function mustWait(error: string): boolean {
   return /could not verify liveness of topic owners|the clock of this member is/.test(error);
 }
 
-/** The term that 1.5.4's log uses for the kind of object this file defines. */
+/** The term that Kapacitor 1.5.4 logs for the kind of object this file defines. */
 function objectOf({ folder, content }: LoadedFile): string {
   if (folder === 'tasks') return content === 'script' ? 'task' : 'template task';
   return folder === 'templates' ? 'template' : 'handler';

@@ -9,7 +9,7 @@ import type { Logger } from './log.ts';
 
 type Of<Kind extends Observation['kind']> = Extract<Observation, { readonly kind: Kind }>;
 
-/** What the log needs to know about its member. */
+/** The information about this member that the log needs. */
 export interface LoggedMember {
   readonly memberId: string;
   clusterView(): {
@@ -168,7 +168,7 @@ export class ClusterLog {
     if (line !== null) this.#logger[line.level](line.message, ...line.fields);
   }
 
-  /** The `make` callback is called only for the first event in a burst. */
+  /** Logs the first event in a burst and counts the rest. `make` is called only for the first event. */
   #burst(key: string, make: () => Line, count = 1): void {
     const running = this.#bursts.get(key);
     if (running !== undefined) {

@@ -12,7 +12,7 @@ export interface LogTime {
 export interface LogDuration {
   readonly durationNs: bigint;
 }
-/** logfmt prints one pair per entry, `key_entry=value`. JSON prints an object. */
+/** A map value. The logfmt format prints one `key_entry=value` pair per entry, while JSON prints an object. */
 export type LogMap = ReadonlyMap<string, string | number | bigint | boolean>;
 
 export type LogValue = string | number | bigint | boolean | readonly string[] | LogTime | LogDuration | LogMap;
@@ -33,7 +33,7 @@ export function isAtLeast(level: LogLevel, floor: LogLevel): boolean {
   return severity[level] >= severity[floor];
 }
 
-/** Case-insensitive, as in 1.5.4. */
+/** Parses a level name. It is case-insensitive, as in 1.5.4. */
 export function parseLogLevel(text: string): LogLevel | undefined {
   const level = text.toLowerCase();
   return level === 'debug' || level === 'info' || level === 'error' ? level : undefined;

@@ -1,4 +1,4 @@
-/** One reader of `v1preview/logs`: which events it has requested, and in which format (http-api.md#logs). */
+/** A client's session on `v1preview/logs`: the events that it has requested, and their format (http-api.md#logs). */
 import { err, ok, type Result } from '../../base/result.ts';
 import { isAtLeast, type LogEvent, type LogLevel } from './log-event.ts';
 import { jsonLine, logfmtLine } from './log-text.ts';
@@ -44,7 +44,7 @@ function levelOf(text: string): LogLevel | undefined {
   return text === 'debug' || text === 'info' || text === 'error' ? text : undefined;
 }
 
-/** Durations, times, lists and maps never match, as in 1.5.4. */
+/** Whether the event has a field with this value. Durations, times, lists and maps never match, as in 1.5.4. */
 function matches(event: LogEvent, key: string, value: string): boolean {
   if (key === 'msg' && event.message === value) return true;
   if (key === 'lvl' && event.level === value) return true;

@@ -1,4 +1,4 @@
-/** Prints log events as logfmt or JSON lines in 1.5.4's format. Both end with a newline. */
+/** Formats log events as logfmt or JSON, in the same way as Kapacitor 1.5.4. Each line ends with a newline. */
 import { formatGoDuration } from '../../base/duration.ts';
 import { formatRfc3339 } from '../../base/rfc3339.ts';
 import type { LogEvent, LogValue } from './log-event.ts';
@@ -46,7 +46,7 @@ function scalarText(value: LogValue): string {
   return String(value);
 }
 
-/** RFC 3339 in the process's time zone, which `TZ` sets. */
+/** Formats a time as RFC 3339 in the process's time zone (set by `TZ`). */
 export function localTime(timeMs: number): string {
   const aheadMinutes = -new Date(timeMs).getTimezoneOffset();
   const text = new Date(timeMs + aheadMinutes * 60_000).toISOString();

@@ -12,9 +12,7 @@ export interface Logger {
   error(message: string, ...fields: LogField[]): void;
   /** Returns a logger that puts these fields first on every line. */
   with(...fields: LogField[]): Logger;
-  /**
-   * False if neither the log file nor a log session would receive an event at this level. Hot paths check this first.
-   */
+  /** Whether the log file or any log session would receive an event at this level. Hot paths check this first. */
   isHeard(level: LogLevel): boolean;
 }
 

@@ -16,7 +16,7 @@ import { systemClock } from '../time/system-clock.ts';
 export interface AlertHandlersOptions {
   readonly sender: HttpSender;
   readonly config: () => MemberConfig;
-  /** Empty until the member has been created. */
+  /** Returns the member's ID, or an empty string until the member has been created. */
   readonly memberId: () => string;
   /** The URL that other members use to reach the API. */
   readonly apiUrl: string;

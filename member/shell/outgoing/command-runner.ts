@@ -14,8 +14,8 @@ export interface CommandEnd {
 }
 
 /**
- * Kills the program when the timeout expires (null: no timeout). An error means that the program could not be started
- * or timed out.
+ * Runs a program and kills it when the timeout expires (null means no timeout). Returns an error if the program could
+ * not be started or timed out.
  */
 export function runCommand(command: {
   readonly program: string;
@@ -52,13 +52,17 @@ export function runCommand(command: {
         child.kill('SIGKILL');
       }, limitMs);
     }
-    // A program that does not read its input closes the pipe. Its exit status says whether that was an error.
+    // Ignore write errors. A program may close the pipe without reading its input, and its exit status shows whether it
+    // failed.
     child.stdin.on('error', () => undefined);
     child.stdin.end(command.input);
   });
 }
 
-/** Node throws synchronously for some errors: an empty name, a null byte, or a file where a folder is expected. */
+/**
+ * Spawns a program, catching the errors that Node throws synchronously: an empty name, a null byte, or a file where a
+ * folder is expected.
+ */
 export function startProgram(
   program: string,
   args: readonly string[],

@@ -36,7 +36,7 @@ const needed: Readonly<Record<string, HandlerSpec['options']>> = {
   mqtt: { topic: 't' },
   snmptrap: { 'trap-oid': '1.3.6' },
 };
-/** SNMP traps are not acknowledged, so the sender can't detect a failing receiver. */
+/** Whether the sender can detect a failing receiver. It can't for SNMP traps, which are not acknowledged. */
 const isHeard = (kind: string): boolean => kind !== 'snmptrap';
 
 let sender: HttpSender;

@@ -115,8 +115,8 @@ function tlsOf(tls: ClientTls | undefined): HttpsAgentOptions {
 }
 
 /**
- * Lists each property explicitly, because objects created with spread syntax would stay in V8's old space after the
- * request has finished.
+ * Builds the request options. Each property is listed explicitly, because objects created with spread syntax would stay
+ * in V8's old space after the request has finished.
  */
 function optionsOf(request: OutgoingRequest, target: Target, agent: HttpAgent): RequestOptions {
   const { body } = request;
@@ -192,7 +192,7 @@ export function createHttpSender(environment: Environment = process.env): HttpSe
     exchange: (request) => new Promise((resolve) => counted(request, resolve)),
     async drained(limitMs) {
       const end = performance.now() + limitMs;
-      // Callers may react to a response with another request. They send it in the same turn of the event loop.
+      // Wait one turn of the event loop, because a caller may react to a response by sending another request.
       await new Promise((resolve) => setImmediate(resolve));
       while (isBusy() && performance.now() < end) await sleep(drainPollMs);
     },

@@ -19,7 +19,7 @@ export interface KafkaSender {
 
 export function createKafkaSender(): KafkaSender {
   const connections = new KeptConnections<KafkaRequest['server'], Cluster>(open, ({ producer }) => {
-    // Nothing waits for the disconnect, and a broker that is gone can't acknowledge it.
+    // Ignore errors. Nothing awaits the disconnect, and an unreachable broker can't acknowledge it.
     producer.disconnect().catch(() => undefined);
   });
   return {
@@ -47,7 +47,8 @@ async function open({ brokers, timeoutMs, tls }: KafkaRequest['server']): Promis
     ...(tls === null ? {} : { ssl: tlsSettings(tls) }),
     connectionTimeout: timeoutMs,
     requestTimeout: timeoutMs,
-    // The handler reports failures. A new topic briefly has no leader, which is not worth a log line.
+    // Turn off the library's logging. The handler already reports failures, and the library would log harmless events,
+    // such as a new topic briefly having no leader.
     logLevel: logLevel.NOTHING,
     retry: { retries: 3, initialRetryTime: 100 },
   });

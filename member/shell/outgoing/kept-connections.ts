@@ -15,8 +15,8 @@ export class KeptConnections<Settings, Connection> {
   readonly #kept = new Map<string, Kept<Connection>>();
 
   /**
-   * `open` creates a connection and does not have to wait for the server to accept it. It invokes the `gone` callback
-   * when the server closes the connection.
+   * `open` creates a connection. It need not wait for the server to accept the connection, but must call `gone` when
+   * the server closes it.
    */
   constructor(
     open: (settings: Settings, gone: () => void) => Promise<Connection>,
@@ -26,7 +26,7 @@ export class KeptConnections<Settings, Connection> {
     this.#close = close;
   }
 
-  /** Rejects if the work fails or takes too long. */
+  /** Runs `work` on the connection for these settings. Rejects if `work` fails or times out. */
   async use<T>(
     settings: Settings,
     limits: { readonly limitMs: number; readonly idleMs: number },

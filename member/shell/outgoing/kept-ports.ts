@@ -1,6 +1,6 @@
 /**
- * Used in a lab that runs copies of real tasks. The copies must not affect the systems that the real tasks control. So
- * writes to InfluxDB and changes to the number of replicas are only logged.
+ * Ports for a lab that runs copies of real tasks. The copies must not affect the systems that the real tasks control,
+ * so InfluxDB writes and replica changes are logged instead of sent.
  */
 import { err, ok } from '../../base/result.ts';
 import type { InfluxPort } from '../../pipeline/environment.ts';

@@ -20,8 +20,8 @@ export function createMailSender(): MailSender {
     send: ({ server: { idleMs, ...server }, message }, limitMs) =>
       connections.use(server, { limitMs, idleMs }, async (transport) => {
         const { from, to, subject, html } = message;
-        // Header names are capitalized as in 1.5.4. An event's text must not be able to make the library read files or
-        // URLs.
+        // Header names are capitalized as in 1.5.4. File and URL access is disabled, so that an event's text can't make
+        // the library read either.
         const body = { content: html, contentType: 'text/html; charset=UTF-8' };
         try {
           await transport.sendMail({

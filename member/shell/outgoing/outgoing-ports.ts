@@ -21,7 +21,10 @@ export interface Endpoint {
   readonly rowTemplate: string;
 }
 
-/** Undefined if there is no endpoint with that name. Called on each use, so that changes take effect immediately. */
+/**
+ * Looks up an endpoint by name, or returns undefined. It is called on each use, so that configuration changes take
+ * effect immediately.
+ */
 export function endpointOf(config: MemberConfig, name: string): Endpoint | undefined {
   const element = config.httppost.find((candidate) => candidate.endpoint === name);
   if (element === undefined) return undefined;
@@ -67,7 +70,7 @@ export function endpointProblem(config: MemberConfig): string | undefined {
   return undefined;
 }
 
-/** An unreadable template file counts as missing. */
+/** Reads a template file. Returns an empty string if the file is missing or unreadable. */
 function fileText(path: string): string {
   if (path === '') return '';
   try {

@@ -13,7 +13,7 @@ export interface Proxy {
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-/** Null means a direct connection. Requests to this machine are never proxied. */
+/** Returns the proxy for a URL, or null for a direct connection. Requests to this machine are never proxied. */
 export function proxyFor(target: URL, environment: Environment): Proxy | null {
   const read = (name: string): string => environment[name] || environment[name.toLowerCase()] || '';
   const setting = read(target.protocol === 'https:' ? 'HTTPS_PROXY' : 'HTTP_PROXY');
@@ -29,7 +29,10 @@ export function proxyFor(target: URL, environment: Environment): Proxy | null {
   };
 }
 
-/** `example.org` matches the domain and its subdomains, `.example.org` only the subdomains, and `*` everything. */
+/**
+ * Whether NO_PROXY covers the URL. `example.org` matches the domain and its subdomains, `.example.org` matches only the
+ * subdomains, and `*` matches everything.
+ */
 function isExcepted({ hostname, port }: URL, exceptions: string): boolean {
   const host = hostname.replace(/^\[|\]$/g, '').toLowerCase();
   if (host === 'localhost' || host === '::1' || host.startsWith('127.')) return true;
@@ -62,7 +65,8 @@ export class TunnelAgent extends HttpsAgent {
     const path = `${options.host}:${options.port ?? 443}`;
     const headers = { Host: path, ...proxyHeaders(this.#proxy) };
     const asked = httpRequest({ method: 'CONNECT', hostname, port, path, headers, agent: false });
-    // The type requires a stream even when there is an error, but Node checks the error first.
+    // The callback's type requires a stream even on failure. A dummy value is safe, because Node checks the error
+    // first.
     const fail = (reason: string): void => done?.(new Error(`proxy ${hostname}:${port}: ${reason}`), asked as never);
     asked.once('error', (error) => fail(error.message));
     asked.once('connect', ({ statusCode }, socket) => {

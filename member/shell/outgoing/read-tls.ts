@@ -11,7 +11,7 @@ export interface TlsPaths {
   readonly isInsecure: boolean;
 }
 
-/** Undefined if none of these options is set. */
+/** Reads the certificate files. Returns undefined if no TLS option is set. */
 export function readTls(paths: TlsPaths): Result<ClientTls | undefined, string> {
   try {
     const read = (path: string): string => readFileSync(path, 'utf8');

@@ -1,6 +1,6 @@
 /**
- * Tests the handlers' ports with real receivers. Debian has no Kafka broker, so this uses the one that librdkafka
- * provides for tests. Each test is skipped if its Debian package is not installed.
+ * Tests the handlers' ports with real receivers. Debian has no Kafka broker, so the Kafka tests use librdkafka's mock
+ * broker. Each test is skipped if its Debian package is not installed.
  */
 import { spawn, spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -120,7 +120,7 @@ describe.skipIf(!existsSync(mosquitto))('an MQTT broker (needs mosquitto)', () =
     const received = (): number => output().match(/PUBLISH from kap \(d0, q1, r1, .*'alerts\/cpu'/g)?.length ?? 0;
     await until(() => received() === 2);
     expect(connects()).toBe(1);
-    // Another client with the same ID, which makes the broker close our connection.
+    // Connect a second client with the same ID, which makes the broker close our first connection.
     const other = {
       ...message(port, 'three'),
       server: { ...message(port, '').server, url: `mqtt://127.0.0.1:${port}` },

@@ -1,4 +1,4 @@
-/** Sends each message over a new TCP connection: connect, write, close. For the `tcp` and `sensu` handlers. */
+/** Sends messages for the `tcp` and `sensu` handlers. Each message uses a new TCP connection: connect, write, close. */
 import { connect } from 'node:net';
 import { err, ok, type Result } from '../../base/result.ts';
 import { readAddress } from './address.ts';

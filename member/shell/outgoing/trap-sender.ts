@@ -2,7 +2,7 @@
 import type { DeliveryAnswer, TrapRequest, TrapVariable } from '../../handlers/ports.ts';
 import { readAddress } from './address.ts';
 
-/** The uptime that 1.5.4 sends in every trap, in hundredths of a second. */
+/** The uptime that Kapacitor 1.5.4 sends in every trap, in hundredths of a second. */
 const upTime = 1000;
 
 /** Rejects if the trap can't be sent. There is no way to know whether it was received. */

@@ -1,4 +1,6 @@
-/** Writes profiles in the same format as 1.5.4, so that `go tool pprof` and collectors can read them. */
+/**
+ * Writes profiles in the same format as Kapacitor 1.5.4, so that `go tool pprof` and profile collectors can read them.
+ */
 import { BinaryWriter, WireType } from '@bufbuild/protobuf/wire';
 
 export interface Frame {

@@ -1,6 +1,6 @@
 /**
- * Creates the profiles that 1.5.4 offers, using data from Node. Node has no equivalent of Go's locks and threads, so
- * those profiles are valid but empty.
+ * Creates the profiles that Kapacitor 1.5.4 offers, using data from Node. Node has no equivalent of Go's locks and
+ * threads, so those profiles are valid but empty.
  */
 import type { Profiler } from 'node:inspector';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -22,13 +22,13 @@ function profile(type: string, unit: string, values: readonly (readonly [string,
   return { type, unit, samples, durationMs: 0 };
 }
 
-/** Where memory is used: in each part of the heap, and outside it. */
+/** A profile of memory usage in each heap space and outside the heap. */
 function heap(): Profile {
   const spaces = getHeapSpaceStatistics().map((space) => [space.space_name, space.space_used_size] as const);
   return profile('inuse_space', 'bytes', [...spaces, ['external', process.memoryUsage().external]]);
 }
 
-/** What keeps the process busy or waiting: sockets, timers, requests. */
+/** A profile of the process's active resources: sockets, timers and requests. */
 function activeResources(): Profile {
   const counts = new Map<string, number>();
   for (const name of process.getActiveResourcesInfo()) counts.set(name, (counts.get(name) ?? 0) + 1);
@@ -56,7 +56,7 @@ export function cpuProfile({ nodes, samples = [], timeDeltas = [], startTime, en
     const { functionName, url, lineNumber } = callFrame;
     stacks.set(id, [{ name: functionName || '(anonymous)', file: url, line: lineNumber + 1 }]);
   }
-  // Parents come before their children, so their stacks are complete.
+  // Parents are listed before their children, so a parent's stack is complete by the time it is appended to a child's.
   for (const { id, children = [] } of nodes)
     for (const child of children) stacks.get(child)?.push(...(stacks.get(id) ?? []));
   const spentUs = new Map<number, number>();

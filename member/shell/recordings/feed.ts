@@ -48,7 +48,7 @@ export async function feedPoints(run: PrivateRun, points: AsyncIterable<Recorded
   await flush();
 }
 
-/** Reads three lines for each point. */
+/** Parses a stream recording. Each point takes three lines: database, retention policy and line protocol. */
 export async function* pointsOf(lines: AsyncIterable<string>): AsyncGenerator<RecordedPoint> {
   const held: string[] = [];
   for await (const line of lines) {
@@ -61,7 +61,7 @@ export async function* pointsOf(lines: AsyncIterable<string>): AsyncGenerator<Re
   if (held.length > 0) throw new WorkFailure('invalid replay file format, expected another line');
 }
 
-/** There is one source per query. Compares the next batch from each source and sends the earliest first. */
+/** Feeds batches to the run in time order, merging the sources. There is one source per query. */
 export async function feedBatches(
   run: PrivateRun,
   sources: readonly AsyncIterable<QueriedBatch>[],

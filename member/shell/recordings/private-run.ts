@@ -29,7 +29,7 @@ export interface PrivateRunOptions {
 export class Cancelled extends Error {}
 
 const pollMs = 5;
-/** Yield to the event loop after working for this long. */
+/** How long to work before yielding to the event loop. */
 const sliceMs = 5;
 
 export class PrivateRun {

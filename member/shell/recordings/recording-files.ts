@@ -1,4 +1,4 @@
-/** The recordings folder, which holds `ID.srpl` and `ID.brpl` files in 1.5.4's format. */
+/** The recordings folder, which holds `ID.srpl` and `ID.brpl` files in Kapacitor 1.5.4's format. */
 import { createReadStream, createWriteStream, existsSync, readdirSync, statSync } from 'node:fs';
 import { rm, stat, unlink } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -58,7 +58,7 @@ export class RecordingFiles {
     return join(this.dir, id + extensions[type]);
   }
 
-  /** −1 if there is no such file. */
+  /** Returns the file's size, or −1 if the file does not exist. */
   async size(id: string, type: TaskType): Promise<number> {
     try {
       return (await stat(this.path(id, type))).size;

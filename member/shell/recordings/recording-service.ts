@@ -231,7 +231,7 @@ export class RecordingService implements RecordingApi {
       await files.removeRemains(id, type).catch((other: unknown) => this.report(id, other));
     }
     const size = await files.size(id, type);
-    // The recording was deleted in the meantime and must stay deleted.
+    // If the recording was deleted in the meantime, don't recreate its entry.
     if (table.get(id)?.dateNs !== recording.dateNs) return;
     await table.put({ ...ended(recording, failure, nowNs()), size });
   }

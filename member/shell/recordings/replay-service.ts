@@ -98,7 +98,7 @@ export class ReplayService implements ReplayApi {
     const { startNs, stopNs } = request.value;
     if (task.value.task.type === 'stream')
       return err(badRequest(`cannot replay batch against stream task: ${request.value.task}`));
-    // Without a start time, 1.5.4 would start in the year 1.
+    // Require a start time. Without one, Kapacitor 1.5.4 would start the replay in the year 1.
     if (startNs === undefined) return err(badRequest('must provide start time'));
     const feed: Feed = async (run, pace) => {
       const { dbrps } = task.value.task;
@@ -124,7 +124,7 @@ export class ReplayService implements ReplayApi {
     return this.begin(request.value, '', task.value, feed, false);
   }
 
-  /** A replay in progress keeps running, but its result is discarded. */
+  /** Deletes a replay. If it is in progress, it keeps running, but its result is discarded. */
   async remove(id: string): Promise<Result<void, ApiError>> {
     const replay = this.options.table.get(id);
     if (replay === undefined) return ok(undefined);

@@ -10,7 +10,7 @@ const directorySignature = 0x0201_4b50;
 const headerSignature = 0x0403_4b50;
 const stored = 0;
 const deflated = 8;
-/** A comment of up to 64 KiB may follow the end record. */
+/** The maximum distance from the end record to the end of the file. A comment of up to 64 KiB may follow the record. */
 const longestTail = endLength + 0xffff;
 
 interface Place {

@@ -22,7 +22,7 @@ interface Entry {
   size: number;
 }
 
-/** Its methods reject on a disk error, or if the archive grows beyond 4 GiB. */
+/** A streaming zip writer. Its methods reject on a disk error, or if the archive grows beyond 4 GiB. */
 export class ZipWriter {
   private readonly file: FileHandle;
   private readonly entries: Entry[] = [];

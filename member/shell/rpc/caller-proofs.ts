@@ -1,4 +1,4 @@
-/** Keeps track of which secret each caller has proved it knows (rule D28). */
+/** Records which secret each caller has proved knowledge of (rule D28). */
 import type { Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import type { KnownSecrets } from '../../cluster/rpc-port.ts';
@@ -16,8 +16,8 @@ export type Proof =
 export class CallerProofs {
   readonly #identities: TlsIdentities;
   /**
-   * Maps each connection's remote address to what the caller has proved. With user-supplied certificates, it stores the
-   * caller's certificate instead, because the proof is sent with each call.
+   * Each caller's proof, keyed by the connection's remote address. With user-supplied certificates, the caller's
+   * certificate is stored instead, because the proof is sent with each call.
    */
   readonly #callers = new Map<string, Proof | { readonly kind: 'certificate'; readonly fingerprint: string }>();
   known: KnownSecrets = { keys: () => [], joinSecret: '' };
@@ -45,7 +45,7 @@ export class CallerProofs {
     socket.once('close', () => this.#callers.delete(peer));
   }
 
-  /** The `shown` argument is the proof that was sent with the call, or an empty string. */
+  /** Returns the caller's verified proof. `shown` is the proof that was sent with the call, or an empty string. */
   of(peer: string, shown: string): Proof {
     const caller = this.#callers.get(peer) ?? { kind: 'none' };
     if (caller.kind !== 'certificate') return caller;
@@ -56,7 +56,7 @@ export class CallerProofs {
     return isOf(this.#identities.adder(this.known.joinSecret)) ? { kind: 'join-secret' } : { kind: 'wrong' };
   }
 
-  /** What a caller has proved by completing a handshake with this server name. */
+  /** Returns the proof implied by a successful handshake with this server name. */
   #provenBy(serverName: string): Proof {
     if (serverName === adderName) return { kind: 'join-secret' };
     const key = this.known.keys().find((known) => memberName(known) === serverName);

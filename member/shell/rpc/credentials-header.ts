@@ -27,7 +27,10 @@ export function callHeaders(credentials: Credentials | null, from: string, proof
   return headers;
 }
 
-/** `key` is the key that the caller has proved it knows. Returns null if the headers do not identify the caller. */
+/**
+ * Reads the caller's credentials, or returns null if the headers do not identify the caller. `key` is the cluster key
+ * that the caller authenticated with.
+ */
 export function credentialsOf(headers: Metadata, key: string): Credentials | null {
   const read = readCredentials({
     clusterId: text(headers, names.clusterId),
@@ -65,7 +68,7 @@ export function refusalOf(metadata: Metadata | undefined): Refusal | undefined {
     const read = readRefusal(decodeMessage(refusalMessage, bytes));
     return read.ok ? read.value : undefined;
   } catch {
-    // The header can't be decoded, so no member wrote it. The gRPC status still shows that the call failed.
+    // A header that can't be decoded did not come from a member. The gRPC status still shows that the call failed.
     return undefined;
   }
 }

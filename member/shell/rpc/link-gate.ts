@@ -23,7 +23,7 @@ export class LinkGate {
     for (const { to, run } of held) this.pass(to, run);
   }
 
-  /** Runs the callback immediately if the link has no fault. */
+  /** Calls `run` once the link allows it, or immediately if the link has no fault. */
   pass(to: string, run: () => void): void {
     const peer = endpointOf(to);
     if (this.#faults.isStalled(peer)) {

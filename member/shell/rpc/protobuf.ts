@@ -155,7 +155,7 @@ function writeField(writer: BinaryWriter, number: number, wire: Wire, value: unk
   else if ('map' in wire)
     for (const [name, item] of Object.entries(value))
       writePart(writer, number, { fields: wire.map }, { name: protoName.test(name) ? `_${name}` : name, value: item });
-  // A missing optional field is read as null. So a value is always written, even if it equals the format's default.
+  // An optional field is written even if it equals the format's default, because a missing one would be read as null.
   else writePart(writer, number, 'optional' in wire ? wire.optional : wire, value);
 }
 

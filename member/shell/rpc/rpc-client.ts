@@ -134,16 +134,17 @@ export class RpcClient {
 }
 
 /**
- * Channels that are not ready are closed after a timeout. If a member becomes unreachable during a connection attempt,
- * the operating system retries with a backoff of up to a minute. A new channel connects as soon as the member is back.
+ * Selects the channels to close after a call times out. If a member becomes unreachable during a connection attempt,
+ * the operating system retries with a backoff of up to a minute. A new channel would connect as soon as the member is
+ * back.
  */
 function isNotReady(channel: Client): boolean {
   return channel.getChannel().getConnectivityState(false) !== connectivityState.READY;
 }
 
 /**
- * The name in a certificate is not checked. The user's certificate authority signs only members' certificates, and
- * their names can be anything.
+ * Skips the check of the certificate's name. The user's certificate authority signs only member certificates, which can
+ * have any name.
  */
 const anyName = { checkServerIdentity: (): undefined => undefined };
 

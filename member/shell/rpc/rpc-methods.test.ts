@@ -279,7 +279,7 @@ describe('encoded messages', () => {
     expect(bytes.toString('hex')).toBe(earlier.oddNames);
     const arrived = method.readRequest(bytes);
     const read = arrived.ok && arrived.value.message.kind === 'publications' ? arrived.value.message.copies : [];
-    // Compares entries, because a comparison of objects ignores a property named `__proto__`.
+    // Compare entries, because object comparison ignores a property named `__proto__`.
     const byName = (record: object): unknown => Object.entries(record).sort(([x], [y]) => (x < y ? -1 : 1));
     const seen = read.flatMap(({ publication: { tags: own, fields: values, series } }) =>
       [own, values, ...series.map((row) => row.tags)].map(byName),

@@ -26,7 +26,7 @@ export type MemberResponse =
 export interface RpcMethod {
   readonly path: string;
   writeRequest(request: MemberRequest): Buffer;
-  /** The error says what is wrong with the message. */
+  /** Decodes and validates a request. The error describes why the message is invalid. */
   readRequest(bytes: Buffer): Result<MemberRequest, string>;
   writeResponse(response: MemberResponse): Buffer;
   readResponse(bytes: Buffer): Result<MemberResponse, string>;

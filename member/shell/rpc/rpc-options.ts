@@ -1,7 +1,8 @@
 import type { ChannelOptions } from '@grpc/grpc-js';
 
 /**
- * The limit is high because an invitation contains all of a cluster's handlers. All other messages stay below 1 MiB.
+ * Maximum message size. It is high because an invitation contains all of a cluster's handlers. All other messages stay
+ * below 1 MiB.
  */
 const maxMessageBytes = 16 * 1024 * 1024;
 

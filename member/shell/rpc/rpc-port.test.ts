@@ -31,7 +31,7 @@ async function openPair(certificates: () => OwnCertificates | undefined): Promis
   };
 }
 
-/** A user's own certificate authority, and certificates that it signs. */
+/** Creates a user-supplied certificate authority. Returns a function that issues certificates signed by it. */
 function createAuthority(): () => OwnCertificates {
   const authority = generateKeyPairSync('ec', { namedCurve: 'P-256' });
   const issuer = { name: 'ca.example.org', privateKey: authority.privateKey };
@@ -66,7 +66,7 @@ test("members with the user's certificates refuse members without them or with c
 
 test('reaches a member soon after its name gets a new address', { timeout: 30_000 }, async () => {
   const [caller, callee] = [await open(), await open()];
-  // gRPC asks for a list of addresses, but the spy has the type of the overload that returns one.
+  // The cast is needed because gRPC requests a list of addresses, but the spy is typed as the single-address overload.
   const lookup = vi.spyOn(dns.promises, 'lookup').mockResolvedValue([{ address: '::1', family: 6 }] as never);
   onTestFinished(async () => {
     lookup.mockRestore();

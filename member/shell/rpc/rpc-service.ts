@@ -34,7 +34,7 @@ export interface RpcServiceOptions {
   readonly random: Random;
   /** Called for errors that are not tied to a single call, such as a response that can't be written. */
   readonly onError?: (text: string) => void;
-  /** `[rpc] enable-grpc-logging`: gRPC's own messages are written to standard error. */
+  /** Whether gRPC's own log messages are written to standard error (`[rpc] enable-grpc-logging`). */
   readonly isLogging?: boolean;
   /** `[rpc] ssl-ca`, `ssl-cert` and `ssl-key`. */
   readonly certificates?: OwnCertificates | undefined;

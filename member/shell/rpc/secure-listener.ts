@@ -11,7 +11,8 @@ export interface SecureListenerOptions {
   readonly identityOf: (serverName: string) => TlsIdentity | undefined;
   readonly onConnection: (socket: TLSSocket, serverName: string) => void;
   /**
-   * Called when a member whose version is too old for TLS connects. All we can do is report the version mismatch to it.
+   * Called when a member that is too old to support TLS connects. The connection is used only to report the version
+   * mismatch.
    */
   readonly onPlainConnection: (socket: Socket) => void;
 }

@@ -1,6 +1,6 @@
 /**
- * The certificates that a member sends and trusts in a TLS handshake (rule D28). Whoever knows a secret can derive the
- * matching certificate authority. So a handshake succeeds only if both sides know the same secret, which is never sent.
+ * The certificates that a member sends and trusts in a TLS handshake (rule D28). The certificate authority is derived
+ * from a secret, so a handshake succeeds only if both sides know the same secret. The secret itself is never sent.
  */
 import {
   createECDH,
@@ -22,7 +22,7 @@ export interface TlsIdentity {
   /** The caller sends this name first, so that the receiving member knows which secret to use. */
   readonly serverName: string;
   readonly context: SecureContext;
-  /** Used with user-supplied certificates. Sent with each call to prove that the caller knows the secret. */
+  /** The proof that the caller knows the secret. It is sent with each call when user-supplied certificates are used. */
   readonly proof?: string;
   /** Whether a caller with this certificate has proved that it knows the same secret. */
   readonly isProvenBy?: (proof: string, fingerprint: string) => boolean;
@@ -58,7 +58,10 @@ export function strangerIdentity(): TlsIdentity {
   return createIdentity(strangerName, '');
 }
 
-/** Join secrets are chosen by people, so the derivation is deliberately slow to make guessing expensive. */
+/**
+ * The TLS identity for callers that know the join secret. People choose these secrets, so the derivation is
+ * deliberately slow to make guessing expensive.
+ */
 export function adderIdentity(joinSecret: string): TlsIdentity {
   return createIdentity(adderName, stretch(joinSecret));
 }
@@ -104,8 +107,9 @@ export class TlsIdentities {
 }
 
 /**
- * A user's certificate proves only that its owner is a member of some cluster. So each call also contains a hash of the
- * secret and the caller's certificate. The hash is useless to others, because they lack the certificate's private key.
+ * The identity from a user-supplied certificate. Such a certificate proves only that its owner belongs to some cluster,
+ * so each call also carries a hash of the secret and the caller's certificate. The hash is useless to anyone who lacks
+ * the certificate's private key.
  */
 export class OwnIdentity implements TlsIdentity {
   readonly id = 'own';
@@ -130,7 +134,7 @@ export class OwnIdentity implements TlsIdentity {
   }
 }
 
-/** `fingerprint` identifies the caller's certificate. */
+/** Computes the proof that a caller knows the secret. `fingerprint` identifies the caller's certificate. */
 function proveKnowledge(secret: string, fingerprint: string): string {
   return createHmac('sha256', secret).update(`call ${fingerprint}`).digest('hex');
 }

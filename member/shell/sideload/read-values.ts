@@ -1,5 +1,5 @@
 /**
- * Reads the values in sideload files. They are interpreted as in 1.5.4, which reads YAML 1.1 and converts it to JSON.
+ * Reads the values in sideload files in the same way as Kapacitor 1.5.4, which parses YAML 1.1 and converts it to JSON.
  */
 import { parseAllDocuments } from 'yaml';
 import { errorText } from '../../base/error-text.ts';
@@ -11,7 +11,7 @@ export type Values = ReadonlyMap<string, SideloadValue>;
 
 const none: Values = new Map();
 
-/** Files that are neither YAML nor JSON have no values. */
+/** Parses a sideload file according to its extension. Files that are neither YAML nor JSON yield no values. */
 export function readValues(path: string, text: string): Result<Values, string> {
   const extension = /\.[^./]*$/.exec(path)?.[0];
   if (extension === '.yaml' || extension === '.yml')

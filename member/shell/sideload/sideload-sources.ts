@@ -94,7 +94,7 @@ function readInto(files: Map<string, Values>, folder: string, below: string): st
 }
 
 function readFile(files: Map<string, Values>, folder: string, path: string): string | undefined {
-  // Reject hidden files at the top level to match 1.5.4, which mistakes them for files outside the folder.
+  // Reject hidden files at the top level to match Kapacitor 1.5.4, which mistakes them for files outside the folder.
   if (path.startsWith('.')) return 'invalid relative path';
   const full = join(folder, path);
   let text: string;

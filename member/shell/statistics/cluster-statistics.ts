@@ -1,6 +1,6 @@
 /**
- * Statistics about alerts in the cluster, which 1.5.4 does not have. Counters start at 0 when the member starts, and
- * each member counts only its own actions.
+ * Statistics about alerts in the cluster. Kapacitor 1.5.4 has no equivalent. Counters start at 0 when the member
+ * starts, and each member counts only its own actions.
  */
 import type { Waiting } from '../../alerts/queries.ts';
 import type { MemberStatus, Observation } from '../../base/observation.ts';

@@ -90,7 +90,9 @@ export function memberStatistics(figures: MemberFigures): readonly Statistic[] {
   ];
 }
 
-/** Includes the edge into the task: from `stream` to `stream0`, or from `batch` to its queries. */
+/**
+ * Returns a run's edges, including the edge into the task: from `stream` to `stream0`, or from `batch` to its queries.
+ */
 function edgesOf({ nodes, edges }: RunStats): readonly EdgeStats[] {
   const source = nodes[0];
   if (source?.kind === 'stream') {
@@ -143,7 +145,7 @@ function statsLines(
   return lines;
 }
 
-/** Averages and the uptime are floats. All counters are integers. */
+/** Formats a field value for line protocol. Averages and the uptime are floats, and counters are integers. */
 function fieldText(key: string, value: number | bigint | string | boolean): string {
   if (typeof value === 'string') return `"${value.replaceAll('\\', '\\\\').replaceAll('"', '\\"')}"`;
   if (typeof value === 'boolean') return String(value);

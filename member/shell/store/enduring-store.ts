@@ -1,7 +1,7 @@
 /**
- * The cores' view of the store. A full disk must not stop a member or its alerts, so data that can't be written stays
- * in memory and the cores continue as if it had been saved. It is written as soon as there is space. A crash before
- * then would lose it, so the member shows a warning in the meantime.
+ * The store as the cores see it. A full disk must not stop a member or its alerts, so data that can't be written stays
+ * in memory and the cores continue as if it had been saved. The data is written as soon as there is space. A crash
+ * before then would lose it, so the member shows a warning in the meantime.
  */
 import { ok, type Result } from '../../base/result.ts';
 import type { StoreBatch, StoreWrite } from '../../base/store.ts';
@@ -34,7 +34,7 @@ export class EnduringStore {
 
   readonly rows: DurableStore['rows'] = (table) => this.store.rows(table);
 
-  /** For the member's health check. Empty while everything is on disk. */
+  /** Warnings for the member's health check. Empty as long as all data is on disk. */
   warnings(): readonly string[] {
     if (this.failure === undefined) return [];
     return [
@@ -42,7 +42,7 @@ export class EnduringStore {
     ];
   }
 
-  /** Checks whether saving works by writing a small row. Returns the cause if it fails. */
+  /** Tests the disk by writing a small row. Returns the error message if the write fails. */
   async problem(): Promise<string | undefined> {
     if (this.failure === undefined)
       await this.commit({ durability: 'sync', writes: [{ table: 'probe', key: 'disk', value: this.batches }] });

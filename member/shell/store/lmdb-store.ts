@@ -18,7 +18,7 @@ import { lockStore, type StoreLock } from './store-lock.ts';
 
 export interface DurableStore {
   readonly path: string;
-  /** The path of 1.5.4's BoltDB file, if there is one at the configured path. */
+  /** The path of a BoltDB file from Kapacitor 1.5.4, if there is one at the configured path. */
   readonly boltPath: string | undefined;
   /** The rows of one table in key order. */
   rows(table: string): StoreRows;
@@ -132,7 +132,7 @@ class LmdbStore implements DurableStore {
 
   async close(): Promise<void> {
     await this.flushGroup();
-    // After a failure, LMDB would wait forever for the data that it could not write.
+    // Don't close LMDB after a failed write, because it would wait forever for the data that it could not write.
     if (!this.hasFailed) await this.database.close();
     await this.lock.release();
   }
@@ -205,7 +205,7 @@ class LmdbStore implements DurableStore {
   }
 }
 
-/** The folder for backups in progress. Any that a crash leaves behind are removed at the next startup. */
+/** The folder for backups in progress. Files left behind by a crash are removed at the next startup. */
 function backupFolder(path: string): string {
   return `${path}.backups`;
 }
@@ -216,7 +216,10 @@ function rowKey(table: string, key: string): string {
 
 const causeLimitMs = 100;
 
-/** LMDB reports the cause of a failed commit a moment later, through a promise that must be caught. */
+/**
+ * Returns the cause of a failed commit. LMDB reports it slightly later, through a promise whose rejection must be
+ * handled.
+ */
 async function causeOf(error: unknown): Promise<string> {
   if (!(error instanceof Error) || !('commitError' in error)) return errorText(error);
   const cause = Promise.resolve(error.commitError).then(() => errorText(error), errorText);

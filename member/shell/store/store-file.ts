@@ -1,7 +1,7 @@
 /**
  * Locates the store file. The path comes from `[storage] boltdb`, so that a backup copied there is picked up
- * (command-lines.md#where-the-data-lies). If 1.5.4's BoltDB file is at that path, it is left untouched, and our file is
- * created next to it.
+ * (command-lines.md#where-the-data-lies). If a BoltDB file from Kapacitor 1.5.4 is at that path, it is left untouched
+ * and our file is created next to it.
  */
 import { closeSync, existsSync, openSync, readSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
@@ -13,7 +13,7 @@ const magicOffset = 16;
 
 export interface StoreFile {
   readonly path: string;
-  /** The path of 1.5.4's BoltDB file, if there is one at the configured path. */
+  /** The path of a BoltDB file from Kapacitor 1.5.4, if there is one at the configured path. */
   readonly boltPath: string | undefined;
 }
 

@@ -12,7 +12,9 @@ export interface StoreLock {
   release(): Promise<void>;
 }
 
-/** The error value is the ID of the process that is using the store. Throws on file system errors. */
+/**
+ * Locks the store. If it is already in use, the error value is the other process's ID. Throws on file system errors.
+ */
 export function lockStore(path: string): Result<StoreLock, number> {
   preparePrivateFile(`${path}.owner`);
   preparePrivateFile(`${path}.owner-lock`);
@@ -44,7 +46,7 @@ export function lockStore(path: string): Result<StoreLock, number> {
   });
 }
 
-/** LMDB lists its readers in a table: process ID, thread, transaction. */
+/** Parses the process IDs from LMDB's reader table, whose columns are process ID, thread and transaction. */
 function processesReading(lock: RootDatabase): readonly number[] {
   return [...lock.readerList().matchAll(/^\s*(\d+)\s/gm)].map(([, id]) => Number(id));
 }

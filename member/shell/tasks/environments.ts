@@ -1,5 +1,5 @@
 /**
- * What running pipelines need from the member: topics, HTTP posts, InfluxDB and the log. Each task has its own
+ * The member services that running pipelines use: topics, HTTP posts, InfluxDB and the log. Each task has its own
  * environment.
  */
 import { ok } from '../../base/result.ts';

@@ -1,6 +1,6 @@
 /**
- * What tasks and their API need from the language and the pipeline. Formatted scripts and definitions are cached by
- * text.
+ * Gives tasks and the task API access to the language and the pipeline. Formatted scripts and definitions are cached by
+ * script text.
  */
 import { ok, type Result } from '../../base/result.ts';
 import type { TimeZone } from '../../base/time-zone.ts';
@@ -35,7 +35,7 @@ const keptDefinitions = 64;
 const keptFormatted = 256;
 
 /**
- * Definitions are cached by script text, because a single request needs one several times: to validate, start and
+ * Caches definitions by script text. A single request needs the same definition several times: to validate, start and
  * display the script. Scripts that use variables or `now()` (the request time) are not cached.
  */
 function keeping(define: Define): Define {
@@ -54,7 +54,7 @@ function keeping(define: Define): Define {
 
 type Format = (script: string) => Result<string, unknown>;
 
-/** Cached because monitoring tools poll tasks, and each response contains the script. */
+/** Caches formatted scripts, because monitoring tools poll tasks and each response contains the script. */
 function keepingFormatted(format: Format): Format {
   let kept = new Map<string, Result<string, unknown>>();
   return (script) => {

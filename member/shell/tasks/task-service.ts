@@ -48,7 +48,7 @@ export class TaskService implements TaskApi {
   readonly view: ViewContext;
   private readonly options: TaskServiceOptions;
   private readonly snapshots: Map<string, JsonValue>;
-  /** Tasks that have been asked for their state and have not responded yet. */
+  /** Tasks with a pending snapshot request. */
   private readonly snapshotting = new Set<string>();
   private current: Catalog;
   private queue: Promise<unknown> = Promise.resolve();
@@ -157,7 +157,7 @@ export class TaskService implements TaskApi {
   /** Runs one change at a time, so that nothing else changes between validating a change and applying it. */
   private inTurn<T>(work: () => Promise<T>): Promise<T> {
     const result = this.queue.then(work);
-    // The caller gets the error. The next change starts anyway.
+    // The error goes to the caller. Ignore it here, so that the next change still runs.
     this.queue = result.catch(() => undefined);
     return result;
   }
@@ -216,8 +216,8 @@ export class TaskService implements TaskApi {
   }
 
   /**
-   * An exception while starting becomes the task's error. Otherwise it would keep other tasks from starting when the
-   * member restarts.
+   * Starts a task, and turns any exception into the task's error. Otherwise one task could prevent the rest from
+   * starting when the member restarts.
    */
   private start(id: string): Result<void, string> {
     try {

@@ -7,7 +7,7 @@ export interface WakeTimer {
   dispose(): void;
 }
 
-/** Node's timers can't wait longer than this. For a later deadline, the timer fires early and is set again. */
+/** The maximum delay of a Node timer. For a later deadline, the timer fires early and is set again. */
 const longestDelayMs = 2 ** 31 - 1;
 
 export function createWakeTimer(runner: TaskRunner, nowMs: () => number, settled: () => void): WakeTimer {

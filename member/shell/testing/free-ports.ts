@@ -15,8 +15,8 @@ let endOfBlock = firstPort;
 let turn: Promise<unknown> = Promise.resolve();
 
 /**
- * Returns distinct ports that were free for TCP and UDP on 127.0.0.1 a moment ago. No other test on this machine will
- * be given them.
+ * Returns distinct ports that were free for TCP and UDP on 127.0.0.1 when checked. They are never handed to another
+ * test on this machine.
  */
 export function freePorts(count: number): Promise<number[]> {
   const ports = turn.then(() => take(count));

@@ -4,7 +4,7 @@ import { spawn } from 'node:child_process';
 /** A user ID that no system uses. */
 const userId = 54_321;
 
-/** Whether tests involving other users can run. If not, they are skipped and their names say why. */
+/** Whether tests that involve other users can run. If not, they are skipped, with the reason in the test name. */
 export const canBeOtherUser = process.platform === 'linux' && process.getuid?.() === 0;
 
 export interface OtherUsersAnswer {

@@ -4,7 +4,7 @@ import { localZone, type TimeZone } from '../../base/time-zone.ts';
 import { zoneNames } from './zone-names.ts';
 
 export interface SystemClock {
-  /** Monotonic. Keeps advancing while the process is frozen. */
+  /** Monotonic milliseconds. This clock keeps advancing while the process is frozen. */
   readonly nowMs: () => Millis;
   /** Milliseconds since 1970. May jump. */
   readonly wallMs: () => number;

@@ -1,4 +1,4 @@
-/** Longer lines are split. */
+/** Maximum line length. Longer lines are split. */
 const longestLine = 64 * 1024;
 
 /** Splits chunked text into lines. */

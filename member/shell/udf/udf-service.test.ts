@@ -294,7 +294,7 @@ describe('a socket', () => {
     const socket: UdfFunction = { socket: path, program: '', args: [], env: {}, timeoutNs: 10_000_000_000n };
     const service = udfService({ average: socket });
     services.push(service);
-    // The member may start before the UDF's socket server.
+    // Start the service first, because a member may start before the UDF's socket server does.
     const starting = service.start();
     const server = spawn(process.execPath, [program.path, '--socket', path], { stdio: ['ignore', 'pipe', 'ignore'] });
     expect(await starting).toEqual({ ok: true, value: undefined });

@@ -1,6 +1,6 @@
 /**
- * The UDFs in `[udf.functions]`. At startup, each is asked for its description, as in 1.5.4. If one does not respond,
- * the member does not start. Later, every node that uses a UDF gets its own connection.
+ * Manages the UDFs in `[udf.functions]`. At startup, the member requests each UDF's description, as in 1.5.4. If any
+ * UDF fails to respond, the member does not start. After that, every node that uses a UDF gets its own connection.
  */
 import type { UdfFunction } from '../../config/config.ts';
 import { err, ok, type Result } from '../../base/result.ts';
@@ -13,7 +13,7 @@ import type { OpenUdf, UdfEnds } from './open-udf.ts';
 import { UdfProcess } from './udf-process.ts';
 import { UdfSocket } from './udf-socket.ts';
 
-/** On shutdown, UDFs that are still running this long after their input was closed are killed. */
+/** The grace period at shutdown. A UDF is killed if it is still running this long after its input was closed. */
 const lastGraceMs = 5_000;
 
 export interface UdfServiceOptions {
@@ -34,7 +34,7 @@ export class UdfService implements UdfPort {
     this.#options = options;
   }
 
-  /** Asks every UDF for its description. */
+  /** Requests every UDF's description. */
   async start(): Promise<Result<void, string>> {
     const { functions, logger } = this.#options;
     const asked = await Promise.all([...functions.keys()].map(async (name) => [name, await this.#ask(name)] as const));

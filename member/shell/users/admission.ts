@@ -1,6 +1,6 @@
 /**
- * Decides who may do what with the API (rule D27). Checking a password requires a slow hash, so the result is cached
- * for `[auth] cache-expiration`. No log or response contains a password or token.
+ * Authenticates and authorizes API requests (rule D27). Checking a password requires a slow hash, so the result is
+ * cached for `[auth] cache-expiration`. Passwords and tokens never appear in logs or responses.
  */
 import { createHmac, randomBytes } from 'node:crypto';
 import { err, ok, type Result } from '../../base/result.ts';
@@ -81,7 +81,7 @@ interface Remembered {
   readonly untilMs: number;
 }
 
-/** `password` is null if a token has identified the user. */
+/** Authenticates a user. `password` is null if the user was identified by a token. */
 type Check = (name: string, password: string | null) => Identity | Promise<Identity>;
 
 function createCheck(source: UserSource, options: AdmissionOptions): Check {
@@ -128,7 +128,8 @@ function createVerify(
 ): (name: string, password: string | null) => Promise<Identity> {
   let last: Promise<unknown> = Promise.resolve();
   /**
-   * Checking an unknown user must take as long as checking a known one, so the password is compared with a dummy hash.
+   * The cost of the dummy hash used for unknown users. Checking an unknown user must take as long as checking a known
+   * one.
    */
   let usualCost = bcryptCost;
   const isRight = async (user: KnownUser | undefined, password: string): Promise<Result<boolean, string>> => {

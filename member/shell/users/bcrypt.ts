@@ -6,7 +6,7 @@
 import { randomBytes, timingSafeEqual } from 'node:crypto';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 
-/** bcrypt ignores anything beyond this length. */
+/** Maximum password length. bcrypt ignores any further bytes. */
 export const longestPasswordBytes = 72;
 
 const sliceMs = 2;
@@ -20,7 +20,7 @@ export async function hashPassword(password: string, cost: number, salt: Buffer 
   return `$2b$${String(cost).padStart(2, '0')}$${encode(salt)}${encode(digest)}`;
 }
 
-/** Returns false if `hash` is not a bcrypt hash. */
+/** Whether the password matches the hash. Returns false if `hash` is not a bcrypt hash. */
 export async function isPassword(password: string, hash: string): Promise<boolean> {
   const cost = costOf(hash);
   const [, , salt = '', digest = ''] = form.exec(hash) ?? [];

@@ -28,7 +28,7 @@ export function openMetaService(settings: MetaSettings, sender: HttpSender): Res
   const headers: Record<string, string> = { Accept: 'application/json' };
   if (username !== '') headers['Authorization'] = `Basic ${Buffer.from(`${username}:${password}`).toString('base64')}`;
 
-  /** Error messages omit the query parameters, because those may contain a password. */
+  /** Sends a GET request. Error messages omit the query parameters, which may contain a password. */
   const get = async (path: string, parameters: Readonly<Record<string, string>>): Promise<Answer> => {
     const place = `the meta service ${settings.address}`;
     const query = new URLSearchParams(parameters).toString();

@@ -33,7 +33,7 @@ interface Reply {
   readonly body?: object;
 }
 
-/** Listens only on loopback, because whoever can reach it can create administrators. */
+/** Starts the fake service. It listens only on loopback, because anyone who can reach it can create administrators. */
 export function startMetaStandIn(options: StandInOptions): Promise<Result<MetaStandIn, string>> {
   const state = { user: new Map<string, Named>(), role: new Map<string, Named>() };
   const server = createServer((request, response) => {

@@ -52,7 +52,7 @@ export function usersFile({ auth, data_dir: dataDir }: MemberConfig): string {
   return auth['users-file'] === '' ? join(dataDir, 'users.json') : auth['users-file'];
 }
 
-/** Zero means the default, as in 1.5.4. */
+/** The configured bcrypt cost. Zero selects the default, as in 1.5.4. */
 export function bcryptCost({ auth }: MemberConfig): number {
   return auth['bcrypt-cost'] === 0 ? 10 : auth['bcrypt-cost'];
 }

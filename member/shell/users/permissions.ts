@@ -17,7 +17,10 @@ export const everything: User['permissions'] = { '': knownPermissions };
 export interface Refusal {
   readonly status: 401 | 403 | 503;
   readonly message: string;
-  /** A rejected `/write` gets a plain-text response if the message names the database, as in 1.5.4. */
+  /**
+   * Whether the response is plain text. As in 1.5.4, this applies to a rejected `/write` whose message names the
+   * database.
+   */
   readonly isPlainText?: boolean;
 }
 
@@ -28,13 +31,16 @@ export type Area = 'ping' | 'write' | 'config' | 'api';
 
 export function areaOf(path: string): Area {
   const place = path.startsWith(`${basePath}/`) ? path.slice(basePath.length) : path;
-  // Monitoring requires an authenticated user, but not permission to change anything.
+  // Reading metrics requires an authenticated user, but no permission to change anything.
   if (path === '/metrics') return 'ping';
   if (place === '/ping' || place === '/write') return place === '/ping' ? 'ping' : 'write';
   return place === '/config' || place.startsWith('/config/') ? 'config' : 'api';
 }
 
-/** Null if the user may make this request. `database` is the target database for a write. */
+/**
+ * Returns the reason for rejecting the request, or null if the user may make it. `database` is the target database for
+ * a write.
+ */
 export function refusalOf(user: User, method: string, path: string, database: string): Refusal | null {
   if (method === 'HEAD' || method === 'OPTIONS') return null;
   const area = areaOf(path);

@@ -70,7 +70,10 @@ export function writeUserFile(path: string, users: readonly KnownUser[]): Result
   }
 }
 
-/** The data folder does not exist until the member's first start. New folders get the same owner as their parent. */
+/**
+ * Creates the data folder, which does not exist until the member's first start. New folders get the same owner as their
+ * parent.
+ */
 function makeFolder(path: string): void {
   const first = makePrivateFolder(path);
   if (first === undefined || process.getuid?.() !== 0) return;

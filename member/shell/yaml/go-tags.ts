@@ -1,4 +1,4 @@
-/** How scalars in a YAML file are interpreted: according to YAML 1.1, as in the library that 1.5.4 uses. */
+/** Interprets YAML scalars according to YAML 1.1, like the library that Kapacitor 1.5.4 uses. */
 import type { ScalarTag, Tags } from 'yaml';
 
 const notKnownToGo: ReadonlySet<string> = new Set(

@@ -36,7 +36,7 @@ export class DeliveryLab {
     return new DeliveryLab(world, ledger);
   }
 
-  /** The topic's owners by rank, then the members that do not own it. */
+  /** Returns all members: first the topic's owners in rank order, then the non-owners. */
   members(): readonly SimMember[] {
     const all = [...this.world.members.values()];
     const ranks = all

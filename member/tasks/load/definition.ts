@@ -67,7 +67,10 @@ function folded(object: WireObject, names: readonly string[]): WireObject {
   return Object.fromEntries(entries);
 }
 
-/** Also accepts numbers and booleans, because a string such as `10` is often written without quotes in YAML. */
+/**
+ * Reads a value as a string. Numbers and booleans are accepted too, because a string such as `10` is often written
+ * without quotes in YAML.
+ */
 function textOf(value: WireValue): string | undefined {
   if (value === null) return '';
   return typeof value === 'object' ? undefined : String(value);

@@ -1,6 +1,6 @@
-/** The files in the `[load]` folder: which of them are loaded, what each one defines, and in which order. */
+/** Determines which files in the `[load]` folder are loaded, in what order, and what each one defines. */
 
-/** Loaded in this order, because tasks may use templates. */
+/** The subfolders, in load order. Templates come first because tasks may use them. */
 export const loadFolders = ['templates', 'tasks', 'handlers'] as const;
 
 export type LoadFolder = (typeof loadFolders)[number];
@@ -8,7 +8,7 @@ export type LoadFolder = (typeof loadFolders)[number];
 export interface LoadedFile {
   readonly folder: LoadFolder;
   readonly name: string;
-  /** For tasks and templates: the file name without its extension. Handlers contain their own ID. */
+  /** The ID of a task or template, which is the file name without its extension. A handler's ID is inside its file. */
   readonly id: string;
   /** `script` is TICKscript. `definition` is a document that describes what to create. */
   readonly content: 'script' | 'definition';
@@ -16,8 +16,8 @@ export interface LoadedFile {
 }
 
 /**
- * Selects the files to load: scripts before definitions, each sorted by name in byte order. Handlers can't be scripts,
- * and templates must be. Other files are ignored.
+ * Selects the files to load: scripts before definitions, each sorted by name in byte order. Templates must be scripts,
+ * and handlers must be definitions. All other files are ignored.
  */
 export function filesToLoad(folder: LoadFolder, names: readonly string[]): readonly LoadedFile[] {
   const files = names.toSorted(byBytes).flatMap((name) => fileOf(folder, name) ?? []);

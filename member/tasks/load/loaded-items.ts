@@ -22,7 +22,7 @@ export function rowOfItem({ folder, topic, id }: LoadedItem): JsonValue {
   return { folder, topic, id };
 }
 
-/** Undefined if the row is invalid. */
+/** Parses a stored row. Returns undefined if the row is invalid. */
 export function itemOfRow(row: JsonValue): LoadedItem | undefined {
   if (!isWireObject(row)) return undefined;
   const { folder, topic, id } = row;

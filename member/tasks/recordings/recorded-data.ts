@@ -16,7 +16,7 @@ export interface RecordedData {
   /** The earliest and latest timestamps. Null if there are no points. */
   readonly fromNs: bigint | null;
   readonly toNs: bigint | null;
-  /** Where a stream's points were written. Empty for a batch recording. */
+  /** The databases and retention policies that a stream's points were written to. Empty for a batch recording. */
   readonly dbrps: readonly Dbrp[];
   readonly writes: readonly RecordedWrite[];
   /** For a batch recording: each query's batches, one per line. */
@@ -54,7 +54,7 @@ export class DataReader {
     if (known === undefined) this.dbrps.push(this.lastDbrp);
   }
 
-  /** Recorded lines always end with a nanosecond timestamp. */
+  /** Adds a recorded point. `line` must end with a nanosecond timestamp, as all recorded lines do. */
   addPoint(db: string, rp: string, line: string): void {
     this.count(BigInt(line.slice(line.lastIndexOf(' ') + 1)));
     this.notePlace(db, rp);

@@ -1,4 +1,4 @@
-/** Reads the requests that start recordings and replays. Checks run in the same order as in the original. */
+/** Reads the requests that start recordings and replays. Checks run in the same order as in Kapacitor 1.5.4. */
 import { err, ok, type Result } from '../../base/result.ts';
 import { parseRfc3339 } from '../../base/rfc3339.ts';
 import type { TaskType } from '../../pipeline/definition.ts';
@@ -70,7 +70,7 @@ export function readRecordQuery(body: WireValue, context: RequestContext): Resul
   const id = readId('recording', read.value.body, context);
   if (!id.ok) return id;
   if (query === '') return err(badRequest('must provide query'));
-  // The original Kapacitor accepts an empty type and then crashes, so reject it here.
+  // Kapacitor 1.5.4 accepts an empty type and then crashes, so reject it here.
   if (type === '') return err(badRequest('must provide type, "stream" or "batch"'));
   return ok({ id: id.value, query, type, cluster });
 }

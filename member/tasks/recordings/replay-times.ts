@@ -6,7 +6,7 @@ import type { QueriedBatch } from '../../influx/queried-batch.ts';
 export interface ReplayTimes {
   /** The wall-clock time at the start of the replay. The first point gets this timestamp. */
   readonly zeroNs: bigint;
-  /** Keeps the recorded timestamps in the data. This does not affect when the data is sent. */
+  /** Whether the data keeps its recorded timestamps. This does not affect when the data is sent. */
   readonly hasRecordingTime: boolean;
 }
 
@@ -25,7 +25,7 @@ export class PointTimes {
     this.times = times;
   }
 
-  /** A request body is due at the same time as its last point. */
+  /** Calculates a request body's timestamps and send time. The body is due at the same time as its last point. */
   place(body: WriteBody): Due<WriteBody> {
     let newest: bigint | undefined;
     const blocks = body.blocks.map((block) => {

@@ -7,7 +7,7 @@ import { DataReader } from './recorded-data.ts';
 
 export interface StreamRecordingOptions {
   readonly dbrps: readonly Dbrp[];
-  /** An empty name means every measurement. */
+  /** The measurements to record. An empty name matches every measurement. */
   readonly measurements: readonly string[];
   /** The first point after this time ends the recording and is not included. */
   readonly stopNs: bigint;
@@ -16,7 +16,7 @@ export interface StreamRecordingOptions {
 /** Selects the incoming points that belong to a recording, and returns them as text with three lines per point. */
 export class StreamRecording {
   isComplete = false;
-  /** Counts the points recorded so far. */
+  /** A running count of the recorded points. */
   readonly counted = new DataReader(0);
   private readonly wanted: WantedPoints;
   private readonly stopNs: bigint;
@@ -26,7 +26,7 @@ export class StreamRecording {
     this.stopNs = stopNs;
   }
 
-  /** Preserves the order of the points in the request body. */
+  /** Returns the text to record for a request body, with the points in their original order. */
   take(body: WriteBody): string {
     let text = '';
     for (const [block, start, end] of runsOf(body)) text += this.takeRows(block, start, end);

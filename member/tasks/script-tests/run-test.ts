@@ -1,6 +1,6 @@
 /**
- * Runs a test with the member's engine, and compares the alerts with the expected ones. Both the command line and the
- * window use this.
+ * Runs a test with the member's engine, and compares the alerts with the expected ones. Shared by the command line and
+ * the app window.
  */
 import type { Millis } from '../../base/deadline.ts';
 import { err, ok, type Result } from '../../base/result.ts';
@@ -29,7 +29,7 @@ export interface TestResult {
   readonly unexpected: readonly TestAlert[];
 }
 
-/** Much higher than the default limits, which are meant for interactive use in the window. */
+/** The limits for tests. They are much higher than the defaults, which are meant for interactive use. */
 export const testLimits: PreviewLimits = {
   timeMs: 60_000,
   work: 1e9,
@@ -60,7 +60,7 @@ export function runScriptTest(
   return fired.ok ? ok(compareAlerts(test.alerts, fired.value)) : fired;
 }
 
-/** The alerts that a script has raised. The error says why the script did not reach the end of its data. */
+/** Returns the alerts that a script raised, or an error that explains why it did not process all of its data. */
 export function alertsIn(outcome: PreviewOutcome): Result<readonly TestAlert[], string> {
   if (outcome.kind === 'refused') return err(outcome.message);
   if (outcome.taskError !== null) return err(`the task stopped: ${outcome.taskError}`);

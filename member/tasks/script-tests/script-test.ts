@@ -103,7 +103,7 @@ function nameOfScript(file: string): string {
   return file.slice(file.lastIndexOf('/') + 1).replace(/\.tick$/, '');
 }
 
-/** Omits properties that have their default value. */
+/** Serializes a test, omitting properties that have their default value. */
 export function writeScriptTest({ script, data, task, dbrps, vars, alerts }: Omit<ScriptTest, 'restNs'>): string {
   const written: Written = {
     script,

@@ -1,4 +1,4 @@
-/** Calls an object's method or a global function. Error messages match those in 1.5.4. */
+/** Calls an object's method or a global function. Error messages match those of Kapacitor 1.5.4. */
 import { err, ok } from '../../base/result.ts';
 import type { Result } from '../../base/result.ts';
 import type { CallKind, CallNode, ScriptError } from '../syntax/node.ts';
@@ -44,7 +44,7 @@ function callGlobal(caller: Caller, args: readonly ScriptValue[], scope: Running
     return caller.refuse(`calling global function on object ${goTypeOf(target)}`);
   const callee = scope.globalFunction(node.name);
   if (callee === undefined) {
-    // If the name refers to something other than a function, the original's reflection code panics.
+    // If the name refers to something other than a function, Kapacitor 1.5.4's reflection code panics.
     const shadow = scope.get(node.name);
     if (!shadow.ok || shadow.value.type === 'nil')
       return caller.refuse(`no global function ${goQuote(node.name)} defined`);
@@ -56,7 +56,7 @@ function callGlobal(caller: Caller, args: readonly ScriptValue[], scope: Running
   return plain.ok ? caller.settle(callee.apply(plain.value, caller.call)) : caller.refusePanic(plain.error);
 }
 
-/** Undefined if the object has no method or property of this name and kind. */
+/** Calls a method or sets a property. Returns undefined if the object has none with this name and kind. */
 function callMember(
   caller: Caller,
   object: ScriptObject,
@@ -117,7 +117,10 @@ const kindNames: Readonly<Record<CallKind, string>> = {
   global: 'global',
 };
 
-/** If the name refers to a different kind of method or property, the error says which operator to use instead. */
+/**
+ * Builds the error for an unknown method or property. If the name exists but needs a different operator, the error says
+ * which one to use.
+ */
 function noMember({ name, callKind }: CallNode, object: ScriptObject, scope: RunningScope): string {
   const has: Readonly<Record<'chain' | 'property' | 'dynamic', boolean>> = {
     property: findProperty(object, name) !== undefined,

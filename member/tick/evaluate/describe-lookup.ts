@@ -1,7 +1,7 @@
 /** Finds an object's methods and properties by name. */
 import type { MethodDefinition, ObjectDefinition, PropertyDefinition, ScriptObject } from './describe.ts';
 
-/** Names in definitions begin with a lower-case letter. A script may capitalize it. */
+/** Lower-cases the first letter. Names in definitions always begin in lower case, but scripts may capitalize them. */
 function keyOf(name: string): string {
   const [first = ''] = name;
   return first.toLowerCase() + name.slice(first.length);

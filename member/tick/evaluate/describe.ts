@@ -3,7 +3,7 @@
  *
  * A node's file declares one `ObjectDefinition`. The evaluator looks up names, checks the number and types of
  * arguments, and reports errors with the same messages as Go's `reflect` package. Names are written as in scripts
- * (`periodCount`). A script may capitalize the first letter, as in the original.
+ * (`periodCount`). A script may capitalize the first letter, as in Kapacitor 1.5.4.
  *
  *     const windowDefinition: ObjectDefinition<WindowNode> = nodeDefinition({
  *       goType: '*pipeline.WindowNode',
@@ -31,7 +31,7 @@ export interface ScriptObject {
 }
 
 export interface ObjectDefinition<Self extends ScriptObject = ScriptObject> {
-  /** The original's type name, such as `*pipeline.WindowNode`, for error messages. */
+  /** The Go type name in Kapacitor 1.5.4, such as `*pipeline.WindowNode`, for error messages. */
   readonly goType: string;
   /** Whether the object can be passed where a node is expected (`join`, `union`). */
   readonly isNode?: boolean;
@@ -69,9 +69,11 @@ export type ArgTuple<A extends readonly ArgType[]> = {
 export interface Call {
   readonly name: string;
   readonly position: Position;
-  /** For cases in which the original returns an error. Format: `line 1 char 2: MESSAGE`. */
+  /** Reports an error where Kapacitor 1.5.4 returns one. Format: `line 1 char 2: MESSAGE`. */
   fail(message: string): ScriptFailure;
-  /** For cases in which the original panics. Format: `line 1 char 2: error calling func "f" on obj *T: MESSAGE`. */
+  /**
+   * Reports an error where Kapacitor 1.5.4 panics. Format: `line 1 char 2: error calling func "f" on obj *T: MESSAGE`.
+   */
   panic(message: string): ScriptFailure;
 }
 
@@ -86,9 +88,9 @@ export interface ScriptFailure {
 export type CallOutcome = ScriptObject | ScriptValue | ScriptFailure | undefined | void;
 
 /**
- * Uses method syntax, so that a definition for specific objects and arguments is accepted where a general one is
- * expected. This is safe: the evaluator finds a method through its object, and checks arguments against `args` before
- * the call.
+ * A method that scripts can call. `apply` is declared with TypeScript's method syntax, so that a definition for
+ * specific objects and arguments is accepted where a general one is expected. This is safe because the evaluator finds
+ * a method through its object, and checks the arguments against `args` before the call.
  */
 export interface MethodDefinition<Self extends ScriptObject = ScriptObject> {
   readonly kind: 'method';

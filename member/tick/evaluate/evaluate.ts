@@ -38,13 +38,16 @@ import type { Var, VarType } from './vars.ts';
 export interface EvaluateOptions {
   /** Values for the script's variables, by name. Names that the script does not declare are ignored. */
   readonly vars?: ReadonlyMap<string, Var>;
-  /** For templates: a required variable without a value gets its type's zero value instead of an error. */
+  /**
+   * If true, a required variable without a value gets its type's zero value instead of causing an error. Used for
+   * templates.
+   */
   readonly ignoreMissingVars?: boolean;
   /** The wall clock in nanoseconds since 1970, for `now()` in an expression. */
   readonly now?: bigint;
   /** The time zone for functions such as `hour(now())`. Default: UTC. */
   readonly zone?: ZoneOffset;
-  /** For editors: keeps evaluating after a statement fails. */
+  /** If true, evaluation continues after a statement fails. Used by editors. */
   readonly skipsErrors?: boolean;
 }
 
@@ -59,7 +62,7 @@ export interface Evaluation {
 
 /**
  * Runs a program statement by statement. The statements change the objects in its scope. After an error these objects
- * are incomplete and must be discarded. Error messages match those in the original, without the prefix "invalid
+ * are incomplete and must be discarded. Error messages match those of Kapacitor 1.5.4, without the prefix "invalid
  * TICKscript: ".
  */
 export function evaluate(
@@ -232,7 +235,7 @@ class Evaluator {
     return ok(values);
   }
 
-  /** Returns an operand's value. A call is not run: the call itself becomes the value. */
+  /** Returns an operand's value. A call is not executed, but returned as a value of type `function`. */
   private valueOf(operand: Operand): Step<ScriptValue> {
     if (operand.kind === 'value') return ok(operand.value);
     if (operand.kind === 'call') return ok({ type: 'function', value: operand.node });

@@ -3,7 +3,7 @@ import type { Help } from '../../base/help.ts';
 import type { ArgType, MethodDefinition, ObjectDefinition, PropertyDefinition } from './describe.ts';
 
 export interface Offer {
-  /** Begins with a lower-case letter, as in a definition. */
+  /** The name, which begins with a lower-case letter as in a definition. */
   readonly name: string;
   /** `|` adds a node, `.` sets a property. */
   readonly sign: '|' | '.';
@@ -13,7 +13,10 @@ export interface Offer {
   readonly help: Help | undefined;
 }
 
-/** Includes names from embedded definitions. The definition's own names come first and shadow embedded ones. */
+/**
+ * Lists a definition's methods and properties, including embedded ones. Its own names come first and shadow embedded
+ * names.
+ */
 export function offersOf(definition: ObjectDefinition): readonly Offer[] {
   const found = new Map<string, Offer>();
   const add = (sign: Offer['sign'], member: PropertyDefinition | MethodDefinition, name: string, help?: Help): void => {

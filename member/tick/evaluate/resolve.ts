@@ -5,7 +5,7 @@ import type { LambdaNode, Node, Position } from '../syntax/node.ts';
 import { goTypeOf } from './value.ts';
 import type { ScriptValue } from './value.ts';
 
-/** Returns the value of a name, or the original's error message if the name is undefined. */
+/** Returns the value of a name, or Kapacitor 1.5.4's error message if the name is undefined. */
 export type Lookup = (name: string) => Result<ScriptValue, string>;
 
 /** Copies the expression and replaces each identifier with its value. Lists and chains stay unchanged, as in 1.5.4. */

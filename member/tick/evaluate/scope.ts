@@ -28,7 +28,7 @@ export class RunningScope {
     this.values.set(name, value);
   }
 
-  /** Error messages match those in the original. */
+  /** Returns the value of a name. Error messages match those of Kapacitor 1.5.4. */
   get(name: string): Result<ScriptValue, string> {
     const value = this.values.get(name);
     if (value !== undefined) return ok(value);

@@ -1,6 +1,6 @@
 /**
- * The back end that avoids code generation: a typed lambda becomes a tree of closures. For pages with a strict content
- * security policy.
+ * The back end without code generation, for pages with a strict content security policy. It compiles a typed lambda to
+ * a tree of closures.
  */
 import { present } from '../../base/assert.ts';
 import type { Cell, Column } from './column.ts';
@@ -88,7 +88,7 @@ function failClosure(typed: Typed & { op: 'fail' }, context: KernelContext): Row
   };
 }
 
-/** Each operand count has its own closure. A generic one would allocate a list for every row. */
+/** Builds a separate closure for each operand count, because a generic one would allocate a list for every row. */
 function applyClosure(typed: Typed & { op: 'apply' }, context: KernelContext): RowClosure {
   const { kernel, args, prefix, slot } = typed;
   const run = kernel.apply;

@@ -25,8 +25,8 @@ export interface Column {
    */
   readonly nanos?: ArrayLike<number> | undefined;
   /**
-   * Set to 1 for rows in which both a field and a tag have this column's name, which is an error. Such rows are not set
-   * in the `present` mask.
+   * A mask with 1 for each row in which both a field and a tag have this column's name, which is an error. Such rows
+   * are not set in the `present` mask.
    */
   readonly clash?: Uint8Array | undefined;
 }

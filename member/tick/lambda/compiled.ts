@@ -2,9 +2,9 @@
  * The interface of a compiled lambda. A lambda is compiled once per task (`LambdaProgram.compile`) and
  * specialized once per signature: the types of its references in `references` order (`'missing'` if a block has
  * no such field or tag). One specialization works for blocks of any size. Rows in which a reference has no value
- * take a slower path, which gives the original's result.
+ * take a slower path, which gives the same result as Kapacitor 1.5.4.
  *
- *     const program = LambdaProgram.compile(lambda.expression);          // a Result; the error is the original's text
+ *     const program = LambdaProgram.compile(lambda.expression);  // a Result, with Kapacitor 1.5.4's error text
  *     const columns = program.value.references.map((name) => block.columnOf(name));
  *     const kept = program.value.forColumns(columns).filter(columns, selection, count, into, run);
  */
@@ -12,7 +12,7 @@ import type { Cell, Column, Int, ValueType } from './column.ts';
 import type { OutputColumn } from './output-column.ts';
 import type { LambdaStates } from './state.ts';
 
-/** What an evaluation needs besides its columns. One object per node, updated for each block. */
+/** The context that an evaluation needs besides its columns. Each node has one, and updates it for each block. */
 export interface LambdaRun {
   /** The wall clock in nanoseconds since 1970, for `now()`. Used only if the program's `needsClock` flag is set. */
   now: Int;
@@ -20,7 +20,7 @@ export interface LambdaRun {
   groups: ArrayLike<number> | undefined;
   /** State of `count()`, `sigma()` and `spread()` for each group, from `LambdaProgram.createStates`. */
   states: LambdaStates;
-  /** Called for each row whose evaluation fails, in row order. `message` is the same as in the original. */
+  /** Called for each row whose evaluation fails, in row order. `message` is the same as in Kapacitor 1.5.4. */
   onError(row: number, message: string): void;
 }
 
@@ -36,8 +36,8 @@ export interface CompiledLambda {
   filter(columns: readonly Column[], selection: Int32Array, count: number, into: Int32Array, run: LambdaRun): number;
   /**
    * Evaluates the first `count` rows in `selection` and writes the results to `output`, a new column of type
-   * `resultType`. Rows that fail are reported. The others are written to the `into` array (which may be `selection`),
-   * and their count is returned.
+   * `resultType`. Rows that fail are reported. Rows that succeed are written to the `into` array (which may be
+   * `selection`), and their count is returned.
    */
   map(
     columns: readonly Column[],
@@ -62,7 +62,7 @@ export interface LambdaOptions {
    * security policy.
    */
   readonly backEnd?: 'generated' | 'closures';
-  /** The time zone for time functions. Default: UTC. Callers should pass the process's time zone to match 1.5.4. */
+  /** The time zone for time functions. Default: UTC. To match Kapacitor 1.5.4, pass the process's time zone. */
   readonly zone?: ZoneOffset;
   /**
    * Names of zero-argument functions that return a value from the row (`level()` in a handler's match). Each is listed

@@ -73,7 +73,7 @@ export function typeName(type: ExpressionType): string {
   return type === 'bool' ? 'boolean' : type === 'invalid' ? 'invalid type' : type;
 }
 
-/** Error messages match those in the original. */
+/** Prepares a lambda's tree for type checking. Error messages match those of Kapacitor 1.5.4. */
 export function prepare(node: Node, rowFunctions: ReadonlySet<string> = new Set()): Result<PreparedLambda, string> {
   const preparation = new Preparation(rowFunctions);
   const root = preparation.expression(node, 0);
@@ -132,8 +132,8 @@ class Preparation {
   }
 
   /**
-   * `slot` selects which state stateful functions use. Slot 0 belongs to the outer lambda, and the others to nested
-   * lambdas.
+   * `slot` selects the state that stateful functions use. Slot 0 belongs to the outer lambda, and higher slots belong
+   * to nested lambdas.
    */
   expression(node: Node, slot: number): Result<Expression, string> {
     // A variable's lambda is inlined wherever its name appears, so a few lines can expand to millions of

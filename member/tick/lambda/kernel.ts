@@ -4,7 +4,8 @@ import type { ZoneOffset } from './compiled.ts';
 import type { FunctionState } from './state.ts';
 
 /**
- * What a kernel may need besides its operands, and where it stores its error. One object per specialization, reused.
+ * The context that a kernel may need besides its operands. The kernel also stores its error here. Each specialization
+ * has one context and reuses it.
  */
 export interface KernelContext {
   /**
@@ -22,7 +23,7 @@ export interface KernelContext {
 
 export type Operand = Cell | Pattern;
 
-/** Called with the operands, then the context. */
+/** A kernel's implementation. It receives the operands, followed by the context. */
 export type KernelFunction = (...operands: readonly (Operand | KernelContext)[]) => Cell;
 
 /** One operation on operands of fixed types. */
@@ -36,8 +37,8 @@ export interface Kernel {
 }
 
 /**
- * The only place where operand types are assumed without a check. This is safe because `typing.ts` selects each kernel
- * by its operand types.
+ * Casts a typed function to a kernel function. This is the only place where operand types are assumed without a check.
+ * It is safe because `typing.ts` selects each kernel by its operand types.
  */
 export function kernelFunction(apply: (...operands: never[]) => Cell): KernelFunction {
   return apply as KernelFunction;

@@ -1,4 +1,4 @@
-/** 1.5.4's binary operators: which types each accepts, and what it calculates. */
+/** Kapacitor 1.5.4's binary operators: the types that each accepts, and the result that it calculates. */
 import { byteOrder } from '../../base/byte-order.ts';
 import { countText } from '../../base/work.ts';
 import type { Pattern } from '../text/pattern.ts';
@@ -8,7 +8,7 @@ import { addInt, divideInt, intFromFloat, multiplyInt, remainderInt, subtractInt
 import { kernelFunction } from './kernel.ts';
 import type { Kernel, KernelContext } from './kernel.ts';
 
-/** Division by zero crashes the original Kapacitor. We report it as a normal error. */
+/** The error for division by zero. Kapacitor 1.5.4 crashes in this case, but we report a normal error. */
 const divideByZero = 'runtime error: integer divide by zero';
 
 type Apply = (...operands: never[]) => string | number | bigint | boolean;
@@ -57,7 +57,7 @@ const compareStrings: Readonly<Record<Comparison, (a: string, b: string) => bool
   '>=': (a, b) => byteOrder(a, b) >= 0,
 };
 
-/** Each key is the two operand types with the operator between them. */
+/** All operations, keyed by the two operand types with the operator between them, such as `int / int`. */
 const table = new Map<string, Kernel>();
 
 type Operation = `${ValueType} ${BinaryOperator} ${ValueType}`;
@@ -112,7 +112,7 @@ define('duration / float', 'duration', (a: Int, b: number) => intFromFloat(Numbe
 defineFailing('duration / duration', 'int', checkedDivide);
 define('string + string', 'string', (a: string, b: string) => countText(a + b));
 
-/** If the divisor is known to be non-zero, no check is needed. */
+/** Kernels that skip the division-by-zero check. Used when the divisor is known to be non-zero. */
 const unchecked: ReadonlyMap<string, Kernel> = new Map([
   ['int / int', kernel('int', divideInt)],
   ['int % int', kernel('int', remainderInt)],

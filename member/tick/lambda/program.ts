@@ -37,7 +37,9 @@ export class LambdaProgram {
     this.isStateful = statefulFunctions.some((name) => prepared.functions.has(name));
   }
 
-  /** The error message is the one from the original's `NewExpression`, without the caller's prefix. */
+  /**
+   * Compiles a lambda. Error messages match those of `NewExpression` in Kapacitor 1.5.4, without the caller's prefix.
+   */
   static compile(expression: Node, options: LambdaOptions = {}): Result<LambdaProgram, string> {
     const prepared = prepare(expression, options.rowFunctions);
     return prepared.ok ? ok(new LambdaProgram(prepared.value, options)) : prepared;

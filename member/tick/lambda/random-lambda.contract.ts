@@ -53,9 +53,7 @@ const exactMath =
     ' ',
   );
 const exactMathOfTwo = ['atan2', 'mod', 'max', 'min'];
-/**
- * The last digits of these functions' results depend on the algorithm, so they are tested in approximations.test.ts.
- */
+/** Math functions whose last digits depend on the algorithm. They are tested in approximations.test.ts. */
 const otherMath = 'erf erfc exp2 gamma j0 j1 log10 log2 logb sigma y0 y1'.split(' ');
 const otherMathOfTwo = ['hypot', 'pow'];
 

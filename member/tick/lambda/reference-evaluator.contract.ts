@@ -52,8 +52,8 @@ function operationType(left: Type, operator: string, right: Type): Type {
 }
 
 /**
- * An expression's static type, to the extent that 1.5.4 checks it before evaluation. Comparisons are assumed to be
- * bool.
+ * An expression's static type, to the extent that Kapacitor 1.5.4 checks it before evaluation. Comparisons are assumed
+ * to be bool.
  */
 function typeOf(node: Node, row: ReferenceRow): Type {
   switch (node.kind) {

@@ -202,7 +202,8 @@ define('humanBytes', 'float', 'string', ({ number }) =>
 
 const bytesOf = (text: string): number[] => [...new TextEncoder().encode(text)];
 /**
- * Each byte of an incomplete character becomes one U+FFFD. `TextDecoder` would produce a single one for all of them.
+ * Decodes UTF-8. Each byte of an incomplete character becomes its own U+FFFD, whereas `TextDecoder` would produce only
+ * one for the whole character.
  */
 const textOf = (bytes: readonly number[]): string => decodeUtf8(Uint8Array.from(bytes));
 const startsWith = (bytes: readonly number[], part: readonly number[], at: number): boolean =>

@@ -150,7 +150,7 @@ class Emitter {
     }
   }
 
-  /** Adds parentheses, which an expression needs after a minus or a `!`. */
+  /** Returns the source in parentheses, for use after a unary minus or `!`. */
   private operand(typed: Typed): string {
     return `(${this.expression(typed)})`;
   }

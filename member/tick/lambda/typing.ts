@@ -251,7 +251,7 @@ function signatureFor(signatures: readonly Signature[], types: readonly Expressi
   );
 }
 
-/** The result types that the original Kapacitor names in its error messages. All other types appear as nil. */
+/** The result types that Kapacitor 1.5.4 names in its error messages. All other types appear as nil. */
 const unnamed: ReadonlyMap<ValueType, string> = new Map(
   (['bool', 'int', 'float'] as const).map((type) => [type, goTypeOfCell(type)]),
 );
@@ -269,7 +269,8 @@ function evaluatorName({ kind }: Expression): string {
 }
 
 /**
- * The error message for unsupported operand types. It matches the message that 1.5.4 gives once the values are known.
+ * The error message for unsupported operand types. It matches the message that Kapacitor 1.5.4 reports once the values
+ * are known.
  */
 function sidesRefused(
   { left, right, operator }: Expression & { kind: 'binary' },

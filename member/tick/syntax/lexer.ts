@@ -56,7 +56,9 @@ export class Lexer {
   private start = 0;
   private at = 0;
   private isAfterValue = false;
-  /** The next token must be a regular expression. True after `=~` and `!~`, and after `=` if a slash follows. */
+  /**
+   * Whether the next token must be a regular expression. True after `=~` and `!~`, and after `=` if a slash follows.
+   */
   private isBeforeRegex = false;
   private last: LexedToken | undefined;
 
@@ -202,7 +204,10 @@ export class Lexer {
     }
   }
 
-  /** `'…'` with `\'` for a quote, or `'''…'''` without escapes (except `''\'`, which 1.5.4 treats as an escape too). */
+  /**
+   * Reads a string: either `'…'`, with `\'` for a quote, or `'''…'''`, which has no escapes except `''\'` (as in
+   * 1.5.4).
+   */
   private string(): LexedToken {
     this.at += 1;
     this.isAfterValue = true;
@@ -237,7 +242,9 @@ export class Lexer {
     }
   }
 
-  /** Reads all lines of a comment block. A line that starts with a slash continues it, and a blank line ends it. */
+  /**
+   * Reads all lines of a comment block. The block continues on lines that start with a slash, and ends at a blank line.
+   */
   private comment(): LexedToken {
     for (;;) {
       let code = this.read();

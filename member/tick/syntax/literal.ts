@@ -8,7 +8,7 @@ import type { Token } from './token.ts';
 
 const int64Max = 2n ** 63n - 1n;
 
-/** Creates the node for a literal token. Errors match the original Kapacitor's, but without the prefix. */
+/** Creates the node for a literal token. Error messages match those of Kapacitor 1.5.4, but without the prefix. */
 export function parseLiteral({ type, text, position }: Token, comment: Comment | undefined): Result<Node, string> {
   switch (type) {
     case 'number':

@@ -174,7 +174,7 @@ export interface Program {
   readonly statements: readonly StatementNode[];
 }
 
-/** An error in a script. The message is complete, and includes the position if the original's message does. */
+/** An error in a script. The message is complete, and includes the position wherever Kapacitor 1.5.4's message does. */
 export interface ScriptError {
   readonly message: string;
   readonly line: number;

@@ -26,18 +26,18 @@ import { TokenStream } from './token-stream.ts';
 import type { Token, TokenType } from './token.ts';
 
 /**
- * The maximum nesting depth for expressions, counting chained calls and operators. The original is limited only by
- * memory. This limit lets all code downstream of the parser recurse safely.
+ * The maximum nesting depth for expressions, counting chained calls and operators. It lets all code downstream of the
+ * parser recurse safely. Kapacitor 1.5.4 is limited only by memory.
  */
 export const depthLimit = 1000;
 
 /**
- * The maximum script length in characters. The largest known scripts have about ten thousand. The original Kapacitor
- * has no limit.
+ * The maximum script length in characters. The largest known scripts have about ten thousand. Kapacitor 1.5.4 has no
+ * limit.
  */
 const longestScript = 250_000;
 
-/** Parses a whole script. Never throws. Error messages match the original's exactly. */
+/** Parses a whole script. Never throws. Error messages match Kapacitor 1.5.4's exactly. */
 export function parseScript(script: string): Result<Program, ScriptError> {
   return attempt((parser) => parser.program(), script);
 }
@@ -98,8 +98,8 @@ class Parser {
   program(): Program {
     const statements: StatementNode[] = [];
     while (this.tokens.peek().type !== 'EOF') statements.push(this.statement());
-    // Up to two comments may not be attached to a node yet: one before a lambda's last closing bracket, and one at the
-    // end of the script. Both become statements.
+    // Up to two comments may still be unattached: one before a lambda's last closing bracket, and one at the end of the
+    // script. Both become statements.
     for (const comment of [this.tokens.takeComment(), this.tokens.peek().comment]) {
       if (comment !== undefined) statements.push({ kind: 'comment', position: comment.position, comment });
     }
@@ -302,8 +302,8 @@ class Parser {
       case '!': {
         this.tokens.next();
         const operand = this.nested(() => this.primary());
-        // The comment is taken after the operand has been read. So this node gets the operand's last comment, if no
-        // other node has taken it.
+        // Because the operand is parsed first, this node gets the operand's last comment, unless another node has
+        // already claimed it.
         const comment = this.tokens.takeComment();
         return this.sized(
           { kind: 'unary', position: token.position, comment, operator: token.type, operand } satisfies UnaryNode,

@@ -1,5 +1,6 @@
 /**
- * Prints a script in the same format as the original's formatter. Comments are preserved, and formatting is idempotent.
+ * Prints a script in the same format as Kapacitor 1.5.4's formatter. Comments are preserved, and formatting is
+ * idempotent.
  */
 import { formatFloatPlain } from '../../base/plain-float.ts';
 import { formatDuration } from '../text/duration.ts';

@@ -83,7 +83,7 @@ export class TokenStream {
     return { type: token.type, position: this.positionOf(token.offset), text: token.text, comment };
   }
 
-  /** Offsets must not decrease between calls. */
+  /** Converts a byte offset to a position. Offsets must not decrease between calls. */
   private positionOf(offset: number): Position {
     for (; this.scannedTo < offset; this.scannedTo++) {
       if (this.bytes[this.scannedTo] !== newline) continue;

@@ -19,7 +19,9 @@ const unitNs = {
 const part = /(\d+)(ms|[uµsmhdw])/y;
 const int64Max = 2n ** 63n - 1n;
 
-/** The error message matches the original's. Intermediate results wrap at 64 bits, as in the original. */
+/**
+ * Parses a duration. As in Kapacitor 1.5.4, intermediate results wrap at 64 bits. The error message is also the same.
+ */
 export function parseDuration(text: string): Result<bigint, string> {
   const isNegative = text.startsWith('-');
   let total = 0n;

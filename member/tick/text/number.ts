@@ -46,7 +46,7 @@ function scaleExactly(digits: bigint, exponent: number): number {
   const rest = digits - (kept << shift);
   const half = 1n << (shift - 1n);
   const rounded = rest > half || (rest === half && (kept & 1n) === 1n) ? kept + 1n : kept;
-  // Scales in two steps, because 2^exponent alone may underflow.
+  // Scale in two steps, because 2^exponent alone may underflow.
   const power = exponent + lowestBit;
   return power < -1022 ? Number(rounded) * 2 ** (power + 60) * 2 ** -60 : Number(rounded) * 2 ** power;
 }

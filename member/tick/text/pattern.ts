@@ -56,8 +56,8 @@ function compile(source: string): Pattern | string {
  */
 const longestProgram = 50_000;
 /**
- * Limits on the number of steps in a match (text length times pattern length). From `measuredSteps` on, the time that
- * the match takes is measured. Above `mostSteps`, the match is rejected.
+ * Limits on the number of steps in a match (text length times pattern length). A match with at least `measuredSteps`
+ * steps is timed. A match with more than `mostSteps` is rejected.
  */
 const measuredSteps = 100_000;
 const mostSteps = 20_000_000;
@@ -92,7 +92,10 @@ function sizeOf(source: string): number {
   return before.reduce((sum, part) => sum + part, size);
 }
 
-/** Matching is linear in the text's length, but a large pattern on a long string can still take minutes. */
+/**
+ * Runs a match within the step limits. Matching is linear in the text's length, but a large pattern on a long string
+ * can still take minutes.
+ */
 function measured<T>(program: RE2JS, text: string, match: () => T): T {
   const steps = text.length * program.programSize();
   if (steps < measuredSteps) return match();
@@ -115,7 +118,7 @@ function replaceMatches(program: RE2JS, text: string, replacement: string): stri
     spend(matchWork);
     const start = matcher.start();
     const end = matcher.end();
-    // Ignores an empty match directly after another match or inside a surrogate pair.
+    // Skip an empty match that directly follows another match or falls inside a surrogate pair.
     if ((end <= copiedTo && start !== 0) || (start === end && isWithinPair(text, start))) continue;
     out += text.slice(copiedTo, start);
     for (const part of template)

@@ -27,8 +27,7 @@ interface AlertListProps {
 }
 
 /**
- * Lists alerts, newest first. While the user has scrolled down, new events don't shift the list, and a button reveals
- * them.
+ * Lists alerts, newest first. When the list is scrolled down, new events don't shift it. A button reveals them instead.
  */
 export function AlertList({
   host,

@@ -141,7 +141,7 @@ function TopicFilter({
   );
 }
 
-/** The user chooses which member publishes the alert, to compare how alerts from each member reach the owners. */
+/** Sends a test alert from a member that the user chooses, to show how that member's alerts reach the owners. */
 function SendTest({ isBare }: { readonly isBare: boolean }): ReactElement | null {
   const actions = useActions();
   const topics = useHost((host) => host.topics);
@@ -246,7 +246,7 @@ function SeverityChoice({
   );
 }
 
-/** Shows how stale the list is, because it is not updated while the connection is down. */
+/** Shows how old the list is. The list is not updated while the connection is down. */
 function Staleness(): ReactElement {
   const isLost = useWorld((world) => world.connection === 'lost');
   const since = useWorld((world) => world.connectionSince);

@@ -133,7 +133,7 @@ function showProblem(view: EditorView, message: HTMLElement): void {
   });
 }
 
-/** The option at the cursor, or else its section. A list may span several lines. */
+/** The option at the cursor or, if there is none, the enclosing section. A list value may span several lines. */
 function entryAt(entries: readonly TomlEntry[], text: string, line: number): TomlEntry | null {
   const last = entries.findLast((entry) => entry.line <= line);
   if (last === undefined) return null;
@@ -160,7 +160,7 @@ function Problem({ message, fix }: { readonly message: string; readonly fix?: Re
   );
 }
 
-/** The member's own error message, and the value that the user probably meant. */
+/** Shows the member's error message and suggests the value that the user probably meant. */
 function LineProblem({
   name,
   text,

@@ -18,7 +18,7 @@ import { defaultText } from './option-words.ts';
 const language = StreamLanguage.define<unknown>({
   ...toml,
   token(stream, state) {
-    // CodeMirror's TOML mode gives section headers the same style as `true`, so give them their own.
+    // CodeMirror's TOML mode styles section headers like booleans, so give headers a style of their own.
     const isHeader = stream.sol() && /^\s*\[/.test(stream.string);
     const style = toml.token(stream, state);
     return style === 'atom' && isHeader ? 'heading' : style;
@@ -86,7 +86,7 @@ const help = hoverTooltip((view, position) => {
   };
 });
 
-/** Text between backticks is code. */
+/** Renders text between backticks as code. */
 function withCode(text: string): readonly Node[] {
   return text.split('`').map((part, index) => {
     if (index % 2 === 0) return document.createTextNode(part);

@@ -1,6 +1,4 @@
-/**
- * Explains the option at the cursor: what it does, its values, where they come from, and the trade-offs of changing it.
- */
+/** Explains the option at the cursor: its purpose, its values and their sources, and the trade-offs of changing it. */
 import { Eye, Minus, PanelRightClose, Plus, SlidersHorizontal, Undo2 } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
 import { configCommand } from '../../../electron/contract/config-command.ts';

@@ -142,8 +142,8 @@ function Edit({ member, path, values, onClose }: EditProps): ReactElement {
 }
 
 /**
- * Undefined if the text is not a valid value. The options that can be changed here are written the same way in TOML and
- * JSON.
+ * Parses an option's value, or returns undefined if it is invalid. JSON parsing is enough, because the values of these
+ * options look the same in TOML and JSON.
  */
 function parsed(text: string): unknown {
   try {

@@ -12,7 +12,7 @@ export interface ShownOverride {
   /** The override's label, such as `smtp.host`, or `slack "ops"` if a whole element was added. */
   readonly title: string;
   readonly value: string | null;
-  /** The path under `/config`, and what to send to it. */
+  /** The API path under `/config`. Sending `json` to this path undoes the override. */
   readonly path: string;
   readonly json: ApiChange['json'];
 }

@@ -19,7 +19,9 @@ export interface NewConfig {
 export interface Apply {
   /** The member that is restarting, how many are done, and the total. Null while nothing is being applied. */
   readonly progress: { readonly name: string; readonly done: number; readonly count: number } | null;
-  /** Returns the members that are running with their new file. Stops at the first member that fails. */
+  /**
+   * Applies the configurations, stopping at the first failure. Returns the members that now run with their new file.
+   */
   readonly run: (configs: readonly NewConfig[]) => Promise<readonly string[]>;
 }
 

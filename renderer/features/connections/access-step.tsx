@@ -95,7 +95,7 @@ interface TunnelProps {
   readonly password: string;
   readonly onTunnel: (tunnel: TunnelSettings) => void;
   readonly onPassword: (password: string) => void;
-  /** The fingerprint of an unknown host. */
+  /** The key fingerprint of the SSH host, if that host is not yet known. */
   readonly hostKey: string | null;
 }
 

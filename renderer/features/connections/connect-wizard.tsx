@@ -140,7 +140,7 @@ function useWizard(edited: ConnectionSettings | null, onClose: () => void) {
       title: state.tunnel?.cause ?? report?.cause ?? 'No member responded within 10 s.',
       original: state.tunnel?.text ?? failed?.detail ?? null,
     });
-    // If the host name, the route or the port is wrong, credentials would not help.
+    // If the probe failed at the DNS, routing or port step, credentials would not help.
     const isAddressWrong = state.tunnel === null && ['name', 'route', 'port'].includes(failed?.id ?? '');
     if (!isAddressWrong || step === 'Access') setStep('Access');
   };

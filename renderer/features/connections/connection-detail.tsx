@@ -167,8 +167,8 @@ function Members({ host, reach, now }: MembersProps): ReactElement {
 }
 
 /**
- * Shows this member's status as the other responding members report it. The original Kapacitor has no member list, so
- * the status is unknown there.
+ * Shows this member's status as reported by the other members that respond. The status is unknown for Kapacitor 1.5.4,
+ * which has no member list.
  */
 function Belief({ host, member }: { readonly host: HostState; readonly member: LabMember }): ReactElement {
   const views = host.members

@@ -1,4 +1,4 @@
-/** A chart of the points that each member receives. Members keep no history, so the chart is empty when it opens. */
+/** A chart of the points that each member receives. It starts out empty, because members keep no history. */
 import { useEffect, useState, type ReactElement } from 'react';
 import { z } from 'zod';
 import { countsIn } from '../../../electron/contract/member-counts.ts';

@@ -5,7 +5,7 @@ import { listed } from '../../state/words.ts';
 import { classes } from '../../ui/class-names.ts';
 import { SeverityGlyph } from '../../ui/glyphs.tsx';
 
-/** The cluster's topics, with the members that send their alerts. The original Kapacitor reports no owners. */
+/** Lists the cluster's topics and the members that send each topic's alerts. Kapacitor 1.5.4 reports no owners. */
 export function ConnectionTopics({ host }: { readonly host: HostState }): ReactElement | null {
   if (host.topics.length === 0) return null;
   const head = 'h-8 px-2 text-2xs font-normal text-ink-3 first:pl-5 last:pr-5';

@@ -39,7 +39,7 @@ interface ReadAddress {
   readonly password: string | null;
 }
 
-/** Several addresses can be combined into one connection, for members that don't know each other. */
+/** Sets the draft's addresses. A connection can have several, to reach members that are unaware of each other. */
 export function withAddresses(draft: Draft, addresses: readonly ReadAddress[]): Draft {
   const login = addresses.find(({ user, password }) => user !== null || password !== null);
   const name = draft.settings.name === '' ? suggestedName(addresses[0]?.url ?? '') : draft.settings.name;

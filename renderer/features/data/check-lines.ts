@@ -30,7 +30,7 @@ export interface CheckedLine {
   readonly problem: LineProblem | null;
 }
 
-/** Empty lines and comments are left out. */
+/** Validates each line of the text, skipping empty lines and comments. */
 export function checkLines(text: string): readonly CheckedLine[] {
   const buffer = new TextEncoder().encode(text);
   const lines: CheckedLine[] = [];
@@ -52,8 +52,8 @@ export function checkLines(text: string): readonly CheckedLine[] {
 }
 
 /**
- * Returns the lines with a timestamp on each. If the members filled in missing timestamps, each would use its own
- * clock, and their alerts would look like different events. The nanoseconds vary to keep the points distinct.
+ * Adds a timestamp to each line that lacks one. Otherwise each member would use its own clock, and the same alert would
+ * look like a different event on each. The nanoseconds vary to keep the points distinct.
  */
 export function timedLines(lines: readonly Pick<CheckedLine, 'text' | 'hasTime'>[], atMs: number): string {
   return lines

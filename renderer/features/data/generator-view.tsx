@@ -27,7 +27,7 @@ export default function GeneratorView(): ReactElement {
   return hasHosts ? <Generator /> : <NoGenerator />;
 }
 
-/** Sample data can be added at any time to a lab that has no data, but not to one that uses an external InfluxDB. */
+/** Shown while the lab has no generator. Offers to add sample data, unless the lab uses an external InfluxDB. */
 function NoGenerator(): ReactElement {
   const isOff = useHost((host) => host.data.kind === 'none');
   return (

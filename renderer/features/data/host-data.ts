@@ -17,7 +17,7 @@ export const nextSeconds = 60;
 
 const shapeOfIncident: Readonly<Record<Incident, Shape>> = { hot: 'spike', gap: 'gap', flapping: 'flapping' };
 
-/** The current incident, or else the next one. */
+/** The current incident or, if there is none, the next one. */
 function currentSpan(spans: readonly IncidentSpan[], second: number): IncidentSpan | undefined {
   return spans.find(({ until }) => until === null || until > second);
 }
@@ -68,8 +68,8 @@ export function hostLine({ host, spans }: DataHost, writing: readonly Span[], se
 }
 
 /**
- * The alerts for this host within the chart's time range, oldest first. They are found by the host name in the event
- * ID.
+ * This host's alerts within the chart's time range, oldest first. An alert matches if its event ID contains the host
+ * name.
  */
 export function hostAlerts(alerts: readonly AlertRecord[], host: string, second: number): readonly AlertRecord[] {
   const since = (second - pastSeconds) * 1_000;

@@ -165,7 +165,7 @@ function AddressBar(): ReactElement {
   const lab = useLab();
   const { answer, url } = useStore(influxOf(lab));
   const own = useHost((host) => host.data.url);
-  // Credentials are not shown again once they have been used.
+  // Hide the credentials once the URL has been submitted.
   const used = answer?.at ?? url?.replace(/\/\/[^/]*@/, '//') ?? own ?? '';
   const [draft, setDraft] = useState<string | null>(null);
   const read = (): void => {

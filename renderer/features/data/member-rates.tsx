@@ -1,5 +1,6 @@
 /**
- * Shown beside the generator: how many points each member receives, where they are written, and which tasks read them.
+ * The panel beside the generator. It shows how many points each member receives, where the points are written, and
+ * which tasks read them.
  */
 import type { ReactElement } from 'react';
 import { z } from 'zod';

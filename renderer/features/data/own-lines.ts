@@ -45,7 +45,7 @@ export function ownLinesOf(lab: LabHandle): StoreApi<OwnLines> {
   return made;
 }
 
-/** Sends the lines all at once or one per second, until all have been sent, one is rejected, or the user cancels. */
+/** Sends the lines either all at once or one per second. Stops early if a line is rejected or the user cancels. */
 export async function sendLines(
   lab: LabHandle,
   lines: readonly CheckedLine[],

@@ -25,7 +25,7 @@ export function ShapeDrawing({ of, scale = 1 }: { readonly of: Shape; readonly s
   );
 }
 
-/** The shapes that a host's data can take. Each has a small drawing as well as a name. */
+/** Lets the user choose the shape of a host's data. Each option has a name and a small drawing. */
 export function ShapeChoice({
   host,
   shape,
@@ -55,7 +55,8 @@ export function ShapeChoice({
 export const laterSeconds = 30;
 
 /**
- * Up and Down move between hosts, 1 to 4 choose a shape, and H makes the host run hot. Holding Shift delays the start.
+ * Handles keys in the host list: Up and Down move between hosts, 1 to 4 choose a shape, and H makes the host run hot.
+ * Holding Shift delays the start.
  */
 export function onHostKey(
   event: KeyboardEvent<HTMLElement>,

@@ -1,4 +1,7 @@
-/** The column beside the data. It shows where the data goes and who reads it. In a narrow window, it is a drawer. */
+/**
+ * The Data screen's side column. It shows where the data goes and which tasks read it. In a narrow window, it becomes a
+ * drawer.
+ */
 import { PanelRightClose, PanelRightOpen } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
 import { useFrame } from '../../shared/frame-context.tsx';

@@ -23,7 +23,7 @@ export type Taken = RequestOutput<'data.taken'>;
 
 const nothing: Taken = [];
 
-/** What each member has accepted in the last minute. Updated after each second of data. */
+/** The points that each member has accepted in the last minute. Updated after each second of data is written. */
 export function useTaken(): Taken {
   const { bridge } = useLab();
   const lastPointAt = useHost((host) => host.data.lastPointAt);

@@ -14,7 +14,7 @@ import { Segmented } from '../../ui/segmented.tsx';
 import { textDiff, TextDiffView } from '../../ui/text-diff.tsx';
 import { isDifference, type Row } from './rows.ts';
 
-/** Shows how one member's version differs from the others'. */
+/** Shows how one member's version differs from the version on the other members. */
 export function DifferenceDetail({
   row,
   members,
@@ -121,7 +121,7 @@ function SideBySide({
   );
 }
 
-/** Removed lines appear beside the added ones that replace them. */
+/** Pairs up lines for a side-by-side diff, so that removed lines appear next to their replacements. */
 function pairsOf(before: string, after: string): readonly Pair[] {
   const pairs: Pair[] = [];
   const { hunks } = structuredPatch('', '', before, after, '', '', { context: Number.MAX_SAFE_INTEGER });

@@ -13,7 +13,7 @@ export interface Row {
 
 const order: readonly ComparedItem['kind'][] = ['task', 'template', 'handler', 'option'];
 
-/** Values that must differ between members, such as their addresses, are left out. */
+/** Builds the comparison rows, omitting values that are expected to differ between members, such as addresses. */
 export function rowsOf({ items }: Comparison): readonly Row[] {
   return items
     .filter(({ isOwn }) => !isOwn)
@@ -32,11 +32,14 @@ export interface Choice {
   /** `member` is the member to change, and `like` is the member to copy from. */
   readonly member: string;
   readonly like: string;
-  /** False if it is unclear which member is right, because there are only two or there is a tie. */
+  /** Whether it is clear which member is right. False if there are only two members, or if there is a tie. */
   readonly isClear: boolean;
 }
 
-/** The member with the most differences, and the first member with the fewest. Null if nothing differs. */
+/**
+ * Picks the member with the most differences to be changed, and the first member with the fewest to copy from. Returns
+ * null if nothing differs.
+ */
 export function choiceFor(rows: readonly Row[], members: readonly string[]): Choice | null {
   const changeable = rows.filter(({ item }) => !item.isShared);
   const counts = members.map((member) => changeable.filter(({ cells }) => isDifference(cells[member])).length);
@@ -58,7 +61,7 @@ export interface Step {
   readonly note: string;
 }
 
-/** The command line that updates one item on a member outside a lab. */
+/** The command line that updates one item on a member of a remote cluster. */
 export function itemCommand(member: LabMember | undefined, { kind, id }: Pick<ComparedItem, 'kind' | 'id'>): string {
   if (kind === 'option')
     return `curl -X POST "${member?.api ?? '$KAPACITOR_URL'}/kapacitor/v1/config/${id.split('.')[0] ?? ''}" # ${id}`;
@@ -67,8 +70,8 @@ export function itemCommand(member: LabMember | undefined, { kind, id }: Pick<Co
 }
 
 /**
- * Templates come first, because tasks use them. Options come last, because changing them restarts a lab member. In a
- * remote cluster, options are changed through the API, which needs no restart.
+ * The steps in the order they must run. Templates go first, because tasks use them. Options go last, because changing
+ * them restarts a lab member. In a remote cluster, options are changed through the API, without a restart.
  */
 export function stepsFor(
   rows: readonly Row[],

@@ -25,7 +25,7 @@ export interface Align {
   readonly toggle: (item: string) => void;
   /** Copies one member's version of an item to all members that have a different version. */
   readonly spread: (row: Row, members: readonly string[], like: string) => Promise<void>;
-  /** Stops at the first step that fails. */
+  /** Runs the steps in order, stopping at the first failure. */
   readonly run: (choice: Choice, steps: readonly Step[]) => Promise<void>;
 }
 
@@ -73,7 +73,7 @@ export function useAlign(compareAgain: () => Promise<void>): Align {
       setResults(new Map());
       let failed: string | null = null;
       const options = wanted.filter(({ item }) => item.kind === 'option');
-      // Changes all options together, so that one restart is enough.
+      // Change all options in one go, so that the member restarts only once.
       const turns = [...wanted.filter((step) => !options.includes(step)).map((step) => [step]), options];
       for (const turn of turns.filter(({ length }) => length > 0)) {
         const only = turn.map(({ item }) => itemName(item));

@@ -1,6 +1,6 @@
 /**
- * The screen shown before a lab is running: what will run, a button to start it, then each step with its timing. The
- * Topology screen replaces it once the members report in.
+ * The screen shown until a lab is running. It previews the lab and offers a start button, then lists each startup step
+ * with its duration. The Topology screen replaces it once the members report in.
  */
 import { Check, CircleX, Clock, Keyboard, Play, Plug, RotateCcw, ScrollText, X } from 'lucide-react';
 import { useCallback, useEffect, useState, type ReactElement, type ReactNode } from 'react';

@@ -3,7 +3,7 @@ import { useLab } from '../../shared/lab-context.tsx';
 
 const keptLines = 40;
 
-/** The last lines of a log: either passed in, or followed live while the panel is open. */
+/** Shows the last lines of a log. They are either passed in or streamed from the member while the panel is open. */
 export function StepLog({
   title,
   lines,

@@ -206,7 +206,9 @@ function Row({
   );
 }
 
-/** The member's name. Other implementations of Kapacitor do not send one. */
+/**
+ * The name of the member that sent the delivery. Other Kapacitor implementations don't include it in their deliveries.
+ */
 export function senderOf({ member }: InboxDelivery, host: HostState): string {
   return member === null ? 'a member' : nameOf(host.members, member);
 }

@@ -17,7 +17,7 @@ export interface EventGroup {
   readonly repeated: 'twice' | 'inline' | null;
 }
 
-/** `deliveries` are sorted newest first, and so are the groups. */
+/** Expects `deliveries` to be sorted newest first, and returns the groups in the same order. */
 export function groupByEvent(
   deliveries: readonly InboxDelivery[],
   alerts: readonly AlertRecord[],
@@ -48,7 +48,7 @@ function repeatedIn(deliveries: readonly InboxDelivery[], alerts: readonly Alert
   return first !== undefined && alertOf(first, alerts)?.inline === true ? 'inline' : 'twice';
 }
 
-/** The matching event in the list of alerts. Inline handlers may post to a path that is not named after their topic. */
+/** Finds the alert record for a delivery. Inline handlers may post to a path that is not named after their topic. */
 export function alertOf(
   { topic, event, level, eventAt }: InboxDelivery,
   alerts: readonly AlertRecord[],

@@ -56,7 +56,7 @@ export default function InboxView(): ReactElement {
   );
 }
 
-/** Shows the number of deliveries and of events. They differ if several handlers or members send the same event. */
+/** Shows the delivery count and the event count. The two differ if several handlers or members send the same event. */
 function DeliveryFact({
   count,
   deliveries,

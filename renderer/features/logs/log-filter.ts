@@ -2,7 +2,7 @@ import type { LogLine } from '../../../electron/contract/notices.ts';
 
 export interface LogFilter {
   readonly member: string | null;
-  /** Shows lines of this level and above. */
+  /** The minimum level to show. */
   readonly level: LogLine['level'] | null;
   readonly task: string | null;
   readonly text: string;

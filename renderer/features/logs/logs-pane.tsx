@@ -158,8 +158,8 @@ export function LogsPane(): ReactElement {
 }
 
 /**
- * Auto-scrolls to the newest line. Scrolling up pauses auto-scroll, and new lines are counted in the meantime. In
- * history view, the list follows the displayed time.
+ * Lists the log lines and auto-scrolls to the newest. Scrolling up pauses auto-scroll and shows a count of new lines.
+ * In history view, the list follows the displayed time.
  */
 function Lines({ lines }: { readonly lines: readonly LogLine[] }): ReactElement {
   const at = useMoment((moment) => moment.at);

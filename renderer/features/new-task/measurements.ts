@@ -8,13 +8,15 @@ export interface KnownMeasurement {
   readonly rp: string;
   readonly name: string;
   readonly points: number;
-  /** Only numeric fields. Those with the most points come first. */
+  /** The numeric fields, sorted by number of points, highest first. */
   readonly fields: readonly string[];
   /** All values for each tag, keyed by tag name. */
   readonly tags: ReadonlyMap<string, readonly string[]>;
 }
 
-/** Measurements with the most points come first. Invalid lines are ignored, because members reject them. */
+/**
+ * Lists the measurements by number of points, highest first. Invalid lines are ignored, because members reject them.
+ */
 export function measurementsIn(writes: readonly PreviewWrite[]): readonly KnownMeasurement[] {
   const parser = new LineProtocolParser();
   const encoder = new TextEncoder();

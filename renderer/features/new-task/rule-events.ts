@@ -8,7 +8,7 @@ interface RuleEvent {
   readonly at: number;
   readonly id: string;
   readonly level: SeverityShape;
-  /** What the event is about, such as a host. */
+  /** The subject of the event, such as a host name. */
   readonly name: string;
 }
 
@@ -36,9 +36,9 @@ export function ruleEvents(outcome: PreviewOutcome | null, rule: Rule): RuleEven
 export interface FiredInRange {
   readonly series: readonly ChartSeries[];
   readonly marks: readonly ChartMark[];
-  /** The periods in which something was critical. */
+  /** The periods in which at least one alert was critical. */
   readonly spans: readonly { readonly from: number; readonly to: number; readonly tone: 'critical' }[];
-  /** What the events are about, such as hosts. */
+  /** The subjects of the events, such as host names. */
   readonly names: readonly string[];
 }
 
@@ -77,7 +77,7 @@ export function stepFor({ series }: RuleEvents): number {
   return high > low ? 10 ** Math.floor(Math.log10((high - low) / 20)) : 1;
 }
 
-/** One line for each alert that the rule could raise. */
+/** Builds one chart series for each alert that the rule could raise. */
 function seriesOf(outcome: PreviewShown, rule: Rule): readonly ChartSeries[] {
   const kind = { threshold: rule.take, relative: 'eval', deadman: 'from' }[rule.kind];
   const field = { threshold: 'value', relative: 'change', deadman: rule.field }[rule.kind];

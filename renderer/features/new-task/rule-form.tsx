@@ -266,7 +266,7 @@ function Levels({
   );
 }
 
-/** Any topic name is valid, because a topic is created when a task publishes to it. */
+/** The topic field. It also accepts new names, because a topic is created when a task first publishes to it. */
 function TopicField({
   value,
   onChange,

@@ -18,7 +18,7 @@ import { ruleSentence } from './rule-words.ts';
 import { TaskHead, TaskName, useNameProblem } from './task-head.tsx';
 import { useRuleDraft, type RuleDraft } from './use-rule-draft.ts';
 
-/** The chart needs every value that the rule compares. */
+/** The preview limits are high, because the chart needs every value that the rule compares. */
 const limits = { inputRows: 200_000, work: 5_000_000, timeMs: 4_000, pointsPerNode: 10_000, alerts: 1_000 };
 
 export function RuleTask({ task }: { readonly task: NewTask }): ReactElement {

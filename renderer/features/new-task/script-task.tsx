@@ -84,7 +84,7 @@ interface PlaceProps {
   readonly onChange: (value: string) => void;
 }
 
-/** A field for the database or the retention policy. Any name is allowed, because the data may come later. */
+/** A field for the database or the retention policy. Any name is allowed, because the database may not exist yet. */
 function Place({ label, value, known, onChange }: PlaceProps): ReactElement {
   const list = useId();
   return (

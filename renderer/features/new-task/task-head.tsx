@@ -18,7 +18,7 @@ import { Segmented } from '../../ui/segmented.tsx';
 
 const taskNames = z.object({ tasks: z.array(z.object({ id: z.string() })) });
 
-/** Null if the name can be used. */
+/** Validates the task name. Returns an error message, or null if the name can be used. */
 export function useNameProblem({ changes }: NewTask, name: string): string | null {
   const [member = null] = useAnswering();
   const { value } = useLive(member, '/tasks?limit=-1&fields=id', taskNames);

@@ -23,7 +23,7 @@ import { exampleOf, templateRows, varsToSend, type TemplateRow } from '../../sha
 
 const nothing: TaskContent = { id: '', script: '', templateId: '', dbrps: [], vars: {} };
 
-/** A task from a template: one row for each variable. */
+/** The form for creating a task from a template, with one row per variable. */
 export function TemplateTask({ task }: { readonly task: NewTask }): ReactElement {
   const [member = null] = useAnswering();
   const { value, error } = useLive(member, templatesPath, templateList);

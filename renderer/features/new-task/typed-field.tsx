@@ -65,7 +65,7 @@ export function halfOf(duration: string): string {
   return formatDuration(parsed.value / 2n);
 }
 
-/** An empty field has no value. Up and Down change the value by one step, or by ten steps with Shift. */
+/** A number input that may be left empty. Up and Down change the value by one step, or by ten steps with Shift. */
 export function NumberInput({
   label,
   value,

@@ -12,8 +12,8 @@ import { measurementsIn, type KnownMeasurement } from './measurements.ts';
 import { placeOf } from './rule-form.tsx';
 
 /**
- * Covers all the data that the lab retains. Relative rules compare against older values, so the script always runs on
- * the full period.
+ * This period covers all the data that the lab retains. The script always runs on the full period, because relative
+ * rules compare against older values.
  */
 const recent = { kind: 'recent', seconds: 900 } as const;
 
@@ -33,7 +33,7 @@ export interface RuleDraft {
   readonly returnToForm: () => void;
   /** Restores the text that the form overwrote. Null if there is nothing to restore. */
   readonly restore: (() => void) | null;
-  /** Marks the lines that the form has just changed. */
+  /** Editor notes that mark the lines the form has just changed. */
   readonly notes: ReadonlyMap<number, LineNote>;
   readonly known: readonly KnownMeasurement[];
   /** The lab's data from the last 15 minutes. Null until it has been read. */

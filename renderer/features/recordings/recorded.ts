@@ -83,7 +83,7 @@ export function useRecordedFacts({ member, id, status }: Recorded): RecordedFact
   }, [value]);
 }
 
-/** IDs can't contain spaces, so the window replaces them with underscores. */
+/** Turns a recording ID back into its title. IDs can't contain spaces, so `idFor` stores them as underscores. */
 export function titleOf(id: string): string {
   return id.replaceAll('_', ' ');
 }

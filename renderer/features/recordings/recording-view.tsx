@@ -183,8 +183,8 @@ function ReplayBar({ recorded, tasks, task, onTask, speed, onSpeed, playhead }: 
 }
 
 /**
- * Starts a replay on the member. Unlike a replay in the window, this one appears in `kapacitor list replays` and really
- * sends its alerts.
+ * Starts a replay on the member. Unlike a replay in the window, it appears in `kapacitor list replays` and sends real
+ * alerts.
  */
 function SendToo({
   recorded: { member, id },
@@ -242,7 +242,7 @@ function Outcome({ replayed, task }: { readonly replayed: Replayed; readonly tas
   );
 }
 
-/** The problem that a replay has found, for example that nobody would get the alert. */
+/** The problem that a replay found, if any. For example, the alert might have no recipients. */
 function troubleOf({ shown }: Run, version: string): readonly TrySentence[] {
   const sentence = shown === null ? null : trySentence(shown);
   if (sentence === null || sentence.tone === 'fine') return [];

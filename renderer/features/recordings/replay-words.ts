@@ -19,7 +19,7 @@ export function countChanges(rows: readonly Compared[]): ChangeCounts {
   return { gained: count('gained'), lost: count('lost'), moved: count('moved'), same: count('same') };
 }
 
-/** `+0:40`, `+1:02:05`: the time since the recording began. */
+/** Formats the time since the recording began, such as `+0:40` or `+1:02:05`. */
 export function sinceStart(timeNs: bigint, fromMs: number): string {
   return lengthText(Number(timeNs / 1_000_000n) - fromMs);
 }

@@ -152,7 +152,7 @@ function Next({ recorded, task, draft }: Omit<VersionsPaneProps, 'rows'>): React
   );
 }
 
-/** Saves a test: the recording, the script, and the alerts that it raises now. `kapacitor-lab test` runs the test. */
+/** Saves the recording, the script and the alerts it currently raises as a test for `kapacitor-lab test`. */
 function useSaveTest({ member, id }: Recorded, task: ListedTask, script: string): () => Promise<void> {
   const { bridge } = useLab();
   const api = useMemberApi();

@@ -1,6 +1,6 @@
 /**
- * Replays the last hour of the cluster's data through both versions of a task: the current one, and the one after the
- * rollout.
+ * Replays the last hour of the cluster's data through the current version of a task and through the version to be
+ * rolled out.
  */
 import { History } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
@@ -30,7 +30,7 @@ interface Played {
   readonly after: Alerts | string;
 }
 
-/** The worker aborts a script after 5 s. */
+/** The time limit for a replay. It is below 5 s, because the worker aborts a script after that long. */
 const longestMs = 4_000;
 
 export function LastHour({ versions }: { readonly versions: NonNullable<RolloutChange['versions']> }): ReactElement {

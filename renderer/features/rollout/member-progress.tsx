@@ -1,4 +1,4 @@
-/** One member in a rollout: whether it has the changes, and its load before and after them. */
+/** Shows one member's rollout progress: whether the changes have been applied, and its load before and after. */
 import { Check, HeartPulse, Undo2, X, type LucideIcon } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
 import type { MemberFigures, RolloutState } from '../../../electron/contract/connections.ts';
@@ -27,7 +27,7 @@ const icons: Readonly<Partial<Record<Member['state'], readonly [LucideIcon, stri
   failed: [X, 'text-dead'],
 };
 
-/** Draws a line between adjacent members. The line turns solid once the rollout has moved past it. */
+/** The classes for the line between adjacent members. The line turns solid once the rollout has moved past it. */
 const line = classes(
   'before:absolute before:top-[54px] before:-left-[69px] before:hidden before:w-[108px] before:border-t-2',
   '@min-[700px]:not-first:before:block',
@@ -126,7 +126,7 @@ const rows: readonly { readonly name: string; readonly of: (figures: MemberFigur
 
 interface FiguresProps extends Readonly<Member['figures']> {
   readonly name: string;
-  /** The changes were rolled back. */
+  /** Whether the changes were rolled back. */
   readonly isBack: boolean;
 }
 

@@ -39,7 +39,7 @@ export function RolledOut({
 }: {
   readonly state: RolloutState;
 }): ReactElement | null {
-  // The original Kapacitor does not replicate handlers between members.
+  // Kapacitor 1.5.4 does not replicate handlers between members.
   const areOriginals = useLacks('members');
   // With more members, the columns would be too narrow.
   if (members.length > 5) return null;

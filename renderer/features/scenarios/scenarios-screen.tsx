@@ -14,7 +14,10 @@ import { Icon } from '../../ui/icon.tsx';
 import { EmptyPanel } from '../../ui/panels.tsx';
 import { useNow } from '../../ui/use-now.ts';
 
-/** Lessons that use the running lab. Each step performs an action, waits for its effect, then waits for the trainer. */
+/**
+ * Lessons that use the running lab. Each step performs an action, waits for its effect, then pauses until the trainer
+ * continues.
+ */
 export function ScenariosScreen(): ReactElement {
   const scenarios = useHost((host) => host.scenarios);
   return (

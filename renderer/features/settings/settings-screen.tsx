@@ -152,7 +152,7 @@ function Appearance(): ReactElement {
         />
       </Line>
       <Line title="Status shapes" text="Each status has a shape and a word as well as a colour.">
-        {/* A spinning sample would make the browser lay out the page in every frame. */}
+        {/* Stop the sample spinner, or the browser would lay out the page on every frame. */}
         <span className="flex gap-3.5 [&_.spin]:animate-none">
           {shapes.map((shape) => (
             <span key={shape} className="flex flex-col items-center gap-[3px] text-2xs text-ink-2">

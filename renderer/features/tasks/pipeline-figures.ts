@@ -24,7 +24,10 @@ export interface Pipeline {
 
 type NodeStats = Readonly<Record<string, number>>;
 
-/** Sums the counters from several members. Times are averaged, and the series count is the maximum. */
+/**
+ * Combines the statistics of several members. Counters are summed, times are averaged, and the highest series count is
+ * used.
+ */
 export function pipelineOf(details: readonly TaskDetail[]): Pipeline {
   const stats = new Map<string, NodeStats[]>();
   const edges = new Map<string, PipelineEdge>();
@@ -79,7 +82,7 @@ function sumOf(each: readonly NodeStats[]): NodeStats {
 const givesBatches = new Set(['window', 'query']);
 const filters = new Set(['from', 'where', 'sample', 'changeDetect']);
 
-/** What a node has done, in a few words. */
+/** A short summary of a node's activity. */
 export function summaryOf({ title, stats }: PipelineNode): string {
   const { collected = 0, emitted = 0, working_cardinality: series = 0, alerts_triggered: alerts } = stats;
   if (alerts !== undefined) return alerts === 1 ? '1 event' : `${figure(alerts)} events`;
@@ -89,7 +92,7 @@ export function summaryOf({ title, stats }: PipelineNode): string {
   return `${figure(emitted > 0 ? emitted : collected)} points`;
 }
 
-/** `840 ns`, `14 µs`, `2.1 ms`. */
+/** Formats a short duration, such as `840 ns`, `14 µs` or `2.1 ms`. */
 export function shortTime(ns: number): string {
   if (ns < 1_000) return `${Math.round(ns)} ns`;
   const [value, unit] = ns < 1e6 ? [ns / 1_000, 'µs'] : [ns / 1e6, 'ms'];

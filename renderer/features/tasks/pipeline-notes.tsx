@@ -40,8 +40,8 @@ export function PipelineNotes({ row, live, script, isEdited, onNode }: PipelineN
 }
 
 /**
- * A task with alerts is silent until one fires. A task without alerts is silent until data reaches one of its leaf
- * nodes.
+ * Whether the task has produced no output yet. For a task with alert nodes, this means that none has fired. For any
+ * other task, it means that no data has reached a leaf node.
  */
 function isSilent({ nodes, edges }: Pipeline): boolean {
   const alerts = nodes.filter(({ stats }) => stats['alerts_triggered'] !== undefined);
@@ -53,7 +53,10 @@ function isSilent({ nodes, edges }: Pipeline): boolean {
 
 const secondsBack = 120;
 
-/** Runs the script on the latest data, which is the only way to see what reaches each node. */
+/**
+ * Explains why a task has no output. It runs the script on the latest data, because that is the only way to see what
+ * reaches each node.
+ */
 function WhySilent({ row, onNode }: Pick<PipelineNotesProps, 'row' | 'onNode'>): ReactElement | null {
   const { script, vars, dbrps } = row.model;
   const { data } = useTryData({ kind: 'recent', seconds: secondsBack });

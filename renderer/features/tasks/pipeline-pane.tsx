@@ -25,7 +25,7 @@ interface PipelinePaneProps {
   readonly row: TaskRow;
   readonly live: LivePipeline | null;
   readonly script: ScriptNodes;
-  /** The script in the editor differs from the one that is running. */
+  /** Whether the script in the editor differs from the running script. */
   readonly isEdited: boolean;
   /** The member whose statistics are shown. Null shows totals across all members. */
   readonly member: string | null;

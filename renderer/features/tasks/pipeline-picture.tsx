@@ -32,7 +32,7 @@ interface PipelinePictureProps {
   readonly topicOf: (name: string) => string | undefined;
   readonly chosen: string | null;
   readonly onChoose: (name: string) => void;
-  /** The task is not running, so there are no statistics. */
+  /** True if the task is not running and therefore has no statistics. */
   readonly isStill: boolean;
 }
 
@@ -141,7 +141,7 @@ function rateText(perSecond: number): string {
 interface NodeBoxProps {
   readonly node: PipelineNode;
   readonly place: Place;
-  /** No other node has this title. */
+  /** True if no other node has this title. */
   readonly isOnly: boolean;
   readonly isChosen: boolean;
   readonly isStill: boolean;

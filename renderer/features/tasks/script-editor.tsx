@@ -26,7 +26,10 @@ interface ScriptEditorProps extends Figures, Omit<DraftState, 'text'> {
   readonly children?: ReactNode;
 }
 
-/** The script of a task or template, with a button that defines it on the members that already have it. */
+/**
+ * The editor for a task's or template's script. Its button redefines the task or template on the members that already
+ * have it.
+ */
 export function ScriptEditor(props: ScriptEditorProps): ReactElement {
   const { content, status, saved, holders, edit, isOutdated, chips, menu, children, ...figures } = props;
   const { id, script } = content;

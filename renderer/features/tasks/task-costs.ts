@@ -25,8 +25,8 @@ const growthParts = 3;
 const shortestGrowthMs = 30_000;
 
 /**
- * How many series a node gains per minute. Null unless the count keeps growing. The count also rises when a node first
- * sees its hosts, but soon levels off.
+ * How many series a node gains per minute. Null unless the growth is sustained, because every node's count rises
+ * briefly while it sees each host for the first time.
  */
 export function growthOf(readings: readonly SeriesReading[], node: string): number | null {
   const counts = readings.map(({ atMs, series }) => ({ atMs, count: series[node] ?? 0 }));

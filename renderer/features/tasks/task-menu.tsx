@@ -8,7 +8,10 @@ import { ButtonMenu, type MenuItem } from '../../ui/menu.tsx';
 import type { TaskRow, TemplateRow } from './task-rows.ts';
 import { useTaskActions } from './use-task-actions.ts';
 
-/** Builds commands for the first member that has the task. Commands for other members differ only in the address. */
+/**
+ * Builds commands for the first member that has the task. The commands for other members would differ only in the
+ * address.
+ */
 function useCommand(holders: readonly string[]): (...words: readonly string[]) => string {
   const address = useAddress(holders[0] ?? null);
   return (...words) => kapacitorCommand(address, ...words);

@@ -1,6 +1,6 @@
 /**
- * Merges the lists from all members: which tasks and templates exist, which members have them, and whose version
- * differs.
+ * Merges the task and template lists from all members. The result records which members have each item, and which of
+ * them have a different version.
  */
 import type { ListedTask, ListedTemplate } from '../../shared/api/tasks.ts';
 
@@ -41,7 +41,7 @@ export function templateRows(lists: ReadonlyMap<string, readonly ListedTemplate[
   return joined(lists, ({ script }) => withoutEndings(script));
 }
 
-/** Trailing spaces on each line are ignored. */
+/** Strips trailing spaces from each line, so that comparisons ignore them. */
 function withoutEndings(script: string): string {
   return script.replace(/[^\S\n]+$/gm, '').trimEnd();
 }

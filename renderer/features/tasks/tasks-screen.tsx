@@ -19,7 +19,7 @@ import { taskRows, templateRows, type TaskRow, type TemplateRow } from './task-r
 import { TaskView } from './task-view.tsx';
 import { TemplateView } from './template-view.tsx';
 
-/** Changes made in a terminal must appear within two seconds. */
+/** The polling interval. Changes made in a terminal must appear within two seconds. */
 const everyMs = 1_000;
 
 export default function TasksScreen(): ReactElement {

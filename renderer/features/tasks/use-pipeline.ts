@@ -12,7 +12,7 @@ export interface LivePipeline {
   /** How many series a node gains per minute. Null unless the number keeps growing. */
   readonly growth: (node: string) => number | null;
   readonly details: ReadonlyMap<string, Live<TaskDetail>>;
-  /** When the oldest of the statistics were read. If a member stops responding, its last statistics are kept. */
+  /** The time of the oldest reading in use. If a member stops responding, its last statistics are kept. */
   readonly readAt: number | null;
   readonly isRunning: boolean;
 }

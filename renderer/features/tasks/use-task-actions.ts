@@ -57,7 +57,7 @@ export function useTaskActions(): TaskActions {
   };
 }
 
-/** Each member may have its own version of the task, so Undo restores that version. */
+/** Deletes the task. Members may have different versions of it, so Undo restores each member's own version. */
 async function remove({ id, holders }: TaskRow, api: MemberApi, changes: TaskChanges): Promise<void> {
   const kept = new Map(
     await Promise.all(
@@ -98,7 +98,7 @@ async function removeTemplate({ id, model, holders }: TemplateRow, changes: Task
   });
 }
 
-/** Returns the members on which the action succeeded. A toast lists the others, with their errors. */
+/** Returns the members on which the action succeeded. Any failures are listed in a toast, with their errors. */
 async function onEach(
   members: readonly string[],
   failure: string,

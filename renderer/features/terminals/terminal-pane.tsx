@@ -12,7 +12,7 @@ import { CopyButton } from '../../ui/copy-button.tsx';
 import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { ErrorPanel } from '../../ui/panels.tsx';
 
-/** A member's shells, with its name, status and address above them. They stay open even if the member is dead. */
+/** Shows a member's shells below its name, status and address. The shells stay open even if the member is dead. */
 export function TerminalPane({ member }: { readonly member: string }): ReactElement {
   const terminals = useTerminals();
   const shells = useTerminalState((state) => state.shells[member]) ?? [];

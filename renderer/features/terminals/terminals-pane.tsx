@@ -1,5 +1,6 @@
 /**
- * A shell for each member: one large pane with the others beside it, or a single pane. More than four members get tabs.
+ * Shows a shell for each member, either as one large pane with smaller panes beside it, or as a single pane. With more
+ * than four members, tabs are used.
  */
 import '@xterm/xterm/css/xterm.css';
 import { Keyboard, LayoutPanelLeft, Square, SquareTerminal } from 'lucide-react';
@@ -123,7 +124,7 @@ export function TerminalsPane(): ReactElement {
   );
 }
 
-/** The first pane is wide enough to print a member list. */
+/** The grid layout for each number of panes. The first pane is wide enough to print a member list. */
 const grids: Readonly<Record<number, string>> = {
   1: 'grid-cols-1',
   2: 'grid-cols-2',

@@ -71,7 +71,7 @@ function MarkDialog({ at, onClose }: { readonly at: number; readonly onClose: ()
   );
 }
 
-/** Lists the marks from the last hour, because older moments can't be shown. */
+/** Lists only the marks from the last hour, because the history goes back no further. */
 export function MarkMenu(): ReactElement | null {
   const { replay } = useLab().feed;
   const from = usePresent() - filmMs;

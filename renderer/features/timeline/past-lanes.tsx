@@ -1,4 +1,4 @@
-/** The timeline in history view. The timeline stays still, and the playhead moves. */
+/** The timeline in history view, where the lanes stay still and the playhead moves. */
 import { useEffect, useMemo, type ReactElement } from 'react';
 import { useStore } from 'zustand';
 import { useLab, useMoment, useWorldNow } from '../../shared/lab-context.tsx';

@@ -19,7 +19,7 @@ export interface View {
   readonly from: number;
 }
 
-/** Kept outside the pane, so that it survives a tab change. */
+/** This state lives outside the pane, so that it survives a tab change. */
 export const rangeStore = createStore<View>(() => ({ range: '2 min', from: 0 }));
 
 export function useRange(): RangeName {

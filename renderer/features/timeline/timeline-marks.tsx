@@ -26,7 +26,10 @@ const looks: Readonly<Record<SpanLook, Look>> = {
   'suspect-ahead': { height: 10, fill: 'none', stroke: 'var(--kl-suspect)', dash: '3 3' },
 };
 
-/** Bars are clipped at the current time. Points and labels are not, so they have their own layer. */
+/**
+ * Draws the timeline's marks. Bars are clipped at the current time. Points and labels are not, so they have their own
+ * layer.
+ */
 export function Marks({
   marks,
   layer,

@@ -40,7 +40,7 @@ export function useWheelZoom(box: RefObject<HTMLElement | null>): void {
       const part = Math.max(0, (event.clientX - left - labelColumn) / Math.max(1, width - labelColumn));
       rangeStore.setState({ range: next, from: from + part * (ranges[range].ms - ranges[next].ms) });
     };
-    // Uses a native listener, because React's can't prevent the browser from zooming.
+    // Use a native listener, because React's wheel listeners can't prevent the browser from zooming.
     element?.addEventListener('wheel', zoom, { passive: false });
     return () => element?.removeEventListener('wheel', zoom);
   }, [box]);

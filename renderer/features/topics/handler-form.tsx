@@ -19,7 +19,7 @@ interface HandlerFormProps {
   readonly handler: HandlerSpec;
   readonly isNew: boolean;
   readonly events: readonly EventColumn[];
-  /** Null removes the key. */
+  /** Sets a YAML key. A null value removes the key. */
   readonly onSet: (path: readonly string[], value: JsonValue) => void;
   readonly onKind: (kind: string) => void;
 }

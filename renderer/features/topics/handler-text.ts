@@ -1,6 +1,6 @@
 /**
- * A handler as YAML, which is also what its form edits. Comments and unknown keys are kept. Secrets are shown as dots,
- * and are restored when the text is saved.
+ * Represents a handler as YAML text, which the handler form also edits. Comments and unknown keys are kept. Secrets are
+ * masked with dots and restored when the text is saved.
  */
 import { isMap, isScalar, LineCounter, parseDocument, Scalar, stringify } from 'yaml';
 import { shellWord } from '../../../electron/contract/shell-word.ts';
@@ -53,7 +53,7 @@ function mapSecrets(kind: string, options: JsonObject, change: (value: JsonValue
 }
 
 export interface TextProblem {
-  /** 1-based. */
+  /** The 1-based line number. */
   readonly line: number;
   readonly message: string;
 }

@@ -126,7 +126,7 @@ function useTest(handler: HandlerSpec): {
 const notOurs = 'This member cannot test a single handler. The original Kapacitor lacks this.';
 
 /**
- * Only our implementation has the test route, and it reports a missing handler as `unknown handler`. Any other
+ * Only Kapacitor Lab's members have the test route. They report a missing handler as `unknown handler`, so any other
  * `not-found` error means that the member runs a different implementation.
  */
 function refusalOf({ code, message }: HostError): string {

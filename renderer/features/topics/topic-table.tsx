@@ -107,7 +107,7 @@ function Row({
   );
 }
 
-/** In rank order: the first owner handles the events, and the others step in if it fails. */
+/** Lists the owners in rank order. The first owner handles the events, and the rest take over if it fails. */
 function Owners({ owners }: { readonly owners: readonly string[] }): ReactElement | null {
   const host = useHost((state) => state);
   if (owners.length === 0) return null;

@@ -197,8 +197,8 @@ function withEdited({ handlers }: TopicData, { choice, valid }: Editing): Readon
 }
 
 /**
- * Shows who currently handles the topic's events. If the member is not responding, also shows how old this information
- * is.
+ * Shows which member currently handles the topic's events. If the queried member is not responding, also shows how old
+ * this information is.
  */
 function TopicHead({ topic }: { readonly topic: TopicRow }): ReactElement {
   const host = useHost((state) => state);

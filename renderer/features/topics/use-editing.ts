@@ -1,4 +1,4 @@
-/** The selected handler, what the user has typed, and how it is saved. */
+/** Tracks the selected handler and the user's edits to it, and saves them. */
 import { Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import type { HandlerSpec } from '../../../member/alerts/event.ts';
@@ -19,7 +19,7 @@ export interface Choice {
   readonly id: string | null;
 }
 
-/** Why a change was rejected: either the member's message or our own. */
+/** Why a change was rejected. The message comes either from the member or from the window. */
 export interface Refusal {
   readonly did: 'created' | 'saved' | 'deleted';
   readonly message: string;
@@ -27,7 +27,7 @@ export interface Refusal {
 }
 
 export interface Editing {
-  /** The address of the member that gets the changes. */
+  /** The address of the member that changes are sent to. */
   readonly address: ReturnType<typeof useAddress>;
   readonly choice: Choice | null;
   /** The handler as saved on the members. Null if it is new. */
@@ -43,7 +43,7 @@ export interface Editing {
   readonly create: () => void;
   readonly setText: (text: string) => void;
   readonly discard: () => void;
-  /** Resolves with true once the members have the handler. */
+  /** Saves the handler. Resolves to true once the members have stored it. */
   readonly save: () => Promise<boolean>;
   readonly remove: (handler: HandlerSpec) => Promise<void>;
 }
@@ -154,7 +154,7 @@ function useValid(key: string, read: Result<HandlerSpec, TextProblem>): HandlerS
   return valid;
 }
 
-/** Finds mistakes that members would accept but that stop the handler from working. */
+/** Finds mistakes that members would accept even though the handler could not work. */
 function problemOf(handler: HandlerSpec, choice: Choice, { handlers }: TopicData): string | null {
   if (handler.topic !== choice.topic)
     return `A handler can't move to another topic. Create a new one for ${handler.topic} and delete this one.`;
@@ -181,7 +181,7 @@ function define({ api, member, address }: Target, saved: HandlerSpec | null, han
   });
 }
 
-/** Returns why the handler was not deleted, or null. */
+/** Deletes the handler. Returns an error message, or null on success. */
 async function remove(target: Target, handler: HandlerSpec): Promise<string | null> {
   const { topic, id } = handler;
   const { api, member, address } = target;

@@ -20,7 +20,7 @@ export interface Source {
 export interface TopicRow extends TopicOwners {
   /** The topic's event count. Null until it has been fetched from an owner. */
   readonly events: number | null;
-  /** Null if no source is known yet because the tasks have not loaded. */
+  /** The topic's sources. Null while the tasks are still loading, unless a source is already known. */
   readonly sources: readonly Source[] | null;
   readonly state: TopicHandlers;
 }
@@ -30,7 +30,7 @@ export interface TopicData {
   readonly handlers: ReadonlyMap<string, readonly HandlerSpec[]>;
   /** The member that the data is read from. Null if no member responds. */
   readonly member: string | null;
-  /** Any one task whose script publishes to a topic. Null if there is none. */
+  /** An example of a task whose script publishes to a topic. Null if there is none. */
   readonly publisher: string | null;
 }
 
@@ -67,7 +67,10 @@ export function useTopicData(): TopicData {
   }, [topics, alerts, names, states, lists, tasks, member]);
 }
 
-/** Tasks that name the topic in their script or have published to it, and topics that are forwarded to it. */
+/**
+ * A topic's sources: the tasks that name it in their script or have published to it, and the topics that forward events
+ * to it.
+ */
 export function sourcesOf(
   topic: string,
   alerts: readonly AlertRecord[],

@@ -63,7 +63,10 @@ export function matcherOf(match: string): Result<Matcher, string> {
   return matcher;
 }
 
-/** Also false if evaluating the expression fails, because members do not send the event in that case. */
+/**
+ * Whether the event matches. An evaluation error counts as no match, because members do not send the event in that
+ * case.
+ */
 export function doesMatch(match: string, context: MatchContext | null): boolean {
   const matcher = matcherOf(match);
   if (!matcher.ok || context === null) return false;
@@ -79,18 +82,17 @@ export function feeds({ kind, options }: Pick<HandlerSpec, 'kind' | 'options'>):
 
 export interface HandlerRow {
   readonly handler: HandlerSpec;
-  /** The handler that feeds this handler's topic. Null if the handler belongs to the topic on screen. */
+  /** The handler that forwards events to this handler's topic. Null if this handler belongs to the topic on screen. */
   readonly through: HandlerSpec | null;
   readonly receives: readonly boolean[];
-  /** Topics that this handler feeds and whose handlers are not listed below it. */
+  /** The topics that this handler forwards events to, if their handlers are not listed below it. */
   readonly goesOn: readonly string[];
 }
 
 type HandlersByTopic = ReadonlyMap<string, readonly HandlerSpec[]>;
 
 /**
- * The handlers of a topic. A handler that forwards events is followed by the handlers of the topics that it feeds, one
- * level deep.
+ * Lists a topic's handlers. Each forwarding handler is followed by the handlers of its target topics, one level deep.
  */
 export function handlerRows(
   topic: string,

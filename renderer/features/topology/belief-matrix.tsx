@@ -9,8 +9,8 @@ import { useNow } from '../../ui/use-now.ts';
 import { Section } from './inspector-parts.tsx';
 
 /**
- * Shows what each member believes about the others (feature S2): a row per observer, a column per member. Disagreements
- * are marked and timed.
+ * Shows each member's view of the other members (feature S2), with a row per observer and a column per member.
+ * Disagreements are highlighted, along with how long they have lasted.
  */
 export function BeliefSection(): ReactElement | null {
   const host = useWorld((world) => world.host);
@@ -48,8 +48,8 @@ function densityOf(count: number): Density {
 }
 
 /**
- * In a split, rows and columns are sorted by side with a line between them, so the views that agree form blocks on the
- * diagonal.
+ * During a split, rows and columns are grouped by side, with a divider between the sides. Views that agree then form
+ * blocks along the diagonal.
  */
 function MatrixTable({ matrix }: { readonly matrix: Matrix }): ReactElement {
   const names = matrix.rows.map((row) => row.observer);

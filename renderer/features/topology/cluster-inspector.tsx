@@ -59,7 +59,7 @@ function CalmSections(): ReactElement {
   );
 }
 
-/** Lists what the original Kapacitor can't report. An empty section would suggest that everything is fine. */
+/** Lists the information that Kapacitor 1.5.4 can't report. An empty section would suggest that everything is fine. */
 function UnknownSection({ lacksMembers }: { readonly lacksMembers: boolean }): ReactElement {
   return (
     <Section title="Not known here" className="flex-1">

@@ -1,6 +1,6 @@
 /**
- * The map of the cluster: data arrives from the left, members gossip in the middle, alerts leave to the right. It is
- * laid out for its actual size.
+ * The map of the cluster. Data arrives from the left, members gossip in the middle, and alerts leave to the right. The
+ * layout is computed for the available space instead of being scaled.
  */
 import { useCallback, useLayoutEffect, useMemo, useRef, useState, type PointerEvent, type ReactElement } from 'react';
 import { useFrame } from '../../shared/frame-context.tsx';

@@ -1,4 +1,4 @@
-/** What the inspector says when the cluster has split or no member is running. */
+/** The inspector sections shown when the cluster has split or no member is running. */
 import { Check, Minus, Play, ScrollText, Undo2 } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
 import type { HostState } from '../../../electron/contract/state.ts';
@@ -15,7 +15,7 @@ import { Icon } from '../../ui/icon.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { Section } from './inspector-parts.tsx';
 
-/** The most recent alert that was delivered by more than one side, and why. */
+/** Shows the most recent alert that was delivered by more than one side of a split, and explains why. */
 export function DoubledSection(): ReactElement | null {
   const { doubled, owners } = useTopicScene();
   const host = useWorld((world) => world.host);
@@ -138,7 +138,7 @@ export function DownSections(): ReactElement {
   );
 }
 
-/** Returns text such as `web-05`, `web-03 and web-05` or `12 alerts`. Empty when all were delivered. */
+/** Describes the pending alerts, such as `web-05`, `web-03 and web-05` or `12 alerts`. Empty if there are none. */
 function openEvents({ alerts }: HostState): string {
   const open = alerts.filter((alert) => alert.outcome === 'pending').map((alert) => shortEvent(alert.event));
   return open.length > 3 ? `${open.length} alerts` : listed([...new Set(open)]);

@@ -39,7 +39,7 @@ export function DataCard(props: CardProps): ReactElement {
   );
 }
 
-/** What is known about a remote cluster's data source or receivers. */
+/** A card with the available information about a remote cluster's data source or receivers. */
 function PlainCard({
   at,
   icon,
@@ -167,7 +167,7 @@ function lastDelivery(alerts: readonly { readonly deliveries: readonly { readonl
     .reduce((latest, alert) => Math.max(latest, ...alert.deliveries.map((delivery) => delivery.at)), 0);
 }
 
-/** For a single member: shows two empty slots and a button to add members. */
+/** Shown when the cluster has only one member. It has two empty slots and a button to add members. */
 export function LonelyNote({ at }: { readonly at: Point }): ReactElement {
   const actions = useActions();
   const canAdd = useCanBreak();

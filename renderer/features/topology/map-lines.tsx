@@ -1,4 +1,4 @@
-/** What is drawn behind the members: incoming data, one line for all healthy links, and the sides of a split. */
+/** The map's background layer: the incoming data, one line for all healthy links, and the sides of a split. */
 import { Unlink } from 'lucide-react';
 import type { ReactElement } from 'react';
 import type { Area } from '../../state/map-geometry.ts';
@@ -170,7 +170,7 @@ function SideArea({ area, others }: { readonly area: Area; readonly others: read
   );
 }
 
-/** Says which members keep running, and which members they consider dead. */
+/** The caption for one side of a split. It names the members that keep running and the members they consider dead. */
 function captionOf({ side, isShort, width }: Area, others: readonly string[]): readonly [string, string] {
   const isAlone = side.length === 1;
   const names = listed(side.map(numberOf));

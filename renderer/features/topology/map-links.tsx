@@ -17,7 +17,7 @@ interface MapLinksProps {
   readonly onFocusKey?: (key: string) => void;
   /** Called when the user clicks a link anywhere but on its drag handle. */
   readonly onChoose: (link: LinkFacts, event: MouseEvent<SVGGElement>) => void;
-  /** Draws thick lines, so that an audience can see them. */
+  /** Whether to draw thick lines, so that an audience can see them. */
   readonly isLarge?: boolean;
 }
 

@@ -63,8 +63,8 @@ function AsOf(): ReactElement | null {
 }
 
 /**
- * Returns a function that says how old a member's views of the others are, if the member is unreachable or has not
- * reported for a long time.
+ * Returns a function that gives the age of a member's view of the cluster. That function returns null unless the member
+ * is unreachable or has not reported for a long time.
  */
 function useStaleness(): (name: string) => number | null {
   const host = useWorld((world) => world.host);

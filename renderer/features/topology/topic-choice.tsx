@@ -1,6 +1,6 @@
 /**
- * The topic whose owners the map shows. It is chosen in the header, or in the middle of the map when there are many
- * members.
+ * Selects the topic whose owners are shown on the map. The selector is in the header, or in the middle of the map when
+ * there are many members.
  */
 import { ChevronDown, Split } from 'lucide-react';
 import { useEffect, type ReactElement } from 'react';

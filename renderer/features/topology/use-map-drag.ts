@@ -1,6 +1,7 @@
 /**
- * Injects faults by dragging. Dragging across a link cuts both directions. Dragging a link's handle along the link cuts
- * that direction. Pulling a member out of the circle cuts all its links. Nothing happens until the pointer is released.
+ * Injects faults by dragging. Dragging across a link cuts it in both directions. Dragging a link's handle along the
+ * link cuts it in the direction of the drag. Pulling a member out of the circle cuts all its links. Nothing happens
+ * until the pointer is released.
  */
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { crosses, type Point } from '../../state/map-geometry.ts';

@@ -25,8 +25,8 @@ export interface MapModel {
   readonly routes: readonly DeliveryRoute[];
   readonly ownerOf: (name: string) => Owner | undefined;
   /**
-   * True if a second ring marks the member as the sender: after a takeover, or if no delivery line starts at the
-   * member.
+   * Whether the member gets a second ring that marks it as the sender. This happens after a takeover, or if no delivery
+   * line starts at the member.
    */
   readonly isSender: (name: string) => boolean;
   /** True if the lab is not responding. The map is then frozen at the last known state. */
@@ -35,7 +35,7 @@ export interface MapModel {
   readonly middleOf: (link: LinkFacts) => Point;
 }
 
-/** While a scenario runs, the player's card covers the lower left of the map. */
+/** The width to keep clear for the player's card, which covers the lower left of the map while a scenario runs. */
 const cardInset = 440;
 
 export function useMapModel({ width, height }: Size): MapModel {

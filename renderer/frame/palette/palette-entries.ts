@@ -433,7 +433,7 @@ function screenEntries(isLab: boolean): readonly PaletteEntry[] {
       ),
       run: () => goTo(id),
     })),
-    // The first view of a screen has no entry of its own, because the screen's entry opens it by default.
+    // A screen's first view needs no entry, because the entry for the screen itself opens that view by default.
     ...screensFor(isLab).flatMap((screen) =>
       viewsOf(screen)
         .slice(1)

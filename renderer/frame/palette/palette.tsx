@@ -1,4 +1,4 @@
-/** The command palette searches everything the window can do, and shows the equivalent command line. */
+/** The command palette. It searches all of the window's actions and shows the equivalent command line for each. */
 import { Command } from 'cmdk';
 import { Search } from 'lucide-react';
 import { Dialog } from 'radix-ui';

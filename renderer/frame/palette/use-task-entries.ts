@@ -12,7 +12,10 @@ import { kapacitorCommand } from '../../state/commands.ts';
 import { counted } from '../../state/words.ts';
 import type { PaletteEntry } from './palette-entries.ts';
 
-/** The interval is so long that tasks are fetched just once. Otherwise rows could move under the pointer. */
+/**
+ * This interval is deliberately long, so that tasks are effectively fetched once. Otherwise rows could move under the
+ * pointer.
+ */
 const everyMs = 3_600_000;
 
 const newTask: PaletteEntry = {

@@ -23,7 +23,7 @@ export function windowEntries(): readonly PaletteEntry[] {
   ];
 }
 
-/** Only the desktop app opens links. */
+/** Entries for copying a link. Empty in a browser, because only the desktop app can open these links. */
 export function linkEntries({ host, replay }: Sources): readonly PaletteEntry[] {
   if (window.desktop === undefined) return [];
   const isLab = host.connection === null;

@@ -16,14 +16,14 @@ interface Asked {
   readonly changes: readonly AskedChange[];
 }
 
-/** The changes that the dialog asks about. Null while there is nothing to confirm. */
+/** The changes awaiting confirmation in the dialog. Null while there is nothing to confirm. */
 export const askedChanges = createStore<Asked | null>(() => null);
 
 let waiting: ((isConfirmed: boolean) => void)[] = [];
 
 /**
- * Returns what the host needs to accept these changes: the cluster's name if it is a production cluster, otherwise
- * nothing. Null if the user cancels.
+ * Asks the user to confirm changes to a production cluster, and returns the cluster's name as `confirmed` for the host.
+ * Returns an empty object if no confirmation is needed, or null if the user cancels.
  */
 export async function confirmation(
   host: HostState | null,

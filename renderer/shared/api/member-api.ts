@@ -1,6 +1,6 @@
 /**
- * The members' HTTP API, as used by the screens. They poll it, so changes made in a terminal appear automatically.
- * Responses are validated, because a member may be running a different implementation.
+ * The members' HTTP API, as used by the screens. The screens poll it, so changes made in a terminal appear
+ * automatically. Responses are validated, because a member may be running a different implementation.
  */
 import { useMemo } from 'react';
 import type { z } from 'zod';
@@ -17,8 +17,8 @@ export type ApiChange = Omit<RequestInput<'api.change'>, 'member' | 'body'> & { 
 export interface MemberApi {
   read<T>(member: string, path: string, schema: z.ZodType<T>): Promise<Result<T, HostError>>;
   /**
-   * Sends the changes in order until one fails. In production, the user confirms all of them before the first is sent.
-   * Returns the JSON from the last response, or null if that response has no body.
+   * Sends the changes in order, stopping at the first failure. For a production cluster, the user confirms all of them
+   * before the first is sent. Returns the JSON from the last response, or null if that response has no body.
    */
   change(member: string, ...changes: readonly ApiChange[]): Promise<Result<unknown, HostError>>;
 }

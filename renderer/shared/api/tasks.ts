@@ -27,7 +27,7 @@ const listedTask = z.object({
 
 export const taskList = z.object({ tasks: z.array(listedTask) });
 
-/** Requests scripts as they were written, not reformatted. */
+/** This path requests the scripts as they were written, without reformatting. */
 export const tasksPath = listPath('tasks', ['type', 'dbrps', 'script', 'status', 'executing', 'error', 'vars']);
 
 const nodeStats = z.record(z.string(), z.record(z.string(), z.number()));

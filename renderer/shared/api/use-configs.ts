@@ -20,7 +20,7 @@ export function useConfigs(members: readonly string[]): Configs {
   const [configs, setConfigs] = useState<Configs>(new Map());
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined;
-    /** Only responses to the latest request are used. */
+    /** Identifies the latest request, so that responses to earlier ones can be ignored. */
     let turn = 0;
     const read = async (): Promise<void> => {
       clearTimeout(timer);

@@ -148,7 +148,7 @@ function poll<T>({ bridge, name, path, schema, everyMs, show }: Poll<T>): () => 
   };
 }
 
-/** Names of the members that can respond, in map order. */
+/** The names of the members that can respond, in the order they appear on the map. */
 export function useAnswering(): readonly string[] {
   const names = useHost((host) =>
     host.members

@@ -119,7 +119,7 @@ export function titleOf(delivery: InboxDelivery): string {
   return place === '' ? title : `${title}, ${place}`;
 }
 
-/** Says who sees the message. Shown above the preview. */
+/** The caption above the preview, which says who sees the message. */
 export function readerOf(delivery: InboxDelivery): string {
   const message = messageOf(delivery);
   switch (message.kind) {

@@ -5,7 +5,7 @@ import type { DeliveryRoute } from '../../state/delivery-routes.ts';
 interface DeliveryLinesProps {
   readonly routes: readonly DeliveryRoute[];
   readonly patternId: string;
-  /** Uses thicker lines and no labels, for presenting to an audience. */
+  /** Whether to use thicker lines and no labels, for presenting to an audience. */
   readonly isLarge?: boolean;
 }
 

@@ -6,7 +6,7 @@ import { isMotionReduced } from '../appearance.ts';
 import type { Point } from '../../state/map-geometry.ts';
 
 const moveMs = 240;
-/** Older positions belong to an earlier change and are ignored. */
+/** Recorded positions older than this belong to an earlier transition and are ignored. */
 const freshMs = 200;
 
 let left: { readonly at: number; readonly places: ReadonlyMap<string, Point> } | null = null;

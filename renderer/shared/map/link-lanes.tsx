@@ -18,7 +18,9 @@ interface LinkLanesProps extends RingHandlers {
   readonly isThick: boolean;
   readonly isSelected: boolean;
   readonly hasGrip: boolean;
-  /** Draws one thin, unlabelled line instead of two lanes. Used for healthy links when there are many members. */
+  /**
+   * Whether to draw one thin, unlabelled line instead of two lanes. Used for healthy links when there are many members.
+   */
   readonly isThin: boolean;
   /** Where the link's fault icon, label or drag handle is drawn: at the midpoint, unless something is in the way. */
   readonly middle?: Point;

@@ -55,12 +55,12 @@ interface MapLabelProps {
   readonly isLit?: boolean;
   /** True if the member has a second, outer ring, so the label needs more clearance. */
   readonly hasArc?: boolean;
-  /** How old this member's views of the other members are. */
+  /** The age of this member's view of the other members. */
   readonly staleMs?: number | null;
-  /** The lab is not responding, so this is the last known state. */
+  /** True if the lab is not responding, so that the label shows the last known state. */
   readonly isPast?: boolean;
   readonly scale?: LabelScale;
-  /** In a split: what the member believes about the other side. Replaces its status. */
+  /** During a split, this member's view of the other side. Shown instead of its status. */
   readonly belief?: string | null;
 }
 
@@ -125,8 +125,8 @@ function State(props: MapLabelProps): ReactElement | null {
     return <TookOver event={owner.tookOver} isShort={isShort} type={type} />;
   if (props.belief !== undefined && props.belief !== null)
     return <span className={classes(type.state, 'text-suspect')}>{props.belief}</span>;
-  // If the others consider this member suspect or dead, show that instead of the age of its data. Their verdict is up
-  // to date.
+  // If the other members consider this one suspect or dead, show that instead of the age of its data, because their
+  // view is up to date.
   const hasVerdict = facts.status === 'suspect' || facts.status === 'dead';
   if (staleMs !== null && !hasVerdict) return <span className="text-xs text-ink-3">as of {age(staleMs)} ago</span>;
   return <Word facts={facts} type={type} isLoud={scale !== 'map'} isShort={isShort} />;
@@ -178,7 +178,7 @@ function Load({ name }: { readonly name: string }): ReactElement | null {
 
 interface ChipProps {
   readonly type: ScaleLook;
-  /** With many members there is room for only one word. */
+  /** Whether to show just one word, because a map with many members has no room for more. */
   readonly isShort: boolean;
 }
 

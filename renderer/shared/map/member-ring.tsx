@@ -1,5 +1,6 @@
 /**
- * One member on the map: a ring for its status, its number and rank, a badge for its last fault, and countdown arcs.
+ * Draws one member on the map: a status ring, the member's number and rank, a badge for its last fault, and countdown
+ * arcs.
  */
 import { CircleX, Snowflake, Square, Zap, type LucideIcon } from 'lucide-react';
 import {
@@ -40,11 +41,14 @@ interface MemberRingProps extends RingHandlers {
   readonly isSelected?: boolean;
   readonly isStale?: boolean;
   readonly wait?: WaitArc | null;
-  /** The member has just taken over, or delivers for its side of a split. It gets a second, outer ring. */
+  /**
+   * Whether to add a second, outer ring. This marks a member that has just taken over, or that delivers for its side of
+   * a split.
+   */
   readonly isSender?: boolean;
   readonly tabIndex?: number;
   readonly patternId: string;
-  /** The user is dragging the member, so it follows the pointer immediately instead of gliding. */
+  /** Whether the user is dragging the member. If so, it follows the pointer immediately instead of gliding. */
   readonly isHeld?: boolean;
 }
 
@@ -122,8 +126,8 @@ interface Around {
 }
 
 /**
- * The size of the arc around a waiting owner and of the ring around one that has delivered. Rings larger than 50 px are
- * for presenter mode.
+ * The size of the outer arc (for a waiting owner) or outer ring (for an owner that has delivered). Rings larger than 50
+ * px are used in presenter mode.
  */
 function aroundRing(radius: number): Around {
   return radius > 50 ? { radius: radius + 11, strokeWidth: 4 } : { radius: radius + 8, strokeWidth: 3 };
@@ -153,7 +157,7 @@ function isQuiet({ status, badge }: MemberFacts): boolean {
 /** Number and rank inside the ring. Hidden from screen readers: the ring has an accessible name. */
 function Figures({ facts, radius, rank, isQuiet }: FiguresProps): ReactElement {
   const [, usual, small] = figureSizes.find(([least]) => radius >= least) ?? [0, 14, 11];
-  // A remote member's name may not contain a number. The whole name must then fit inside the ring.
+  // A remote member's name might not contain a number. In that case, the whole name must fit inside the ring.
   const size = Math.min(usual, (radius * 2.7) / facts.number.length);
   const hasRank = rank !== null && radius >= 32;
   const rankY = radius > 60 ? 36 : radius > 50 ? 29 : radius >= 40 ? 23 : 19;

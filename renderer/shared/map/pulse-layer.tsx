@@ -1,8 +1,8 @@
 /**
- * Draws probes and acks as dots moving along their lanes, and rumours about a member as rings, on one canvas without
- * React. Above twelve pulses per second, or with reduced motion, the lane glows briefly instead. No frames are drawn
- * while nothing is moving. Members report these events even if nobody is watching, so drawing puts no extra load on
- * them.
+ * Draws probes and acks as dots that move along their lanes, and rumours about a member as rings. Everything is drawn
+ * on one canvas, without React. Above twelve pulses per second, or with reduced motion, the lane glows briefly instead.
+ * No frames are drawn while nothing is moving. Drawing puts no extra load on the members, because they report these
+ * events even if nobody is watching.
  */
 import { useEffect, useRef, type ReactElement } from 'react';
 import type { ObservationNotice } from '../../../electron/contract/notices.ts';
@@ -151,7 +151,7 @@ class PulseDrawer {
     this.frame = this.pulses.length > 0 ? requestAnimationFrame(() => this.draw()) : null;
   }
 
-  /** If members are in a row, a pulse that skips one of them passes behind it. */
+  /** Hides pulses where they pass behind a member, which happens when the members are laid out in a row. */
   private hideBehindMembers(): void {
     this.context.globalCompositeOperation = 'destination-out';
     this.context.globalAlpha = 1;

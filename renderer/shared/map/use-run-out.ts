@@ -31,7 +31,7 @@ export function useRunOut(ref: RefObject<SVGCircleElement | null>, radius: numbe
   }, [ref, radius, from, until, held]);
 }
 
-/** For a screenshot the clock is stopped, so arcs must not move either. */
+/** Whether the clock is stopped for a screenshot, in which case the arcs must not move either. */
 function isStill(): boolean {
   return document.documentElement.dataset['still'] === 'yes';
 }

@@ -7,7 +7,7 @@ import { useSession } from '../session.ts';
 
 const noScene: TopicScene = { owners: [], arrival: null, mayDouble: false, doubled: null };
 
-/** For the selected topic: which members deliver, which wait and which stand by. */
+/** Determines which members deliver, wait or stand by for the selected topic. */
 export function useTopicScene(): TopicScene {
   const host = useWorld((world) => world.host);
   const wanted = useSession((state) => state.topic);

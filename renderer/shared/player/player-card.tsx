@@ -94,7 +94,7 @@ function Card({ run }: { readonly run: ScenarioRun }): ReactElement {
   );
 }
 
-/** One short bar per step. Screen readers read the titles. */
+/** Draws one short bar per step. The step titles are available to screen readers. */
 function StepDots({ run }: { readonly run: ScenarioRun }): ReactElement {
   return (
     <ol aria-label="Steps" className="flex gap-1 px-4 py-2">
@@ -250,7 +250,8 @@ export function usePlayer(run: ScenarioRun): Player {
       const isOnControl =
         event.target instanceof HTMLElement &&
         event.target.closest('button, a, [role="button"], [role="option"]') !== null &&
-        // A member keeps the focus after its menu has closed, and Space must still continue the scenario.
+        // A member on the map keeps the focus after its menu closes. Space must still advance the scenario in that
+        // case.
         event.target.closest('[data-stage]') === null;
       const remote = session.getState().isPresenting ? remoteKeys[event.key] : undefined;
       if (remote === 'repeat') void player.repeat();
@@ -261,7 +262,7 @@ export function usePlayer(run: ScenarioRun): Player {
       else return;
       event.preventDefault();
     };
-    // A button that was clicked would keep the focus, and Space would press it again instead of continuing.
+    // Don't let a clicked button keep the focus, or Space would press it again instead of advancing the scenario.
     const onClick = ({ detail }: MouseEvent): void => {
       const { activeElement } = document;
       if (detail > 0 && session.getState().isPresenting && activeElement instanceof HTMLButtonElement)

@@ -1,6 +1,6 @@
 /**
- * The task that the user is creating. It replaces the Tasks screen until it is defined or discarded, and is kept while
- * another screen is shown. Each cluster has its own.
+ * The draft of the task that the user is creating. It replaces the Tasks screen until it is defined or discarded, and
+ * is kept while another screen is shown. Each cluster has its own draft.
  */
 import { createStore } from 'zustand/vanilla';
 import { useStore } from 'zustand';
@@ -12,7 +12,7 @@ import { ruleOf } from './rule-script.ts';
 import { textOf } from './template-vars.ts';
 
 export interface NewTask {
-  /** False after *Back to Tasks*. The draft is kept. */
+  /** Whether the draft is on screen. *Back to Tasks* sets this to false but keeps the draft. */
   readonly isShown: boolean;
   readonly from: 'rule' | 'template' | 'script';
   /** Empty until the user types a name. Until then, the name is derived from the rule. */

@@ -1,6 +1,6 @@
 /**
- * Every rule can be parsed back from its own script, and in the real engine the script fires when the rule says it
- * should.
+ * Checks that every rule can be parsed back from its script, and that the script fires in the real engine when the rule
+ * says it should.
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';

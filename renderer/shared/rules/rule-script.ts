@@ -141,7 +141,7 @@ function reference(name: string): string {
 
 // ---- reading ----
 
-/** Reads whatever parts of a rule it finds. `ruleOf` then checks that nothing else is in the script. */
+/** Extracts as much of a rule as it can. `ruleOf` then checks that the script contains nothing else. */
 function readRule(statements: readonly StatementNode[], base: Rule): Rule {
   const calls = statements.flatMap(callsIn);
   const argsOf = (name: string): readonly Node[] | undefined => calls.find((call) => call.name === name)?.args;

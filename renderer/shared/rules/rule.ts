@@ -98,7 +98,9 @@ export function withAmount(rule: Rule, level: RuleLevel, value: number | null): 
     : { ...rule, limits: { ...rule.limits, [level]: { ...rule.limits[level], value } } };
 }
 
-/** Changes the kind and, unless the user has customised it, the message. Nothing else changes. */
+/**
+ * Changes the rule's kind. Also switches to that kind's default message, unless the user has customised the message.
+ */
 export function withKind(rule: Rule, kind: RuleKind): Rule {
   const isUsual = rule.message === usualMessages[rule.kind];
   return { ...rule, kind, message: isUsual ? usualMessages[kind] : rule.message };

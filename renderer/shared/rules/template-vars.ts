@@ -26,7 +26,7 @@ export interface TemplateRow {
   readonly line: number;
 }
 
-/** Rows are in script order. */
+/** Builds one row per variable, in script order. */
 export function templateRows(
   template: Pick<ListedTemplate, 'script' | 'vars'>,
   typed: Readonly<Record<string, string>>,
@@ -38,8 +38,8 @@ export function templateRows(
 }
 
 /**
- * The variables that differ from their defaults. If there are none, an existing task is sent one default value instead.
- * The API ignores an empty list, so the task would otherwise keep its old values.
+ * The variables that differ from their defaults. If there are none and the task already exists, one default value is
+ * sent anyway. Otherwise the API would ignore the empty list, and the task would keep its old values.
  */
 export function varsToSend(rows: readonly TemplateRow[], isExisting: boolean): Record<string, ScriptVar> {
   const changed = rows.flatMap(({ name, value }) => (value === null ? [] : [[name, value] as const]));

@@ -1,6 +1,6 @@
 /**
- * Changes tasks on individual members. Each request includes the equivalent command line. Where the command line would
- * send several requests, the same requests are sent here.
+ * Changes tasks on individual members. Each request includes the equivalent command line. If that command would send
+ * several requests, this module sends the same ones.
  */
 import { useMemo } from 'react';
 import { z } from 'zod';
@@ -14,7 +14,7 @@ import { presentHost, useLab, type LabHandle } from '../lab-context.tsx';
 
 export interface TaskContent {
   readonly id: string;
-  /** True for a template. Changing it also changes its tasks. Only its script is used. */
+  /** True for a template. Only a template's script is used, and changing it also changes the template's tasks. */
   readonly isTemplate?: boolean;
   /** Ignored for a task with a template. */
   readonly script: string;
@@ -86,7 +86,7 @@ function taskChanges(api: MemberApi, feed: LabHandle['feed']): TaskChanges {
       const plan = await planned;
       planning.delete(planned);
       if (!plan.ok) return plan;
-      // Waits for slower members, so that the user confirms the commands for all members at once.
+      // Wait for slower members, so that the user can confirm the commands for all members at once.
       if (host().connection?.settings.isProduction === true) await Promise.all(planning);
       const answer = await api.change(member, ...plan.value.changes);
       return answer.ok ? ok(plan.value.outcome) : answer;
@@ -156,7 +156,7 @@ function requestOf({ script, templateId, dbrps, vars }: TaskContent): Readonly<R
   };
 }
 
-/** The command line reads the script and the variables from files. */
+/** The arguments of the equivalent define command, which reads the script and the variables from files. */
 export function defineWords({ id, isTemplate = false, templateId, dbrps, vars }: TaskContent): readonly string[] {
   if (isTemplate) return ['define-template', id, '-tick', `${id}.tick`];
   return [

@@ -23,7 +23,7 @@ import { defineWords, useTaskChanges, type TaskContent } from './task-changes.ts
 
 interface Order {
   readonly content: TaskContent;
-  /** The status of a new task. An existing task keeps its own. */
+  /** The initial status of a new task. An existing task keeps its current status. */
   readonly status: ListedTask['status'];
   /** Called after each attempt with the members that accepted the task. */
   readonly onDefined?: (members: readonly string[]) => void;
@@ -183,7 +183,7 @@ interface MemberRowProps {
   readonly onChoose: (isOn: boolean) => void;
 }
 
-/** A member that accepted the task cannot be ticked again. */
+/** One member's row in the dialog. Its checkbox is disabled once the member has accepted the task. */
 function MemberRow({ member, outcome, isChosen, onChoose }: MemberRowProps): ReactElement {
   const { name, process } = member;
   const isRunning = process === 'running';

@@ -16,7 +16,10 @@ export interface ScriptPlace {
   readonly isInLambda: boolean;
 }
 
-/** A comment, string, reference, regular expression, `lambda:`, a name with its opening bracket, or another bracket. */
+/**
+ * Matches a comment, a string, a reference, a regular expression, `lambda:`, a name with its opening bracket, or any
+ * other bracket.
+ */
 const token = new RegExp(
   [
     String.raw`\/\/[^\n]*`,

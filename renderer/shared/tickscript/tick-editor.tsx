@@ -18,7 +18,7 @@ export function TickEditor({ vars, isTemplate = false, ...props }: TickEditorPro
   const names = useDataNames();
   const onCursor = useCursorWords('TICKscript');
   const [found, setFound] = useState<readonly Problem[]>([]);
-  // The API returns a new object each time, so compare the content.
+  // The API returns a new object each time, so compare by value.
   const varsText = JSON.stringify(vars ?? {});
   const extensions = useMemo(
     () => tickscript({ names, isTemplate, vars: varsOf(JSON.parse(varsText)), onProblems: setFound }),

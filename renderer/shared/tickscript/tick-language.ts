@@ -9,7 +9,9 @@ interface State {
   openString: "'" | "'''" | null;
   /** The operator before a name: `|` for nodes, `.` for properties. */
   sign: string;
-  /** After a value, a slash means division. Otherwise it starts a regular expression. */
+  /**
+   * Whether the previous token was a value. If so, a slash means division. Otherwise it starts a regular expression.
+   */
   isAfterValue: boolean;
 }
 

@@ -6,7 +6,7 @@ import type { Var } from '../../../member/tick/evaluate/vars.ts';
 export interface ScriptKind {
   /** The values of the script's variables. */
   readonly vars?: ReadonlyMap<string, Var>;
-  /** A template may leave variables without a value. */
+  /** Whether the script is a template, which may leave variables without a value. */
   readonly isTemplate?: boolean;
 }
 
@@ -16,14 +16,14 @@ export function scriptProblems(script: string, { vars, isTemplate = false }: Scr
   if (defined.ok) return [];
   const { kind, message, line, char } = defined.error;
   const from = line === 0 ? firstWord(script) : offsetOf(script, line, char);
-  // Ignore errors at UDF calls, because only the member knows which UDFs exist.
+  // Ignore errors at UDF calls, because the list of UDFs is only available on the member.
   if (script.charAt(from - 1) === '@') return [];
   const [word = ''] = /^[\p{L}\p{N}_]+/u.exec(script.slice(from)) ?? [];
   const text = kind === 'script' ? `invalid TICKscript: ${message}` : message;
   return [{ from, to: from + Math.max(1, word.length), message: text }];
 }
 
-/** Errors about the whole script are shown at its start. */
+/** The position of the script's first word, where errors about the whole script are shown. */
 function firstWord(script: string): number {
   return /^(\s|\/\/.*\n)*/.exec(script)?.[0].length ?? 0;
 }

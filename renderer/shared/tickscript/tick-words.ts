@@ -1,6 +1,6 @@
 /**
- * The completions available at a position in a script, and what they mean. Works without an editor, so it can be
- * tested.
+ * The completions available at a position in a script, with their descriptions. This module has no editor dependency,
+ * which makes it easy to test.
  */
 import { objectAtEnd } from '../../../member/pipeline/define.ts';
 import type { Help } from '../../../member/base/help.ts';
@@ -66,7 +66,7 @@ export function wordAt(script: string, from: number, to: number): Word | null {
   return found === undefined ? null : wordOf(found);
 }
 
-/** Scripts may capitalise a name's first letter. */
+/** Compares two names, allowing for the fact that scripts may capitalise the first letter. */
 function isSameName(known: string, written: string): boolean {
   return known.slice(1) === written.slice(1) && known.charAt(0) === written.charAt(0).toLowerCase();
 }
@@ -113,7 +113,7 @@ function tagWords(text: string, names: DataNames): readonly Word[] {
   return measurementsOf(text, names).flatMap(({ name, tags }) => tags.map((tag) => plain(tag.name, `tag of ${name}`)));
 }
 
-/** The known measurements that the script selects in `text`. If it selects none of them, returns them all. */
+/** The known measurements that the script in `text` selects, or all known measurements if it selects none of them. */
 function measurementsOf(text: string, { measurements }: DataNames): DataNames['measurements'] {
   const read = new Set([...text.matchAll(/\.measurement\('([^']*)'\)/g)].map(([, name]) => name));
   const found = measurements.filter(({ name }) => read.has(name));

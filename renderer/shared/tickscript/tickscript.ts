@@ -35,7 +35,7 @@ export function tickscript({ names, onProblems, ...kind }: TickscriptOptions): E
   ];
 }
 
-/** Formats a script as the original Kapacitor does. A script with an error is returned unchanged. */
+/** Formats a script the same way as Kapacitor 1.5.4. A script with an error is returned unchanged. */
 export function formatScript(script: string): string {
   const program = parseScript(script);
   return program.ok ? formatProgram(program.value) : script;

@@ -1,6 +1,6 @@
 /**
- * Explains why a task produces no output (feature D9). A run on recent data finds the first node that lets nothing
- * through. The likely cause is inferred from that node's input, its error and its position in the script.
+ * Explains why a task produces no output (feature D9). It runs the script on recent data to find the first node that
+ * emits nothing. The likely cause is inferred from that node's input, its error and its position in the script.
  */
 import type { RecentWrite } from '../../../electron/contract/requests.ts';
 import type { PreviewNode, PreviewPoint, PreviewShown } from '../../../member/pipeline/preview/outcome.ts';
@@ -26,7 +26,7 @@ export interface Silence {
   /** The node's name in the script. The explanation is this name followed by `text`, which says what the node does. */
   readonly title: string;
   readonly text: string;
-  /** Nothing is wrong: there was just no reason for an alert. */
+  /** True if the task works correctly and simply had no reason to raise an alert. */
   readonly isFine: boolean;
 }
 

@@ -13,7 +13,10 @@ import { ErrorPanel } from '../../ui/panels.tsx';
 import { useFrame } from '../frame-context.tsx';
 import { useHost, useLab } from '../lab-context.tsx';
 
-/** A button that runs all tests, with its dialog. Remote clusters have no test folder. */
+/**
+ * A button that runs all tests and shows the results in a dialog. Hidden for remote clusters, which have no test
+ * folder.
+ */
 export function RunTests(): ReactElement | null {
   const { bridge } = useLab();
   const folder = useHost(({ lab, connection }) => (connection === null ? lab.plan.dir : null));

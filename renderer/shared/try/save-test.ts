@@ -14,7 +14,7 @@ export interface SavedTest {
   readonly alerts: number;
 }
 
-/** The test will expect exactly what the script does now. If nothing was saved, the error says why. */
+/** Saves a test that expects exactly the script's current output. Returns an error if the test could not be saved. */
 export async function saveTest(
   bridge: Pick<LabBridge, 'request'>,
   test: Omit<NewTest, 'alerts'>,

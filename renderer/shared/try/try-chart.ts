@@ -14,7 +14,9 @@ export interface TryChart {
   readonly marks: readonly ChartMark[];
 }
 
-/** More series would be hard to read and slow to draw. Series with events come first. */
+/**
+ * The maximum number of series to show. More would be hard to read and slow to draw. Series with events take priority.
+ */
 const shownSeries = 40;
 
 /** Null if no alert checks a numeric value. */

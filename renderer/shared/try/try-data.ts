@@ -12,7 +12,7 @@ import { useLab } from '../lab-context.tsx';
 
 export type TrySource =
   | { readonly kind: 'recent'; readonly seconds: number }
-  /** Line protocol. The task receives these points, whichever database it normally reads. */
+  /** Points in line protocol. The task receives them regardless of which database it normally reads. */
   | { readonly kind: 'lines'; readonly text: string }
   | { readonly kind: 'recording'; readonly member: string; readonly id: string };
 
@@ -74,7 +74,10 @@ export interface TryDataState {
 
 const nothingYet: TryDataState = { data: null, error: null };
 
-/** Reads the data, and keeps data from the last few minutes up to date. If `source` is null, nothing is read. */
+/**
+ * Loads the data for a source. If the source is the last few minutes, the data is refreshed periodically. If `source`
+ * is null, nothing is loaded.
+ */
 export function useTryData(source: TrySource | null): TryDataState {
   const { bridge } = useLab();
   const key = JSON.stringify(source);

@@ -1,4 +1,4 @@
-/** The events that would fire, who would get them, and everything else that the script would send or write. */
+/** Lists the events that would fire, their recipients, and anything else that the script would send or write. */
 import type { ReactElement } from 'react';
 import { firedEvents } from '../../../member/pipeline/preview/fired-events.ts';
 import type { PreviewAlert, PreviewEffect, PreviewShown } from '../../../member/pipeline/preview/outcome.ts';

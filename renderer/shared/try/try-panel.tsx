@@ -62,7 +62,7 @@ function sourceOf({ kind, text, recording }: TryChoice): TrySource | null {
 export function TryPanel(props: TryPanelProps): ReactElement {
   const { script, type, task, dbrps, vars, node = null } = props;
   const { kind: wanted, ...rest } = useTryChoice();
-  // Only a lab knows what data its members received.
+  // Only a lab records the data that its members received.
   const isLab = useHost(({ connection }) => connection === null);
   const choice: TryChoice = { ...rest, kind: wanted === 'recent' && !isLab ? 'lines' : wanted };
   const source = sourceOf(choice);
@@ -207,7 +207,7 @@ function Remark({
 }
 
 /**
- * A topic that would get events but has no handlers, or null. Always null for the original Kapacitor, which does not
+ * A topic that would receive events but has no handlers, or null. Always null for Kapacitor 1.5.4, which does not
  * report its topics.
  */
 function useUnheardTopic(outcome: PreviewOutcome | null): string | null {

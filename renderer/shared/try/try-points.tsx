@@ -1,4 +1,4 @@
-/** The points that each node passes on, one node at a time. */
+/** Shows the points that each node emits, one node at a time. */
 import { useState, type ReactElement } from 'react';
 import type { PreviewNode, PreviewPoint } from '../../../member/pipeline/preview/outcome.ts';
 import { clock, figure } from '../../state/words.ts';

@@ -25,8 +25,8 @@ export function prepareTry(): Worker {
 }
 
 /**
- * If the worker fails between runs, the next run starts a new worker. If that one also fails, the run reports the
- * error.
+ * Discards a worker that failed between runs, so that the next run starts a new one. If the new worker also fails, that
+ * run reports the error.
  */
 function forget(): void {
   worker = null;

@@ -53,7 +53,7 @@ function silentText({ nodes }: PreviewShown): TrySentence {
   };
 }
 
-/** The first node that fails. */
+/** Describes the error of the first node that failed, if any. */
 function troubleOf(nodes: readonly PreviewNode[]): string | null {
   const failing = nodes.find(({ errors }) => errors > 0);
   if (failing === undefined) return null;

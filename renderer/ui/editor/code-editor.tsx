@@ -1,6 +1,6 @@
 /**
- * A code editor for scripts, configuration, YAML and line protocol. Load it with the screen that needs it, because
- * CodeMirror is large. Languages and helpers are passed in as extensions.
+ * A code editor for scripts, configuration, YAML and line protocol. CodeMirror is large, so import this only from
+ * lazy-loaded screens. Languages and helpers are passed in as extensions.
  */
 import { autocompletion, closeBrackets, closeBracketsKeymap, completionKeymap } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
@@ -31,7 +31,7 @@ interface CodeEditorProps {
   readonly extensions?: Extension;
   /** Short notes at the right end of lines, by line number. */
   readonly notes?: ReadonlyMap<number, LineNote>;
-  /** Lines that something else on the screen refers to. */
+  /** The lines to highlight, because something else on the screen refers to them. */
   readonly marked?: readonly number[];
   readonly isReadOnly?: boolean;
   /** Shown while the text is empty. */

@@ -1,4 +1,4 @@
-/** Notes at the right end of lines: live counts, sources of values. They are not part of the text. */
+/** Notes at the right end of lines, such as live counts or the source of a value. They are not part of the text. */
 import { StateEffect, StateField } from '@codemirror/state';
 import { Decoration, type DecorationSet, EditorView, WidgetType } from '@codemirror/view';
 

@@ -11,7 +11,7 @@ interface LineProblem {
   readonly element: HTMLElement;
 }
 
-/** Null removes the message. */
+/** Sets the message, or removes it if the value is null. */
 export const setLineProblem = StateEffect.define<LineProblem | null>();
 
 class ProblemWidget extends WidgetType {

@@ -15,7 +15,10 @@ export interface FakeKapacitor {
     readonly method: string;
     readonly path: string;
     readonly body: Json;
-    /** `u:p` from the parameters `u` and `p`, falling back to the `Authorization` header. */
+    /**
+     * The credentials as `user:password`, taken from the `u` and `p` parameters. Falls back to the `Authorization`
+     * header.
+     */
     readonly credentials: string;
   }[];
   /** Called before each response. If it returns a string, the request is rejected with status 500. */

@@ -18,13 +18,15 @@ export function randomHostileCase(seed: number, index: number): HostileCase {
   return draw.pick(kinds)(draw);
 }
 
-/** A task in the API's format. It reads points from database d. */
+/** Builds a request that defines a task. The task reads points from database `d`. */
 export function taskOf(script: string, type: 'stream' | 'batch' = 'stream'): HostileRequest {
   const body = { id: 'h', type, dbrps: [{ db: 'd', rp: 'r' }], script, status: 'enabled' };
   return { method: 'POST', path: '/tasks', body: JSON.stringify(body) };
 }
 
-/** A small number of points, groups and distinct timestamps, so that nodes that combine points find many matches. */
+/**
+ * Builds a write request with only a few groups and timestamps, so that nodes that combine points find many matches.
+ */
 export function pointsOf(count: number): HostileRequest {
   const lines = Array.from(
     { length: count },
@@ -53,7 +55,7 @@ function templateCase(draw: Draw): HostileCase {
   return [taskOf(script), pointsOf(60), ...views];
 }
 
-/** Sends the same points again through a separate copy of the task. */
+/** Records points and replays them through a separate copy of the task. */
 function replayCase(draw: Draw): HostileCase {
   const id = draw.chance(0.8) ? 'h' : draw.pick(['x'.repeat(300), 'x'.repeat(100_000), '..', '\u0000']);
   const replay = { id, task: 'h', recording: id, clock: draw.pick(['fast', 'real']), 'recording-time': true };
@@ -74,7 +76,7 @@ function replayCase(draw: Draw): HostileCase {
   ];
 }
 
-/** Handlers for a topic. Their options contain templates and lambdas too. */
+/** Generates topic handlers, whose options can also contain templates and lambdas. */
 function handlerCase(draw: Draw): HostileCase {
   const [kind, options] = draw.pick<readonly [string, object]>([
     ['log', { path: '/dev/null' }],

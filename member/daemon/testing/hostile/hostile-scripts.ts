@@ -12,7 +12,7 @@ import {
 
 const quoted = (text: string): string => `'${text.replaceAll("'", "\\'")}'`;
 
-/** Nodes that both consume and produce a stream. */
+/** Picks a node that both consumes and produces a stream. */
 function streamLink(draw: Draw): string {
   const int = (): string => hostileInt(draw);
   const duration = (): string => hostileDuration(draw);
@@ -65,7 +65,7 @@ function windowed(draw: Draw): string {
   return `${window}${draw.pick(['.fillPeriod()', '', '.align()'])}${reduced}`;
 }
 
-/** Each line doubles the previous result. */
+/** Generates a script in which each line doubles the output of the previous line. */
 function doubling(draw: Draw): string {
   const times = draw.pick([5, 24, 40]);
   const line = draw.pick<(before: string) => string>([
@@ -78,7 +78,7 @@ function doubling(draw: Draw): string {
   return `var n0 = stream|from().measurement('m')\n${lines.join('\n')}\nn${times}|httpOut('o')`;
 }
 
-/** Values in the script itself that grow or are deeply nested. */
+/** Generates a script whose own values grow very large or are deeply nested. */
 function heavyValues(draw: Draw): string {
   const times = draw.pick([10, 30, 60]);
   const depth = draw.pick([100, 10_000, 100_000]);

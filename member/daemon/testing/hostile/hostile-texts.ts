@@ -1,7 +1,7 @@
 /** Lambdas, templates and values that try to use up time or memory, or to crash the member. */
 import type { Draw } from '../../../pipeline/testing/fuzz/draw.ts';
 
-/** Numbers that often cause errors in sizes, indexes and products. */
+/** Picks a number that is likely to cause errors when used as a size, index or factor. */
 export function hostileInt(draw: Draw): string {
   return draw.pick([
     '0',
@@ -26,10 +26,7 @@ export function hostileDuration(draw: Draw): string {
   return draw.pick(['0s', '1u', '-1s', '1ms', '10ms', '1s', '5200w', '9223372036854775807u', '(1u * 1)']);
 }
 
-/**
- * Strings that are long or repetitive, or contain characters with a special meaning elsewhere. For use in single
- * quotes.
- */
+/** Picks a string that is long, repetitive or contains special characters. The caller wraps it in single quotes. */
 export function hostileString(draw: Draw): string {
   const piece = draw.pick([
     'x',

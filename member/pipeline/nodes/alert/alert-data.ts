@@ -26,8 +26,8 @@ export function dataFields(rows: Rows, row: number): Record<string, DataValue> {
 }
 
 /**
- * The fields as templates see them. Templates print durations with units, such as `1m0s`. Events contain durations as
- * nanoseconds.
+ * Converts the fields for use in templates. Durations are printed with units (such as `1m0s`), whereas events store
+ * them as nanoseconds.
  */
 export function shownFields(
   rows: Rows,

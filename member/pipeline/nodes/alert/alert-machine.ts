@@ -178,8 +178,8 @@ export class AlertMachine extends Machine {
   }
 
   /**
-   * A separate method, because a closure inside the loop would allocate a context for every point. Returns undefined
-   * after a failure.
+   * Publishes the event for one row, or returns undefined on failure. This is a separate method because a closure
+   * inside the loop would allocate a context for every point.
    */
   private publishRow(state: AlertState, level: LevelRank, at: bigint, rows: Rows, row: number): EventMark | undefined {
     const named = this.namedOf(state, rows, row);
@@ -238,8 +238,8 @@ export class AlertMachine extends Machine {
   }
 
   /**
-   * Creates the state for a new group. It starts with the level that the topics have stored for the group's event.
-   * Undefined if the ID can't be rendered.
+   * Creates the state for a new group, starting from the level stored in the topics for the group's event. Returns
+   * undefined if the event ID can't be rendered.
    */
   private newGroup(group: Group, subject: EventSubject): AlertState | undefined {
     const id = this.idOf(subject);
@@ -260,8 +260,8 @@ export class AlertMachine extends Machine {
   }
 
   /**
-   * Prefers the inline topic's event state to the named topic's. If the two levels differ, the chosen state is copied
-   * to the other topic.
+   * Returns an event's stored state, preferring the inline topic over the named topic. If their levels differ, the
+   * chosen state is copied to the other topic.
    */
   private restoredEvent(id: string): EventState | undefined {
     const { alerts } = this.context.environment;
@@ -357,7 +357,10 @@ export class AlertMachine extends Machine {
     }
   }
 
-  /** Without a topic, this log line is the only record of the event. A global deadman, for example, has no topic. */
+  /**
+   * Logs a triggered alert. For a node with no topic, such as a global deadman, this line is the only record of the
+   * event.
+   */
   private logTriggered({ id, level, message }: EventMark): void {
     this.context.environment.log({
       level: 'debug',

@@ -16,8 +16,8 @@ const zeroTimeNs = BigInt(zeroTimeSeconds) * 1_000_000_000n;
 const longestNs = 2n ** 63n - 1n;
 
 /**
- * The tags and rendered ID of an event. Consecutive points with the same tags reuse the ID. It is rendered again when
- * the cluster's ID changes, because the template may contain it.
+ * The tags and rendered ID of an event. Consecutive points with the same tags reuse the event ID. It is rendered again
+ * when the cluster ID changes, because the template may refer to the cluster ID.
  */
 export interface NamedEvent {
   readonly clusterId: string;
@@ -31,8 +31,8 @@ export interface NamedEvent {
 export class AlertState {
   private readonly node: AlertNode;
   /**
-   * The most recent levels. This is a plain array, because each group has one, and a typed array would take three times
-   * the memory.
+   * The most recent levels. This is a plain array because a typed array would use three times as much memory for every
+   * group.
    */
   private readonly history: LevelRank[];
   private index = 0;
@@ -60,7 +60,10 @@ export class AlertState {
     return this.history[this.index] ?? 0;
   }
 
-  /** Time since the first event after the last OK. Returns the maximum duration if that event was suppressed. */
+  /**
+   * The time elapsed since the first non-OK event after the last OK. If that event was suppressed, this is the maximum
+   * duration.
+   */
   get durationNs(): bigint {
     const duration = this.lastTriggeredNs - this.firstTriggeredNs;
     return duration > longestNs ? longestNs : duration;

@@ -144,7 +144,7 @@ interface FlapThresholds {
   readonly high: number;
 }
 
-/** The object that the original's property methods return: the same node under a different type name. */
+/** The object that property methods return in Kapacitor 1.5.4: the same node under a different type name. */
 export class AlertNodeData implements ScriptObject {
   readonly definition = alertDataDefinition;
   readonly alert: AlertNode;
@@ -154,7 +154,7 @@ export class AlertNodeData implements ScriptObject {
   }
 }
 
-/** Maximum number of levels in the history. Each group stores that many, and all of them are scanned for each point. */
+/** Maximum length of the level history. Every group stores a full history, which is scanned for each point. */
 const longestHistory = 1_000_000n;
 
 export class AlertNode extends PipelineNode {
@@ -188,12 +188,14 @@ export class AlertNode extends PipelineNode {
   readonly inhibits: InhibitRule[] = [];
   readonly handlers: InlineHandler[] = [];
 
-  /** `flapLow` and `flapHigh` have no effect by themselves, as in 1.5.4. Only `flapping` enables the check. */
+  /**
+   * `flapLow` and `flapHigh` have no effect by themselves, as in Kapacitor 1.5.4. Only `flapping` enables the check.
+   */
   get flapping(): FlapThresholds | undefined {
     return this.usesFlapping ? this.flapThresholds : undefined;
   }
 
-  /** Checks SNMP traps first, because the original does. */
+  /** Validates SNMP traps first, as 1.5.4 does. */
   override validate(): string | undefined {
     if (this.history > longestHistory) return `history must be at most ${longestHistory}, got ${this.history}`;
     const isTrap = ({ kind }: InlineHandler): boolean => kind === 'snmptrap';

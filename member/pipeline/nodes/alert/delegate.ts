@@ -7,8 +7,8 @@ import type {
 } from '../../../tick/evaluate/describe.ts';
 
 /**
- * Returns a definition that forwards its properties and methods to another object. In 1.5.4, an alert node's handlers
- * embed the node. So after a handler, a script can continue with the node's properties or add the next node. If a
+ * Returns a definition that forwards its properties and methods to another object. In Kapacitor 1.5.4, an alert node's
+ * handlers embed the node, so a script can follow a handler with the node's properties or with the next node. If a
  * method returns nothing, the call chain continues on the object that `after` returns.
  */
 export function delegated<Self extends ScriptObject>(
@@ -27,7 +27,7 @@ export function delegated<Self extends ScriptObject>(
   });
   const property = (inner: PropertyDefinition): PropertyDefinition =>
     inner.kind === 'method' ? method(inner) : field(inner);
-  // The cast is safe because the evaluator passes only objects whose definition embeds this definition.
+  // The cast is safe because the evaluator passes only objects whose own definition embeds the one returned here.
   const narrow = (self: ScriptObject): Self => self as Self;
   return {
     goType: definition.goType,

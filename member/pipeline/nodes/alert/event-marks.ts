@@ -28,7 +28,7 @@ export class EventMarks {
     this.areWanted = this.overwritten.size > 0 || levelTag !== '' || idTag !== '';
   }
 
-  /** `marks` has one entry per row. */
+  /** Adds the event details to the selected rows. `marks` has one entry per row. */
   onRows(rows: Rows, selected: Int32Array, marks: readonly EventMark[]): readonly RowSelection[] {
     const output = new RowOutput(this.groups.tags);
     for (const [index, mark] of marks.entries()) {

@@ -1,4 +1,4 @@
-/** Tests that alert messages and data match 1.5.4. */
+/** Tests that alert messages and data match those of Kapacitor 1.5.4. */
 import { expect, test } from 'vitest';
 import type { TimeZone } from '../../../base/time-zone.ts';
 import { FakeWorld } from '../../testing/fake-world.ts';

@@ -1,6 +1,6 @@
 /**
- * The inline handlers of an alert node. Each kind of handler defines its own script methods. They set the same options
- * as for topic handlers, so the alerts layer treats both in the same way.
+ * The inline handlers of an alert node. Each kind of handler defines its own script methods. These methods set the same
+ * options that a topic handler has, so the alerts layer treats inline and topic handlers alike.
  */
 import type { HandlerSpec } from '../../../alerts/event.ts';
 import type { HelpTable } from '../../../base/help.ts';
@@ -33,7 +33,7 @@ export class InlineHandler implements ScriptObject {
     this.#script = script;
   }
 
-  /** Sets options. As in the original, an empty value counts as missing. */
+  /** Sets options. As in Kapacitor 1.5.4, an empty value is treated as missing. */
   set(options: Readonly<Record<string, JsonValue>>): void {
     for (const [key, value] of Object.entries(options)) {
       if (value === '' || value === 0 || value === false) delete this.options[key];
@@ -41,7 +41,7 @@ export class InlineHandler implements ScriptObject {
     }
   }
 
-  /** Returns the original's error message if the options are invalid. */
+  /** Returns an error message, worded as in Kapacitor 1.5.4, if the options are invalid. */
   validate(): string | undefined {
     return this.#script.problem?.(this.options);
   }
@@ -71,7 +71,7 @@ function propertyOf(property: ScriptProperty): PropertyDefinition<InlineHandler>
   };
 }
 
-/** If an option has not been set, scripts read its type's empty value. */
+/** Converts an option to a script value. An unset option becomes the empty value of its type. */
 function scriptValue(type: ScriptField['type'], value: JsonValue | undefined): ScriptValue {
   const number = BigInt(typeof value === 'number' ? value : 0);
   if (type === 'int') return intValue(number);
@@ -96,8 +96,8 @@ export function inlineSpecs(
 }
 
 /**
- * The alert node's methods that add handlers. Each handler inherits the properties and methods of the definition that
- * `embedded` returns.
+ * Builds the alert node methods that add handlers. Each handler inherits the properties and methods of the definition
+ * returned by `embedded`.
  */
 export function handlerMethods(
   embedded: () => ObjectDefinition,
@@ -135,13 +135,15 @@ export const handlerHelp: HelpTable = Object.fromEntries(
   }),
 );
 
-/** Arguments of type `any` are script values. All others are plain values. */
+/**
+ * Converts a method argument to JSON. Arguments of type `any` arrive as script values, and all others as plain values.
+ */
 function jsonOf(value: unknown): JsonValue {
   if (typeof value === 'string' || typeof value === 'boolean') return value;
   return typeof value === 'bigint' ? Number(value) : scriptJson(value as ScriptValue);
 }
 
-/** Lambdas, nodes and similar values can't be written as JSON. */
+/** Converts a script value to JSON. Lambdas, nodes and similar values have no JSON representation. */
 function scriptJson(value: ScriptValue): JsonValue {
   if (value.type === 'bool' || value.type === 'float' || value.type === 'string' || value.type === 'regex')
     return value.value;

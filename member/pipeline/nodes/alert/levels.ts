@@ -22,7 +22,7 @@ export class Levels {
     this.resets = resets;
   }
 
-  /** As in 1.5.4, a reset expression is ignored if its level has no expression. */
+  /** As in Kapacitor 1.5.4, a reset expression is ignored if its level has no expression. */
   static compile(node: AlertNode, world: LambdaWorld): Result<Levels, string> {
     const levels: (Condition | undefined)[] = [undefined];
     const resets: (Condition | undefined)[] = [undefined];
@@ -52,9 +52,9 @@ export class Levels {
   }
 
   /**
-   * Returns the row's level. First checks the levels from critical down to the current one. If none matches, but the
-   * current level's reset expression is false, the level stays the same. Otherwise checks the lower levels. The current
-   * level's expression may be evaluated twice, as in 1.5.4.
+   * Returns the row's level. The levels from critical down to the current level are checked first. If none matches and
+   * the current level's reset expression is false, the level stays the same. Otherwise the lower levels are checked. As
+   * in Kapacitor 1.5.4, the current level's expression may be evaluated twice.
    */
   of(row: number, current: LevelRank, onError: OnLevelError): LevelRank {
     const higher = this.firstHolding(critical, current - 1, row, onError);
@@ -67,7 +67,7 @@ export class Levels {
     return this.firstHolding(current, 0, row, onError);
   }
 
-  /** Returns 0 if no expression is true. */
+  /** Returns the highest level in the range whose expression is true, or 0 if there is none. */
   private firstHolding(start: LevelRank, stop: LevelRank, row: number, onError: OnLevelError): LevelRank {
     for (let level = start; level > Math.max(0, stop); level--) {
       const condition = this.levels[level];
@@ -84,7 +84,7 @@ const isError = 2;
 
 /**
  * One expression, applied to a block. A stateless expression is evaluated for all rows when first needed. A stateful
- * one is evaluated separately for each requested row. All groups share its state, as in 1.5.4.
+ * one is evaluated separately for each requested row. All groups share its state, as in Kapacitor 1.5.4.
  */
 class Condition {
   private readonly predicate: Predicate;

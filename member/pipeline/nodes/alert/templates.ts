@@ -9,7 +9,7 @@ import type { PipelineEnvironment, ServerInfo } from '../../environment.ts';
 import type { PipelineNode } from '../../graph/node.ts';
 import type { AlertNode } from './alert.ts';
 
-/** What identifies an event: the data for the ID template. */
+/** The data that identifies an event. It is passed to the ID template. */
 export interface EventSubject {
   readonly name: string;
   /** The group as a string, as in `Group.id`. Empty for ungrouped points, in which case templates show `nil`. */
@@ -99,8 +99,8 @@ export class AlertTemplates {
 }
 
 /**
- * Whether events without tags have no tag map at all, so that `json` in details shows `null`. As in 1.5.4, this is the
- * case after a query, unless a node in between creates its own tags.
+ * Whether untagged events have a nil tag map, which `json` prints as `null` in the details template. As in Kapacitor
+ * 1.5.4, this happens downstream of a query, unless an intermediate node creates its own tags.
  */
 function hasNilTags(node: PipelineNode): boolean {
   const [parent] = node.parents;

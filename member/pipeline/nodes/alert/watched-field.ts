@@ -1,6 +1,6 @@
 /**
- * The field that an alert node checks, and the constants that its conditions compare it against. A chart needs both.
- * Conditions that combine several fields or contain calculations have a field but no limits.
+ * Finds the field that an alert node checks and the thresholds that it is compared against, for use in charts.
+ * Conditions that combine several fields or contain calculations yield a field but no thresholds.
  */
 import type { Level } from '../../../alerts/publication.ts';
 import type { Node } from '../../../tick/syntax/node.ts';
@@ -18,7 +18,7 @@ export interface WatchedField {
   /** The node that passes its points to the alert node. */
   readonly from: string;
   readonly field: string;
-  /** The most severe level first. */
+  /** The thresholds, most severe level first. */
   readonly limits: readonly AlertLimit[];
 }
 
@@ -49,7 +49,7 @@ interface Comparison {
 
 const mirrored = { '<': '>', '<=': '>=', '>': '<', '>=': '<=' } as const;
 
-/** Comparisons of a field with a number. Several may be joined by AND and OR. */
+/** Finds the comparisons between a field and a number, including those joined by AND or OR. */
 function comparisonsIn(node: Node | undefined): readonly Comparison[] {
   if (node?.kind === 'lambda') return comparisonsIn(node.expression);
   if (node?.kind !== 'binary') return [];

@@ -1,7 +1,7 @@
 /**
- * Processes points sequentially, because each may change the replica count for the next. Further points wait while a
- * request to the cluster is in flight. The replica count is fetched once per resource and then cached. External changes
- * go undetected, as in 1.5.4.
+ * Processes points sequentially, because each point may change the replica count that the next one sees. While a
+ * request to the cluster is in flight, later points are queued. The replica count is fetched once per resource and then
+ * cached, so external changes go undetected, as in Kapacitor 1.5.4.
  */
 import { goQuote } from '../../../base/go-quote.ts';
 import { timeNs } from '../../../influx/block.ts';
@@ -18,7 +18,7 @@ import type { ScaledResource, ScalingCluster } from '../../node-ports.ts';
 import type { AutoscaleNode } from './autoscale-node.ts';
 import type { ReplicasExpression } from './replicas-expression.ts';
 
-/** Created only for points that must wait or that require a request to the cluster. */
+/** A pending point. It is allocated only if the point has to wait or requires a request to the cluster. */
 interface Point {
   readonly kind: 'point';
   readonly rows: Rows;
@@ -26,7 +26,7 @@ interface Point {
   readonly origin: Origin;
 }
 
-/** Shared by the points of a block or batch. */
+/** Data shared by all points in a block or batch. */
 interface Origin {
   /** The name of the measurement or the batch. */
   readonly name: string;

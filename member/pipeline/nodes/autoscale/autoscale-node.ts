@@ -10,7 +10,7 @@ import type { ScaledResource, ScalingSystem } from '../../node-ports.ts';
 import { AutoscaleMachine } from './autoscale-machine.ts';
 import { ReplicasExpression } from './replicas-expression.ts';
 
-/** The resource name is either fixed or read from a tag on each point. */
+/** The base class of the autoscale nodes. The resource name is either fixed or read from a tag on each point. */
 export abstract class AutoscaleNode extends PipelineNode {
   cluster = '';
   resourceName = '';
@@ -30,9 +30,9 @@ export abstract class AutoscaleNode extends PipelineNode {
   }
 
   abstract readonly system: ScalingSystem;
-  /** Describes the node's purpose in the error message when the task can't start. */
+  /** The node's purpose, as stated in the error message if the task can't start. */
   protected abstract readonly purpose: string;
-  /** The TICKscript property name for `resourceName`, as it appears in the original's error messages. */
+  /** The TICKscript property name for `resourceName`, as it appears in Kapacitor 1.5.4's error messages. */
   protected abstract readonly nameProperty: string;
 
   resource(name: string): ScaledResource {
@@ -44,7 +44,7 @@ export abstract class AutoscaleNode extends PipelineNode {
     return name;
   }
 
-  /** Adds the scaled resource to the tags of the point that reports the change. */
+  /** Adds tags that identify the scaled resource to the point that reports the change. */
   tagResource({ name }: ScaledResource, tags: Record<string, string>): void {
     const tag = this.outputNameTag === '' ? this.resourceNameTag : this.outputNameTag;
     if (tag !== '') tags[tag] = name;

@@ -28,7 +28,9 @@ const k8sAutoscaleDefinition: ObjectDefinition<K8sAutoscaleNode> = nodeDefinitio
   },
 });
 
-/** `replicationcontroller` is singular here, although the error message lists it in the plural, as in 1.5.4. */
+/**
+ * `replicationcontroller` is singular here, although the error message lists it in the plural, as in Kapacitor 1.5.4.
+ */
 const kinds: ReadonlySet<string> = new Set(['deployments', 'replicasets', 'replicationcontroller']);
 
 /** `k8sAutoscale`: sets the number of replicas of a Kubernetes resource. */
@@ -49,7 +51,7 @@ class K8sAutoscaleNode extends AutoscaleNode {
     return `invalid Kind, must be 'deployments', 'replicasets' or 'replicationcontrollers', got ${this.scaledKind}`;
   }
 
-  /** As in 1.5.4, the configured namespace is used only for discovery. */
+  /** As in Kapacitor 1.5.4, the configured namespace is used only for discovery. */
   override resource(name: string): ScaledResource {
     return { namespace: this.namespace === '' ? 'default' : this.namespace, kind: this.scaledKind, name };
   }

@@ -44,9 +44,9 @@ export class ReplicasExpression {
   }
 
   /**
-   * Evaluates one row. The lambda can read the current number of replicas under the name in `currentField`, unless the
-   * point has a field or tag with that name. In 1.5.4 that number has a type that no operator accepts, so using it
-   * always fails.
+   * Evaluates the lambda for one row. The current replica count is available under the name given by `currentField`,
+   * unless the point has a field or tag with that name. In Kapacitor 1.5.4, using that value always fails because no
+   * operator accepts its type.
    */
   evaluate(rows: Rows, row: number, current: number): Result<number, string> {
     this.setCurrent(row, current);

@@ -183,7 +183,7 @@ class InfluxdbOutMachine extends Machine {
   private buffer(database: string, retentionPolicy: string, lines: readonly string[]): void {
     if (lines.length === 0) return;
     const { node } = this;
-    // As in 1.5.4, if the precision is not a unit of time, every write fails.
+    // As in Kapacitor 1.5.4, if the precision is not a unit of time, every write fails.
     if (node.precision !== '' && parseGoDuration(`1${node.precision}`) === undefined) {
       this.report(
         'failed to write points to InfluxDB',

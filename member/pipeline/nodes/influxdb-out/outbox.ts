@@ -1,10 +1,10 @@
 /**
- * Sends an `influxDBOut` node's requests: first the statement that creates the database, then the writes, one at a time
- * as in 1.5.4. If InfluxDB is down or overloaded, a request is retried later. 1.5.4 does not retry and loses such
- * points. Requests that InfluxDB rejects are not retried.
+ * Sends an `influxDBOut` node's requests one at a time, as 1.5.4 does: first the statement that creates the database,
+ * then the writes. If InfluxDB is down or overloaded, a request is retried later. (Kapacitor 1.5.4 does not retry, so
+ * it loses those points.) Requests that InfluxDB rejects are not retried.
  *
- * Guarantees: while InfluxDB is down, at most `maxHeldPoints` points are queued, and the oldest are dropped first. A
- * request is abandoned `giveUpMs` after its first failure. Each loss is reported once, with the number of points.
+ * While InfluxDB is down, at most `maxHeldPoints` points are queued, and the oldest are dropped first. A request is
+ * abandoned `giveUpMs` after its first failure. Each loss is reported once, with the number of points.
  */
 import { never } from '../../../base/deadline.ts';
 import type { Millis } from '../../../base/deadline.ts';
@@ -15,8 +15,8 @@ export const longestRetryMs = 30_000;
 export const giveUpMs = 600_000;
 export const maxHeldPoints = 100_000;
 /**
- * If a request gets no response for this long, writers are no longer throttled. A hung InfluxDB must not block other
- * tasks.
+ * If a request gets no response for this long, writers are no longer throttled, so that a hung InfluxDB does not block
+ * other tasks.
  */
 export const patienceMs = 5_000;
 

@@ -108,8 +108,8 @@ export class AggregateMachine extends GroupMachine {
   }
 
   /**
-   * The group's points with the same timestamp as the row. If earlier points are still pending, they are aggregated
-   * first.
+   * Returns the set that collects the group's points with this row's timestamp. Any pending points with a different
+   * timestamp are aggregated first.
    */
   private collectingAt(rows: Rows, row: number): Collecting {
     const number = rows.groups[row] ?? 0;
@@ -143,8 +143,8 @@ export class AggregateMachine extends GroupMachine {
   private readonly accepts = (type: ValueType): boolean => this.aggregate.resultType(type) !== undefined;
 
   /**
-   * Reports unusable values. In a stream, each is reported when its point arrives, as in 1.5.4, and not when the points
-   * are aggregated.
+   * Reports unusable values. As in Kapacitor 1.5.4, an unusable value in a stream is reported when its point arrives
+   * rather than during aggregation.
    */
   private reportLeftOut(values: FieldValues, context: 'batch' | 'point'): void {
     reportLeftOut(values, this.node, context, (message, error) => this.report(message, error));
@@ -210,8 +210,8 @@ export class AggregateMachine extends GroupMachine {
   }
 
   /**
-   * Determines the group from the point's own tags, as in 1.5.4. An upstream node may have changed those tags within
-   * the batch.
+   * Determines the group from the point's own tags, as in Kapacitor 1.5.4. An upstream node may have changed those tags
+   * within the batch.
    */
   private groupOf(tags: TagSet, { name, group }: BatchHeader): Group {
     const { dimensions } = group;

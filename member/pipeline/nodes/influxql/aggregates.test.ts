@@ -29,7 +29,7 @@ function valuesOf(integers: readonly bigint[]): FieldValues {
   return values;
 }
 
-/** Converts integers to bigints, whatever form the engine uses. */
+/** Normalizes integers to bigints, regardless of how the engine represents them. */
 function plain(value: unknown, isInt: boolean): unknown {
   return isInt && typeof value === 'number' ? BigInt(value) : value;
 }

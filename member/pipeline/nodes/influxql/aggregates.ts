@@ -1,6 +1,6 @@
 /**
- * The InfluxQL functions that aggregate all points in a batch. They give the same results as InfluxDB 1.1, which 1.5.4
- * uses, even when values are tied.
+ * The InfluxQL functions that aggregate all points in a batch. Their results, including tie-breaking, match InfluxDB
+ * 1.1, which Kapacitor 1.5.4 uses.
  */
 import { byteOrder } from '../../../base/byte-order.ts';
 import type { Cell, Int, ValueType } from '../../../tick/lambda/column.ts';
@@ -98,7 +98,7 @@ export const spread = plain(numbersOnly, (values, into) => {
 });
 
 export const stddev = plain(toFloat, (values, into) => {
-  // The standard deviation of a single point is undefined. The original returns 0 in that case.
+  // The standard deviation of a single point is undefined, but Kapacitor 1.5.4 returns 0.
   if (values.count < 2) {
     into.add(0, noPoint);
     return;

@@ -8,7 +8,7 @@ import type { Reduced } from './reduced.ts';
 export interface HoltWintersOptions {
   /** Number of values to forecast. */
   readonly forecasts: number;
-  /** Points per season. Values below 2 mean no seasonality. */
+  /** The number of points per season. Values below 2 mean no seasonality. */
   readonly season: number;
   readonly intervalNs: bigint;
   /** Whether the result includes the fitted values for the historical data. */
@@ -16,13 +16,15 @@ export interface HoltWintersOptions {
 }
 
 /**
- * Maximum number of fitted and forecast values. The original has no limit: if the interval is much shorter than the
- * time between points, it runs for hours or runs out of memory.
+ * Maximum number of fitted and forecast values. Kapacitor 1.5.4 has no limit, so it runs for hours or runs out of
+ * memory if the interval is much shorter than the time between points.
  */
 const valueLimit = 2_000;
 const weight = 0.5;
 const tolerance = 1e-4;
-/** Initial guesses for each smoothing parameter. They match 1.5.4's, so that the search finds the same result. */
+/**
+ * Initial guesses for each smoothing parameter. They match Kapacitor 1.5.4 so that the search finds the same result.
+ */
 const guesses: readonly number[] = [0.3, 0.3 + 0.4];
 
 /** Damped Holt-Winters with multiplicative seasons, fitted by least squares, as in InfluxDB 1.1. */
@@ -123,8 +125,8 @@ class Model {
   }
 
   /**
-   * Mutates the parameters, as in 1.5.4: clamps them to their valid range and updates the seasons. The result is valid
-   * until the next call.
+   * Computes the forecast. As in Kapacitor 1.5.4, this mutates `parameters` by clamping them to their valid range and
+   * updating the seasons. The result is valid until the next call.
    */
   forecast(count: number, parameters: number[]): Float64Array {
     for (let i = 0; i < 4; i++) parameters[i] = Math.min(1, Math.max(0, parameters[i] ?? 0));
@@ -154,7 +156,8 @@ class Model {
         offset++;
       }
       forecasted[t] = value;
-      // A level of NaN never recovers. After one more season, further steps would change nothing and only take time.
+      // Once the level is NaN, it stays NaN. After one more season the output no longer changes, so further steps would
+      // only waste time.
       if (Number.isNaN(level) && ++stepsWithoutLevel > m) {
         forecasted.fill(Number.NaN, t, total);
         break;
@@ -191,10 +194,11 @@ class Model {
 }
 
 /**
- * Powers of one base. The exponents must be requested in order: 1, 2, 3 and so on. Factors are multiplied in the same
- * order as in Go, because the result of JavaScript's `**` may differ in the last bit. The parameter search could
- * amplify that into a difference of several percent. Go squares the base repeatedly and multiplies the squares that
- * correspond to the exponent's set bits, lowest bit first. So each power is an earlier power times one square.
+ * Computes successive powers of a base. The exponents must be requested in order: 1, 2, 3 and so on.
+ *
+ * JavaScript's `**` may differ from Go in the last bit, and the parameter search could amplify that to several percent.
+ * We therefore multiply in the same order as Go, which squares the base repeatedly and multiplies the squares that
+ * correspond to the exponent's set bits, lowest bit first. Each power is thus an earlier power times one square.
  */
 class Powers {
   private base = 0;

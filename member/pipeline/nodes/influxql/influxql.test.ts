@@ -12,7 +12,7 @@ interface Row {
 
 /** The points of a batch. `v` is always a multiple of 0.25, or an integer. */
 type Batch = readonly SeriesPoint[];
-/** The expected result for a batch. If `time` is undefined, the batch's timestamp applies. */
+/** Computes the expected result for a batch. If `time` is undefined, the batch's timestamp applies. */
 type Way = (batch: Batch) => readonly { readonly time?: number; readonly value: number }[];
 
 const values = (batch: Batch): number[] => batch.map(({ v }) => v);
@@ -159,7 +159,7 @@ describe('for batches', () => {
           false,
         );
         const wanted = batchesOf(points, count).flatMap(([, batch]) => {
-          // The nearest rank, with halves rounded up. There is no result for rank 0.
+          // Use the nearest rank, rounding halves up. Rank 0 yields no result.
           const rank = Math.floor((batch.length * percent) / 100 + 0.5);
           const value = ascending(batch)[rank - 1];
           return value === undefined ? [] : [[[batch.at(-1)?.time, value]]];

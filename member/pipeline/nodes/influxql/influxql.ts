@@ -44,7 +44,10 @@ export class InfluxqlNode extends PipelineNode {
   field: string;
   as: string;
   usesPointTimes = false;
-  /** The error if the arguments are invalid. The original accepts them, and crashes when the first points arrive. */
+  /**
+   * The error message if the arguments are invalid. Kapacitor 1.5.4 accepts such arguments and then crashes when the
+   * first points arrive.
+   */
   problem: string | undefined;
 
   constructor(graph: Graph, name: string, fieldName: string, edges: readonly [EdgeType, EdgeType], work: Work) {
@@ -110,7 +113,7 @@ function holtWintersMethod(includesFit: boolean): MethodDefinition<PipelineNode>
   );
 }
 
-/** Maximum number of points in a moving average. Each group stores that many. */
+/** Maximum number of points in a moving average. Every group has to store all of these points. */
 const longestAverage = 100_000_000n;
 
 function movingAverageMethod(): MethodDefinition<PipelineNode> {

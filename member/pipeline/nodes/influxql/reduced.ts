@@ -1,12 +1,13 @@
 import type { Cell } from '../../../tick/lambda/column.ts';
 
-/** Marks results that aren't tied to a point. They get the batch's timestamp. */
+/** A sentinel for results that aren't tied to a point. They get the batch's timestamp. */
 export const noPoint = -1;
 /**
- * Marks results, such as those of `sum`, whose timestamp is the 1970 epoch when `usePointTimes` is set, as in 1.5.4.
+ * A sentinel for results whose timestamp is the Unix epoch when `usePointTimes` is set, such as those of `sum`. This
+ * matches Kapacitor 1.5.4.
  */
 export const epochPoint = -2;
-/** Marks results that have their own timestamp, stored in `timesNs`. */
+/** A sentinel for results that have their own timestamp, stored in `timesNs`. */
 export const ownTime = -3;
 
 /** The results of an aggregate function for a batch. Each has a value and an associated point. */
@@ -21,7 +22,10 @@ export class Reduced {
   /** Why no result could be calculated. Undefined on success. */
   failure: string | undefined;
 
-  /** Whether the result uses the timestamp of the selected point. False for percentiles of integers, as in 1.5.4. */
+  /**
+   * Whether the result uses the timestamp of the selected point. False for percentiles of integers, as in Kapacitor
+   * 1.5.4.
+   */
   hasPointTime = true;
 
   reset(): void {

@@ -63,7 +63,7 @@ export class TransformationMachine extends GroupMachine {
     this.running.delete(group);
   }
 
-  /** Adds a point and returns the new state. Undefined until a usable point has arrived. */
+  /** Adds a point and returns the new state, which is undefined until a usable point has arrived. */
   private advance(state: Running | undefined, rows: Rows, row: number, what: string): Running | undefined {
     const { field, kind } = this.node;
     const report = (message: string, error: string): void => this.report(message, error);
@@ -84,7 +84,7 @@ export class TransformationMachine extends GroupMachine {
       name: rows.name,
       transformer: this.transformation.create(column?.type ?? 'float'),
     };
-    // An unusable point changes nothing, but the current result is passed on again, as in 1.5.4.
+    // An unusable point leaves the state unchanged, but the current result is emitted again, as in Kapacitor 1.5.4.
     if (!isThere) report(`failed to aggregate ${what}`, `field ${field} missing from point cannot aggregate`);
     else if (column.type !== running.type)
       report(`failed to aggregate ${what}`, mistyped(field, column.type, running.type));

@@ -4,7 +4,7 @@ import { goTypeOfCell } from '../../../tick/lambda/functions/refusal.ts';
 
 export type Report = (message: string, error: string) => void;
 
-/** Reports the points that `FieldValues` skipped, one by one as the original does. */
+/** Reports each point that `FieldValues` skipped as a separate error, as 1.5.4 does. */
 export function reportLeftOut(
   values: FieldValues,
   node: { kind: string; field: string },

@@ -85,7 +85,7 @@ export class JoinGroup {
     let low = 0;
     let high = sets.length;
     while (low < high) {
-      // Checks the latest set first, which is enough if points arrive in order.
+      // Check the latest set first. If points arrive in order, no further steps are needed.
       const middle = high === sets.length ? high - 1 : (low + high) >> 1;
       const set = sets[middle];
       if (set !== undefined && isEarlier(time, set.time)) high = middle;
@@ -95,9 +95,9 @@ export class JoinGroup {
   }
 
   /**
-   * Finds the first set before `end` that is at or after `time` and has no value from this parent, and returns its
-   * index. Among sets with the same timestamp, those that already have a value from the parent come first. Uses a
-   * binary search, because with a large tolerance thousands of sets can share a timestamp.
+   * Returns the index of the first set before `end` that is at or after `time` and has no value from this parent. Among
+   * sets with the same timestamp, those that already have a value from the parent come first. This is a binary search
+   * because a large tolerance can give thousands of sets the same timestamp.
    */
   private placeFree(source: number, time: Time, end: number): number {
     const { sets } = this;

@@ -22,7 +22,9 @@ export class JoinMachine extends Machine {
   private readonly on: JoinOn | undefined;
   /** The dimensions in `on()`, in two variants: one for parents grouped by measurement and one for the rest. */
   private readonly common: Readonly<Record<'plain' | 'byName', Dimensions>>;
-  /** Maps each group that is not grouped by measurement to the corresponding group with only the common dimensions. */
+  /**
+   * For groups that are not split by measurement, maps each group to its counterpart with only the common dimensions.
+   */
   private readonly commonGroups = new GroupStates<Group>();
   private readonly output: RowOutput;
   private readonly turn = new RehousingTurn();
@@ -80,7 +82,7 @@ export class JoinMachine extends Machine {
     this.emitBarrier(barrier);
   }
 
-  /** Group deletions are not forwarded, as in 1.5.4. */
+  /** Group deletions are not forwarded, as in Kapacitor 1.5.4. */
   override onDeleteGroup(): void {}
 
   override flush(): void {
@@ -202,7 +204,8 @@ export class JoinMachine extends Machine {
       fields.points[source] = point;
       if (point === undefined) continue;
       taken++;
-      // As in 1.5.4, the first point found determines which fields are filled in for all missing points in the batch.
+      // As in Kapacitor 1.5.4, the first point found determines which fields are filled in for all missing points in
+      // the batch.
       fields.like ??= point;
     }
     return taken;
@@ -227,12 +230,12 @@ class BatchCursor {
   private readonly points: readonly KeptPoint[];
   private next = 0;
 
-  /** A missing batch has no points. */
+  /** If `batch` is undefined, the cursor has no points. */
   constructor(batch: Batch | undefined) {
     this.points = batch === undefined ? [] : pointsOf(batch);
   }
 
-  /** Undefined after the last point. */
+  /** The current point, or undefined once the batch is exhausted. */
   get head(): KeptPoint | undefined {
     return this.points[this.next];
   }

@@ -14,11 +14,11 @@ export interface Arrival {
 export type Deliver = (group: number, source: number, value: Joinable) => void;
 
 interface Waiting {
-  /** Values grouped by more than the common dimensions. */
+  /** The values whose groups have extra dimensions beyond the common ones. */
   specific: Arrival[];
   /**
-   * Values grouped only by the common dimensions. Each is joined with every value in `specific` that has the same
-   * timestamp.
+   * The values whose groups have only the common dimensions. Each is joined with every value in `specific` that has the
+   * same timestamp.
    */
   general: Arrival[];
   readonly marks: Map<number, Time>;
@@ -36,7 +36,7 @@ export class JoinOn {
     this.deliver = deliver;
   }
 
-  /** `common` is the group that uses only the common dimensions. */
+  /** Handles an incoming value. `common` is the number of its group when only the common dimensions are used. */
   arrive(arrival: Arrival, common: number, isSpecific: boolean): void {
     this.reported.add(arrival.source);
     const haveAllReported = this.reported.size === this.parents;
@@ -64,16 +64,15 @@ export class JoinOn {
     let low: Time | undefined;
     for (let source = 0; source < this.parents; source++) {
       const mark = waiting.marks.get(source);
-      // Calculated as in 1.5.4: a parent with no timestamp yet resets the result to undefined, but the next parent's
-      // timestamp then overwrites it.
+      // Calculated as in Kapacitor 1.5.4: a parent with no timestamp yet resets the result to undefined, but the next
+      // parent's timestamp then overwrites it.
       if (low === undefined || mark === undefined || isEarlier(mark, low)) low = mark;
     }
     return low;
   }
 
   /**
-   * Emits the values in the `specific` list that are earlier than `low`. No value in the `general` list can match them
-   * any more.
+   * Emits the values in `specific` that are earlier than `low`, because no value in `general` can match them any more.
    */
   private releaseBefore(waiting: Waiting, low: Time | undefined): void {
     let count = 0;

@@ -20,7 +20,7 @@ type Joined = readonly [host: string, time: number, values: readonly unknown[]];
 const hosts = ['a', 'b', ''];
 const sideNames = ['a', 'b', 'c'];
 
-/** Rounds to the nearest multiple since year 1. A time halfway between two multiples is rounded up. */
+/** Rounds to the nearest multiple of `unit`, counted from year 1. Halves are rounded up. */
 function rounded(time: number, unit: number): number {
   if (unit === 0) return time;
   const sinceYear1 = BigInt(time) + 62_135_596_800_000n;
@@ -77,7 +77,9 @@ const series = randomSeries(25, gap);
 const tolerance = fc.constantFrom(0, 0, 1000, 2000, 3000, 60_000);
 const fill = fc.constantFrom<Fill>('none', 'null', 0, 7);
 
-/** Points for several sides of a join. Each side is sorted by time, but the sides are interleaved at random. */
+/**
+ * Generates points for several sides of a join. Each side is sorted by time, but the sides are interleaved at random.
+ */
 function sentTo(sides: number): fc.Arbitrary<readonly Sent[]> {
   const turns = fc.array(fc.nat(sides - 1), { minLength: 75, maxLength: 75 });
   return fc.tuple(fc.array(series, { minLength: sides, maxLength: sides }), turns).map(([lists, order]) => {
@@ -152,7 +154,7 @@ a|join(b).as('a', 'b').on('host')|httpPost('http://collector/o')`);
   });
 });
 
-/** Splits the points into batches. Each batch has up to this many points from one host. */
+/** Splits the points into batches of up to `size` points from a single host. */
 function batches(points: readonly Sent[], size: number): Sent[][] {
   const whole = Math.floor(points.length / size);
   return Array.from({ length: whole }, (_, i) => points.slice(i * size, (i + 1) * size));

@@ -1,4 +1,4 @@
-/** Parses the fields of a cron expression as 1.5.4 does. The result says which values are selected. */
+/** Parses the fields of a cron expression as 1.5.4 does. The result is the set of values that each field matches. */
 import { err, ok } from '../../../base/result.ts';
 import type { Result } from '../../../base/result.ts';
 
@@ -14,7 +14,7 @@ export interface FieldKind {
   readonly name: string;
   readonly min: number;
   readonly max: number;
-  /** The accepted strings for values, in lower case. None has leading zeros. */
+  /** Maps each accepted spelling to its value. Spellings are in lower case and have no leading zeros. */
   readonly words: ReadonlyMap<string, number>;
   /** The pattern for special entries. Its capture group must match an entry in the `words` map. */
   readonly special: RegExp | undefined;
@@ -27,7 +27,7 @@ function kind(name: string, min: number, max: number, more: Words = [], special?
   return { name, min, max, words: new Map([...numbers, ...more]), special };
 }
 
-/** Accepts full names and their first three letters. */
+/** Builds the spellings for a list of names. Both the full name and its first three letters are accepted. */
 function named(names: string, first: number): Words {
   return names.split(' ').flatMap((name, index) => [
     [name, first + index],
@@ -62,7 +62,8 @@ export function readField(text: string, of: FieldKind): Result<CronField, string
     else return err(`syntax error in ${of.name} field: '${entry}'`);
     isOpen ||= word === '*' || word === '?';
   }
-  // If no value is selected, the original either crashes on the first run or sends queries in a tight loop afterwards.
+  // If a field matches no value, Kapacitor 1.5.4 either crashes on the first run or sends queries in a tight loop
+  // afterwards.
   if (values.size === 0 && special.length === 0) return err(`${of.name} field: nothing lies in '${text}'`);
   return ok({ values, special, isOpen });
 }
@@ -93,8 +94,8 @@ function spanOf(word: string, of: FieldKind): Span | undefined {
 }
 
 /**
- * Parses the step, which must be at least 1. The original looks the step up in a list of numbers. It hangs if the step
- * is 0 or missing from the list (`60`, `05`).
+ * Parses the step, which must be at least 1. Kapacitor 1.5.4 looks the step up in a list of numbers, and hangs if it is
+ * 0 or not in the list (`60`, `05`).
  */
 function stepOf(text: string): number | undefined {
   const step = /^\d{1,9}$/.test(text) ? Number(text) : 0;
@@ -102,8 +103,8 @@ function stepOf(text: string): number | undefined {
 }
 
 /**
- * Whether this range of days ends on Sunday, such as `1-7`, `fri-sun` or `0-7`. Here it matches every day in the range.
- * In the original, `1-7` and `fri-sun` match no day, and `0-7` matches only Sunday.
+ * Whether a range of days ends on Sunday, such as `1-7`, `fri-sun` or `0-7`. We match every day in such a range. In
+ * Kapacitor 1.5.4, `1-7` and `fri-sun` match no day, and `0-7` matches only Sunday.
  */
 function endsWithSunday(of: FieldKind, from: string, to: string): boolean {
   if (of !== fieldKinds.dayOfWeek || of.words.get(to) !== 0) return false;

@@ -97,14 +97,14 @@ test.each([
 
 describe('when the clocks change', () => {
   test.each([
-    // An hour that occurs twice counts only once. As in Go, the second occurrence counts.
+    // When an hour occurs twice, only its second occurrence is used, as in Go.
     ['30 * * * *', '2024-10-26T22:40:00Z', berlin, ['2024-10-26T23:30', '2024-10-27T01:30', '2024-10-27T02:30']],
     ['30 * * * *', '2024-11-03T04:40:00Z', newYork, ['2024-11-03T05:30', '2024-11-03T07:30', '2024-11-03T08:30']],
-    // If the clocks skip a time, the run is an hour later or, west of Greenwich, an hour earlier.
+    // If the clocks skip the scheduled time, the run happens an hour later (or an hour earlier west of Greenwich).
     ['30 2 * * *', '2024-03-30T12:00:00Z', berlin, ['2024-03-31T01:30', '2024-04-01T00:30']],
     ['30 2 * * *', '2024-03-09T12:00:00Z', newYork, ['2024-03-10T06:30', '2024-03-11T06:30']],
-    // If the clock change puts the next run in the past, that run is skipped. The original instead sends queries in a
-    // tight loop for an hour.
+    // If the clock change puts the next run in the past, that run is skipped. Kapacitor 1.5.4 instead sends queries in
+    // a tight loop for an hour.
     ['*/30 * * * *', '2024-03-10T06:10:00Z', newYork, ['2024-03-10T06:30', '2024-03-10T07:00', '2024-03-10T07:30']],
   ])('%s after %s', (text, from, zone, expected) => {
     expect(runs(text, from, expected.length, zone)).toEqual(expected);

@@ -1,4 +1,6 @@
-/** Cron expressions as 1.5.4 parses them. Times are in the given time zone, which defaults to the member's. */
+/**
+ * Cron expressions, parsed as 1.5.4 does. Times are in the given time zone, which defaults to the member's time zone.
+ */
 import { err, ok } from '../../../base/result.ts';
 import type { Result } from '../../../base/result.ts';
 import { fieldKinds, readField } from './cron-fields.ts';
@@ -75,7 +77,8 @@ export class CronExpression {
       const found = this.nextClock(clock + 1000);
       if (found === undefined) return undefined;
       const instant = this.instantOf(found);
-      // When the clocks go forward, the instant may be in the past. The original then sends queries in a tight loop.
+      // When the clocks go forward, the instant may be in the past. In that case Kapacitor 1.5.4 sends queries in a
+      // tight loop.
       if (instant > afterMs) return instant;
       clock = found;
     }

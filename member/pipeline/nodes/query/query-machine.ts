@@ -1,7 +1,7 @@
 /**
- * Runs a query on a schedule and emits the results as batches. Only one query runs at a time. Meanwhile, one more run
- * can be queued (two with an aligned `every`), and any others are skipped, as in 1.5.4. No queries run during a replay,
- * because the batches are supplied externally.
+ * Runs a query on a schedule and emits the results as batches. Only one query runs at a time. As in Kapacitor 1.5.4,
+ * one more run can be queued behind it (two with an aligned `every`), and further runs are skipped. No queries run
+ * during a replay, because the batches are supplied externally.
  */
 import { never } from '../../../base/deadline.ts';
 import type { Millis } from '../../../base/deadline.ts';
@@ -98,7 +98,7 @@ export class QueryMachine extends Machine {
     return this.isLive ? { batches_queried: this.batchesQueried, points_queried: this.pointsQueried } : {};
   }
 
-  /** Stops running queries. Downstream nodes have finished and accept no more results. */
+  /** Stops issuing queries, because downstream nodes have finished and no longer accept results. */
   override finish(): void {
     this.open?.cancel();
     this.open = undefined;

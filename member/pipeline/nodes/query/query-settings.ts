@@ -24,7 +24,7 @@ export interface QuerySettings {
   readonly schedule: Schedule;
 }
 
-/** Checks the properties in the same order as the original. */
+/** Validates the properties in the same order as Kapacitor 1.5.4. */
 export function readSettings(properties: QueryProperties): Result<QuerySettings, string> {
   const query = RangeQuery.parse(properties.query);
   if (!query.ok)
@@ -42,7 +42,7 @@ function readSchedule({ everyNs, cron, isAligned }: QueryProperties): Result<Sch
   if (everyNs !== 0n && cron !== '') return err("must not set both 'every' and 'cron' properties");
   if (cron !== '') return cronSchedule(cron);
   if (everyNs === 0n) return err("must define one of 'every' or 'cron'");
-  // The original crashes if the interval is negative.
+  // Kapacitor 1.5.4 crashes if the interval is negative.
   return everyNs < 0n ? err("'every' must be greater than 0s") : ok(everySchedule(everyNs, isAligned));
 }
 

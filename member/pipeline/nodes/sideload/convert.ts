@@ -12,8 +12,8 @@ const trueWords: ReadonlySet<string> = new Set(['1', 't', 'T', 'TRUE', 'true', '
 const falseWords: ReadonlySet<string> = new Set(['0', 'f', 'F', 'FALSE', 'false', 'False']);
 
 /**
- * Converts a loaded value to the type of its default. Error messages match those in the original. An integer read from
- * text becomes a normal integer. In 1.5.4 such an integer had a type that no lambda could read.
+ * Converts a loaded value to the type of its default. Error messages match Kapacitor 1.5.4. An integer parsed from a
+ * string becomes a normal integer, whereas Kapacitor 1.5.4 gives it a type that no lambda can read.
  */
 export function converted(value: Exclude<SideloadValue, null>, type: ValueType): Result<Cell, string> {
   if (typeof value === 'string') return fromText(value, type);
@@ -50,7 +50,7 @@ function fromText(text: string, type: ValueType): Result<Cell, string> {
   return err(`cannot convert value of type string to type ${goTypeOfCell(type)}`);
 }
 
-/** All numbers in files are floats, because JSON has no other number type. */
+/** Returns the Go type name of a loaded value. All numbers are floats, because JSON has no other number type. */
 export function goTypeOfLoaded(value: Exclude<SideloadValue, null>): string {
   if (typeof value === 'string') return 'string';
   if (typeof value === 'number') return 'float64';

@@ -10,7 +10,7 @@ export function lookUp(files: SideloadFiles, order: readonly string[], key: stri
   return null;
 }
 
-/** Keys are treated as paths, as in 1.5.4: `a//b` is `a/b`, and `a/../b` is `b`. */
+/** Keys are treated as paths, as in Kapacitor 1.5.4: `a//b` is `a/b`, and `a/../b` is `b`. */
 export function cleanPath(path: string): string {
   const isRooted = path.startsWith('/');
   const kept: string[] = [];

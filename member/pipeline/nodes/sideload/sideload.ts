@@ -148,7 +148,10 @@ class SideloadMachine extends Machine {
     this.source?.close();
   }
 
-  /** Splits the points into alternating parts: points that got values, and points that are passed on unchanged. */
+  /**
+   * Splits the points into consecutive runs, alternating between points with loaded values and points that pass through
+   * unchanged.
+   */
   private sideloaded(part: RowSelection, isStream: boolean): readonly RowSelection[] {
     const { rows, selected, count } = part;
     this.refresh();
@@ -188,7 +191,7 @@ class SideloadMachine extends Machine {
     return { rows: tagged, selected, count };
   }
 
-  /** Loaded values are cached for each set of tags until the files are reloaded. */
+  /** Clears the cache of loaded values (one entry per tag set) if the files have been reloaded. */
   private refresh(): void {
     const files = this.source?.files();
     if (files === undefined || files === this.files) return;

@@ -1,8 +1,8 @@
 /**
- * The protocol between a member and one UDF: what is requested, which responses are allowed, and how long the UDF may
- * stay silent. This state machine takes received bytes and the current time, and outputs the bytes to write and the
- * received data. It sends a keepalive request twice per timeout period. If no message of any kind arrives for a full
- * period, the UDF is considered dead. After the first failure, nothing more is written or processed.
+ * The protocol between a member and one UDF: which requests are sent, which responses are allowed, and how long the UDF
+ * may stay silent. The inputs of this state machine are the received bytes and the current time. Its outputs are the
+ * bytes to write and the decoded data. It sends a keepalive request twice per timeout period. If no message arrives for
+ * a full period, the UDF is considered dead. After the first failure, nothing more is written or processed.
  */
 import { BinaryWriter } from '@bufbuild/protobuf/wire';
 import { earliest, never } from '../../../base/deadline.ts';
@@ -24,12 +24,12 @@ export interface UdfInstant {
 /** Where the conversation sends its results. */
 export interface UdfConversationOutput {
   write(bytes: Uint8Array): void;
-  /** The UDF is initialized, and restored if there was a snapshot. Points may now be sent. */
+  /** Called once the UDF has been initialized and any snapshot has been restored. Points may then be sent. */
   ready(): void;
   info(info: UdfInfo): void;
-  /** The UDF's state, in response to `askSnapshot`. */
+  /** Receives the UDF's state in response to `askSnapshot`. */
   snapshot(bytes: Uint8Array): void;
-  /** If the data is invalid, returns the reason. The conversation then ends. */
+  /** Receives data from the UDF. If the data is invalid, returns the reason, which ends the conversation. */
   data(data: UdfData): string | undefined;
   /** Reports an unexpected condition that does not end the conversation. */
   odd(message: string, error: string): void;
@@ -88,7 +88,7 @@ export class UdfConversation {
     this.send('info');
   }
 
-  /** `snapshot` is the state saved by an earlier run. */
+  /** Sends the init request. `snapshot` is the state saved by an earlier run. */
   init(request: InitRequest, snapshot: Uint8Array | undefined, at: UdfInstant): void {
     this.begin(at);
     this.phase = 'initializing';
@@ -98,9 +98,7 @@ export class UdfConversation {
     this.output.write(this.writer.finish());
   }
 
-  /**
-   * Returns false if the request can't be sent because the UDF is not ready or has not responded to the previous one.
-   */
+  /** Requests a snapshot. Returns false if the UDF is not ready or has not yet responded to the previous request. */
   askSnapshot(): boolean {
     if (this.phase !== 'ready' || this.expected.has('snapshot')) return false;
     this.expected.add('snapshot');
@@ -136,7 +134,7 @@ export class UdfConversation {
     if (!read.ok) this.fail(`read error: ${read.error}`);
   }
 
-  /** The UDF has closed its side of the connection. */
+  /** Called when the UDF closes its side of the connection. */
   ended(error: string | null): void {
     if (this.phase === 'over') return;
     const whole = this.frames.end();

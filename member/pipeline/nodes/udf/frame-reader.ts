@@ -1,7 +1,10 @@
 import { err, ok } from '../../../base/result.ts';
 import type { Result } from '../../../base/result.ts';
 
-/** Longer messages are treated as invalid. If a UDF prints plain text, its first bytes get misread as a length. */
+/**
+ * The maximum message length. The limit catches a UDF that prints plain text, whose first bytes are misread as a
+ * length.
+ */
 export const longestFrameBytes = 256 * 1024 * 1024;
 const longestVarint = 10;
 

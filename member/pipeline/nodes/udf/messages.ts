@@ -30,7 +30,8 @@ export interface InitRequest {
 }
 
 /**
- * Field numbers in the top-level messages, which wrap all others. Most requests use the same number as their response.
+ * The field numbers in the top-level messages that wrap every request and response. Most requests use the same number
+ * as their response.
  */
 export const messageField = {
   info: 1,

@@ -50,7 +50,7 @@ export function writeBegin(writer: BinaryWriter, { name, group, tags }: BatchHea
   });
 }
 
-/** As in 1.5.4, the end message does not say whether the batch is grouped by name. */
+/** As in Kapacitor 1.5.4, the end message does not say whether the batch is grouped by name. */
 export function writeEnd(writer: BinaryWriter, { name, group, tags, seconds, nanos }: BatchHeader): void {
   writeRequest(writer, 'end', () => {
     writeText(writer, 1, name);
@@ -88,7 +88,10 @@ export class PointWriter {
   private readonly writer: BinaryWriter;
   private readonly groups: GroupTable;
   private readonly scratch = new BinaryWriter();
-  /** Indexed by group number. `inStream` holds the group and its dimensions; `inBatch` holds only the group's text. */
+  /**
+   * Cached encodings, indexed by group number. `inStream` holds the group and its dimensions, and `inBatch` holds only
+   * the group string.
+   */
   private readonly inStream: (Uint8Array | undefined)[] = [];
   private readonly inBatch: (Uint8Array | undefined)[] = [];
   private tagTable: TagTable | undefined;
@@ -101,7 +104,7 @@ export class PointWriter {
 
   /**
    * Writes a stream point, or a batch point if `batchGroup` is given. Batch points contain less information, as in
-   * 1.5.4. If the point has a value that the protocol does not support, writes nothing and returns false.
+   * Kapacitor 1.5.4. If the point has a value that the protocol does not support, writes nothing and returns false.
    */
   write(rows: Rows, row: number, batchGroup?: Group): boolean {
     const { writer } = this;
@@ -152,7 +155,7 @@ export class PointWriter {
     index: number,
     write: (scratch: BinaryWriter) => void,
   ): Uint8Array {
-    // Fills the gap, so that the array has no holes.
+    // Fill the gap so that the array has no holes.
     while (known.length <= index) known.push(undefined);
     let bytes = known[index];
     if (bytes === undefined) {

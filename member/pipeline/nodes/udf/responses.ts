@@ -79,7 +79,7 @@ const responses: Fields<{ response?: UdfResponse }> = {
 // ---- control messages ----
 
 const snapshotFields: Fields<{ snapshot: Uint8Array }> = {
-  // The bytes belong to the connection, so they are copied.
+  // Copy the bytes, because the connection owns the buffer.
   [sized(1)]: (into, reader) => (into.snapshot = reader.bytes().slice()),
 };
 
@@ -171,7 +171,7 @@ function newPoint(): UdfPoint {
   return { timeNs: 0n, ...texts, byName: false, dimensions: [], tags: {}, fields: new Map() };
 }
 
-/** Field 5 has the group as text. It is ignored, because the dimensions and tags determine the group. */
+/** Field 5 holds the group as a string. It is ignored because the dimensions and tags determine the group. */
 const pointFields: Fields<UdfPoint> = {
   [varint(1)]: (point, reader) => (point.timeNs = BigInt(reader.int64())),
   [sized(2)]: (point, reader) => (point.name = reader.string()),
@@ -209,7 +209,7 @@ function readTag(reader: FieldReader, tags: Record<string, string>): void {
   setOwn(tags, key, String(value));
 }
 
-/** If a point has several values for a field, the last type in this list wins, as in 1.5.4. */
+/** If a point has several values for a field, the last type in this list wins, as in Kapacitor 1.5.4. */
 const precedence: readonly ValueType[] = ['string', 'int', 'float', 'bool'];
 
 function putField({ fields }: UdfPoint, type: ValueType, { key, value }: Entry): void {

@@ -9,7 +9,7 @@ import { readRequest } from './testing/function-messages.ts';
 import { UdfInput } from './udf-input.ts';
 import type { UdfConnection } from './udf-port.ts';
 
-/** Accepts a few chunks, and then no more until the test makes room. */
+/** A fake connection that accepts a few chunks and then reports that it is full until the test makes room. */
 class Pipe implements UdfConnection {
   readonly timeoutMs = 1;
   readonly said: string[] = [];

@@ -1,4 +1,7 @@
-/** The queue of rows and batches for a UDF. They are encoded in chunks while the connection has room. */
+/**
+ * The queue of rows and batches for a UDF. They are encoded in chunks for as long as the connection can accept more
+ * data.
+ */
 import { BinaryWriter } from '@bufbuild/protobuf/wire';
 import type { Batch } from '../../engine/batch.ts';
 import type { GroupTable } from '../../engine/groups.ts';
@@ -24,7 +27,7 @@ interface WaitingRows {
 }
 
 export class UdfInput {
-  /** Number of waiting points. Each batch adds one, so that empty batches count too. */
+  /** The number of queued points, plus one per batch so that empty batches count too. */
   waiting = 0;
   private readonly writer = new BinaryWriter();
   private readonly points: PointWriter;

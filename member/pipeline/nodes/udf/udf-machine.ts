@@ -1,6 +1,6 @@
 /**
- * A running UDF node. Points are queued until the UDF is initialized, and again whenever it stops accepting data. The
- * backlog throttles writers. If the UDF falls too far behind, the task fails. A failure stops only this task.
+ * A running UDF node. Points are queued until the UDF is initialized, and whenever it stops accepting data. The backlog
+ * applies backpressure to writers. If the UDF falls too far behind, its task fails, but other tasks are unaffected.
  */
 import { decodeBase64, encodeBase64 } from '../../../base/base64.ts';
 import type { Millis } from '../../../base/deadline.ts';
@@ -21,8 +21,8 @@ import { UdfOutput } from './udf-output.ts';
 import type { UdfConnection, UdfReceiver } from './udf-port.ts';
 
 /**
- * The task fails if more than this many points are queued. HTTP writers are throttled much earlier, but other sources
- * can't be.
+ * The task fails if more than this many points are queued. HTTP writers are throttled long before that, but other
+ * sources can't be throttled.
  */
 const waitingLimit = 500_000;
 
@@ -76,7 +76,7 @@ export class UdfMachine extends Machine {
     this.input.addBatch(batch, this.readyConnection());
   }
 
-  /** The protocol has no barriers, so they are not passed on, as in 1.5.4. */
+  /** The UDF protocol has no barriers, so they are dropped, as in Kapacitor 1.5.4. */
   override onBarrier(): void {}
 
   override onDeleteGroup(): void {}
@@ -134,7 +134,7 @@ export class UdfMachine extends Machine {
     return { nowMs: clock.monotonicMs(), wallNs: clock.wallNs() };
   }
 
-  /** False if the task has stopped or is stopping. New data is then dropped. */
+  /** Whether new data is accepted. It is dropped if the task has stopped or is stopping. */
   private takes(): boolean {
     if (this.connection === undefined || this.isFinished) return false;
     if (this.input.waiting <= waitingLimit) return true;

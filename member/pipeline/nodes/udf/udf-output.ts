@@ -20,7 +20,7 @@ export class UdfOutput {
   private readonly provides: 'stream' | 'batch';
   private readonly sink: UdfOutputSink;
   private readonly rows: RowOutput;
-  /** The dimensions of the last point. Most points have the same ones. */
+  /** The dimensions of the last point, cached because most points share them. */
   private dimensions: Dimensions = noDimensions;
   /** The message that began the current batch. */
   private begin: UdfMark | undefined;
@@ -78,8 +78,8 @@ export class UdfOutput {
   }
 
   /**
-   * As in 1.5.4, the name, tags and timestamp come from the end message, but the begin message says whether the batch
-   * is grouped by name.
+   * As in Kapacitor 1.5.4, the name, tags and timestamp come from the end message, but the begin message says whether
+   * the batch is grouped by name.
    */
   private endBatch({ byName }: UdfMark, { name, tags: record, timeNs }: UdfMark): void {
     this.begin = undefined;

@@ -4,22 +4,25 @@ import type { Result } from '../../../base/result.ts';
 
 export interface UdfPort {
   /**
-   * Connects to a UDF. Don't write until `opened` is called. Callbacks always run later, never during `open`. Returns
+   * Connects to a UDF. Don't write until `opened` is called. Callbacks are never invoked before `open` returns. Returns
    * an error if there is no such UDF. An unreachable UDF is reported through `ended`.
    */
   open(name: string, receiver: UdfReceiver): Result<UdfConnection, string>;
 }
 
 export interface UdfReceiver {
-  /** The connection is open. From now on, the UDF must not be silent for longer than its timeout. */
+  /** Called when the connection opens. From then on, the UDF must not stay silent for longer than its timeout. */
   opened(): void;
-  /** Output from the UDF. The receiver may keep and change the array. */
+  /** Called with output from the UDF. The receiver may keep and modify the array. */
   received(bytes: Uint8Array<ArrayBuffer>): void;
   /** Called when the connection can accept data again after `hasRoom` returned false. */
   drained(): void;
-  /** No more data will arrive. Null means that the UDF exited normally or closed its end of the connection. */
+  /**
+   * Called when no more data will arrive. `error` is null if the UDF exited normally or closed its end of the
+   * connection.
+   */
   ended(error: string | null): void;
-  /** A log line from the UDF. */
+  /** Called with each log line from the UDF. */
   logged(text: string): void;
 }
 
@@ -30,7 +33,7 @@ export interface UdfConnection {
   hasRoom(): boolean;
   /** The connection takes ownership of the array, which must not be modified afterwards. */
   write(bytes: Uint8Array): void;
-  /** Nothing more will be written. Earlier data is still delivered. */
+  /** Closes the writing side of the connection. Data already written is still delivered. */
   end(): void;
   /**
    * Closes the connection, with no further callbacks. The UDF's input is closed, and the UDF is killed if it does not

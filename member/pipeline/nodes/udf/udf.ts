@@ -22,7 +22,7 @@ export function udfMethods(functions: ReadonlyMap<string, UdfInfo>): ReadonlyMap
   return new Map(
     [...functions].map(([name, info]) => {
       const definition = definitionOf(info);
-      // As in 1.5.4, the method accepts arguments and ignores them.
+      // As in Kapacitor 1.5.4, the method accepts arguments and ignores them.
       const apply: DynamicMethod['apply'] = (self) => {
         const parent = nodeOf(self);
         return parent.link(new UdfNode(parent.graph, name, info, definition));
@@ -83,8 +83,8 @@ function setOption(node: UdfNode, { name, types, values, call }: GivenOption): C
     const value = optionValue(given);
     const expected = types[index];
     if (value === undefined || value.type !== expected) {
-      // The error for an invalid value matches 1.5.4's. There is one difference: if a BOOL is expected, 1.5.4 accepts
-      // unsupported types such as lists, but here they are rejected.
+      // The error for an invalid value matches Kapacitor 1.5.4, with one exception: where a BOOL is expected, it
+      // accepts unsupported types such as lists, whereas we reject them.
       const got = value?.type ?? (expected === 'BOOL' ? goTypeOf(given) : 'BOOL');
       return call.fail(`unexpected arg to ${name}, got ${got} expected ${expected}`);
     }

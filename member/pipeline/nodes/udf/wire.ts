@@ -1,7 +1,7 @@
 /** Extends the protobuf library to read messages using a table of their fields. */
 import { BinaryReader, WireType, type BinaryWriter } from '@bufbuild/protobuf/wire';
 
-/** What to do with each field of a message. The keys come from `varint`, `fixed64` and `sized`. */
+/** Maps each field of a message to the function that reads it. The keys come from `varint`, `fixed64` and `sized`. */
 export type Fields<Message> = Readonly<Record<number, (into: Message, reader: FieldReader) => unknown>>;
 
 /** The key of a field that contains an integer or a boolean. */
@@ -19,7 +19,7 @@ export function sized(field: number): number {
   return field * 8 + WireType.LengthDelimited;
 }
 
-/** Like the library's reader, it throws if the bytes are invalid. */
+/** A table-driven message reader. Like the library's reader, it throws if the bytes are invalid. */
 export class FieldReader extends BinaryReader {
   /** Reads a message up to `end`. Skips unknown fields, and fields with an unexpected type. */
   message<Message>(into: Message, fields: Fields<Message>, end = this.len): Message {

@@ -9,7 +9,7 @@ export class Draw {
     this.random = seededRandom(seed);
   }
 
-  /** A number from 0 up to, but not including, the limit. */
+  /** Returns a random number from 0 (inclusive) to `limit` (exclusive). */
   below(limit: number): number {
     return randomBelow(this.random, limit);
   }

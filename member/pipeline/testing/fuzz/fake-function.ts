@@ -32,7 +32,7 @@ const usualGathering = 5;
 const mostMade = 2000;
 const optionTypes = ['BOOL', 'INT', 'DOUBLE', 'STRING', 'DURATION'];
 
-/** What the UDF needs from its environment. */
+/** The services that the fake UDF needs from its environment. */
 export interface FunctionWorld {
   nowMs(): Millis;
   wallNs(): bigint;
@@ -150,7 +150,7 @@ export class FakeFunction implements UdfConnection {
 
   // ---- reading ----
 
-  /** Called when it is time for a slow UDF to read more. */
+  /** Called when a slow UDF is due to read more input. */
   wake(nowMs: Millis): void {
     if (nowMs < this.nextTakeMs) return;
     this.nextTakeMs = never;
@@ -192,7 +192,7 @@ export class FakeFunction implements UdfConnection {
     this.receiver.drained();
   }
 
-  /** Returns false if the UDF stops reading. */
+  /** Handles one frame from the member. Returns false if the UDF stops reading. */
   private hear(frame: Uint8Array<ArrayBuffer>): boolean {
     const request = readRequest(frame);
     assert(request.kind !== 'info', 'a running task does not request the description of its function');

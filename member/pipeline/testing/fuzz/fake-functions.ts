@@ -52,7 +52,7 @@ export class FakeFunctions implements UdfPort {
     return this.functions.every(({ quirks }) => !quirks.some((quirk) => isLax(quirk)));
   }
 
-  /** Observes the next run. */
+  /** Returns an observer for the next run. */
   watch(environment: PipelineEnvironment): RunWatch | undefined {
     if (this.functions.length === 0) return undefined;
     this.record = new RunRecord(environment);
@@ -72,7 +72,7 @@ export class FakeFunctions implements UdfPort {
     this.connections = [];
   }
 
-  /** Checks that UDFs get exactly what their nodes receive, and that the nodes pass on exactly what the UDFs create. */
+  /** Checks that each UDF receives exactly its node's input, and that the node emits exactly the UDF's output. */
   check({ nodes, edges }: RunStats): void {
     const { record } = this;
     if (record === undefined) return;

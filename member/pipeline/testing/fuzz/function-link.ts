@@ -1,4 +1,4 @@
-/** Generates UDF calls for a script. Most calls use options that the UDF declares, but some use other options. */
+/** Generates UDF calls for a script. Most calls use options that the UDF declares, but some use undeclared ones. */
 import type { UdfOptionType } from '../../nodes/udf/messages.ts';
 import type { Draw } from './draw.ts';
 import type { FunctionOption, FuzzFunction } from './fuzz-function.ts';
@@ -32,7 +32,7 @@ function optionCall(draw: Draw, { name, types }: FunctionOption): string {
   return `.${called}${name.slice(1)}(${args.join(', ')})`;
 }
 
-/** A literal of this type. Variables and other numeric types are tested with other nodes. */
+/** Generates a literal of the given type. Variables and other numeric types are covered by the tests of other nodes. */
 function argument(draw: Draw, type: UdfOptionType): string {
   switch (type) {
     case 'BOOL':

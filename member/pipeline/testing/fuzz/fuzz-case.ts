@@ -20,7 +20,7 @@ export function randomCase(seed: number, index: number): FuzzCase {
   return { script, functions, steps: randomSteps(draw, script.statements[0]?.from === 'stream') };
 }
 
-/** Copies of the case with something removed, largest removals first. */
+/** Yields smaller variants of the case for shrinking, starting with those that remove the most. */
 export function* smallerCases(from: FuzzCase): Iterable<FuzzCase> {
   const { script, functions, steps } = from;
   for (const shorter of shorterLists(steps)) yield { ...from, steps: shorter };
@@ -70,7 +70,7 @@ function* smallerLinks(links: FuzzScript['statements'][number]['links']): Iterab
   }
 }
 
-/** Copies of the list with a chunk removed: first a half, then a quarter, down to a single item. */
+/** Yields copies of the list with one chunk removed. The chunk size goes from half the list down to a single item. */
 function* shorterLists<T>(list: readonly T[]): Iterable<readonly T[]> {
   for (let size = Math.ceil(list.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
     for (let start = 0; start < list.length; start += size)

@@ -4,7 +4,7 @@ import type { FunctionMark, FunctionPoint } from '../../nodes/udf/testing/functi
 
 export type Change =
   | { readonly kind: 'name' | 'database' | 'retentionPolicy' | 'group'; readonly text: string }
-  /** Null removes the tag. */
+  /** Sets a tag, or removes it if the value is null. */
   | { readonly kind: 'tag'; readonly key: string; readonly value: string | null }
   | { readonly kind: 'dimensions'; readonly names: readonly string[] }
   | { readonly kind: 'byName'; readonly isSo: boolean }
@@ -13,7 +13,7 @@ export type Change =
   /** The value is a string, because JSON can't represent 64-bit integers or certain floats. */
   | { readonly kind: 'float' | 'int' | 'string'; readonly key: string; readonly value: string }
   | { readonly kind: 'bool'; readonly key: string; readonly value: boolean }
-  /** Sets a string of this length. */
+  /** Sets the field to a string of the given length. */
   | { readonly kind: 'long'; readonly key: string; readonly length: number }
   | { readonly kind: 'drop'; readonly key: string }
   /** Removes all fields. */

@@ -17,11 +17,11 @@ export type Step =
    * response.
    */
   | { readonly kind: 'hold'; readonly isHolding: boolean }
-  /** Reads all data about the task that the HTTP API can return. */
+  /** Reads everything that the HTTP API can report about the task. */
   | { readonly kind: 'look' }
   /** Requests the state that would be saved for a restart. */
   | { readonly kind: 'save' }
-  /** No more data arrives. The nodes get some time to finish processing. */
+  /** Ends the input, and gives the nodes some time to finish processing. */
   | { readonly kind: 'finish' }
   /** The task stops and resumes from its snapshot. */
   | { readonly kind: 'restart' };

@@ -48,7 +48,10 @@ function randomByte(draw: Draw): number {
   return draw.pick([0, 1, 2, 8, 10, 16, 18, 26, 34, 58, 66, 127, 128, 130, 138, 146, 255, draw.below(256)]);
 }
 
-/** Mostly known fields, with valid and invalid wire types, but also unusual field numbers and lengths. */
+/**
+ * Generates a protobuf message. Most fields are known ones, with valid or invalid wire types. Some have unusual field
+ * numbers or lengths.
+ */
 function randomMessage(draw: Draw): readonly number[] {
   const field = draw.mostly(Object.values(messageField), [0, 7, 15, 19, 3000]);
   const body = draw.list(0, 6, () => randomField(draw, 2)).flat();

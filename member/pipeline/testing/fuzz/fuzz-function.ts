@@ -56,7 +56,7 @@ export function quirkOf<K extends Quirk['kind']>({ quirks }: FuzzFunction, kind:
   return quirks.find((quirk): quirk is QuirkOf<K> => quirk.kind === kind);
 }
 
-/** What the member would know about the UDFs after it has started. */
+/** Returns the UDF descriptions that the member would have after startup. */
 export function infosOf(functions: readonly FuzzFunction[]): ReadonlyMap<string, UdfInfo> {
   return new Map(
     functions.map(({ name, wants, provides, options }) => [

@@ -1,6 +1,6 @@
 /**
- * Lambdas that use the fields and tags in the fuzzing data. Most are correctly typed. They use every operator and
- * function.
+ * Generates lambdas over the fields and tags in the fuzzing data, covering every operator and function. Most are
+ * correctly typed.
  */
 import type { Draw } from './draw.ts';
 
@@ -107,7 +107,7 @@ function composed(draw: Draw, kind: Kind, depth: number): string {
   }
 }
 
-/** Calls that must fail with a normal error: more than four arguments, unknown functions, wrong types. */
+/** Generates a call that must fail cleanly: it has more than four arguments, an unknown function or a wrong type. */
 function oddCall(draw: Draw, sub: (kind: Kind) => string): string {
   if (!draw.chance(0.1)) return `(${sub('float')} > ${sub('float')})`;
   const args = draw.list(0, 6, () => sub(draw.pick(['float', 'int', 'string', 'bool'] as const)));

@@ -1,4 +1,4 @@
-/** Every node in the language, with random arguments and properties. */
+/** Generates calls to every TICKscript node, with random arguments and properties. */
 import type { Draw } from './draw.ts';
 import { handlerCalls } from './fuzz-handlers.ts';
 import { lambdaOf } from './fuzz-lambda.ts';
@@ -20,7 +20,7 @@ export interface Place {
   readonly others: readonly string[];
   /** A number unique to this node within the script. */
   readonly serial: number;
-  /** The node's argument count, for nodes with a property that needs one name per argument. */
+  /** The node's argument count. Some properties need one name per argument. */
   readonly arity: number;
 }
 

@@ -7,7 +7,7 @@ import { randomLink } from './fuzz-nodes.ts';
 import type { EdgeKind, Link } from './fuzz-nodes.ts';
 import * as value from './fuzz-values.ts';
 
-/** `var name = from|…`. Without a name, the statement does not declare a variable. */
+/** A statement of the form `var name = from|…`. If the name is empty, no variable is declared. */
 export interface Statement {
   readonly name: string;
   readonly from: string;

@@ -102,7 +102,7 @@ class Player {
   private readonly parser = new LineProtocolParser();
   private run: PipelineRun;
   private isHolding = false;
-  /** Whether some requests did not get an immediate response. */
+  /** Whether any response has been delayed so far. */
   private hasHeld = false;
   private isFinished = false;
   /** Number of requested snapshots that have not arrived yet. */

@@ -20,7 +20,7 @@ export function pointText(point: FunctionPoint, group: string): string {
   return text([name, database, retentionPolicy, group, innerText(point)]);
 }
 
-/** Takes the batch's properties from its end message. */
+/** Converts a batch to text, using the properties in its end message. */
 export function batchText(
   { name, tags, timeNs: time }: FunctionMark,
   group: string,
@@ -38,7 +38,7 @@ function innerText({ timeNs: time, tags, fields }: FunctionPoint): string {
   ]);
 }
 
-/** A point's group is determined by its dimensions, regardless of its group field. */
+/** Returns a point's group, computed from its dimensions. The point's own group field is ignored. */
 export function groupOf({ name, dimensions, byName, tags }: FunctionPoint): string {
   const pairs = dimensions.map((tag) => `${tag}=${tags.get(tag) ?? ''}`).join(',');
   if (!byName) return pairs;
@@ -71,7 +71,7 @@ function sorted(tags: ReadonlyMap<string, string>): readonly (readonly [string, 
   return [...tags].sort(([a], [b]) => byteOrder(a, b));
 }
 
-/** UTF-8 can't represent a lone surrogate, so the encoder writes U+FFFD instead. This function does the same. */
+/** Converts a value to text. Like the UTF-8 encoder, it replaces lone surrogates with U+FFFD. */
 function text(of: unknown): string {
   return JSON.stringify(of).replaceAll(/\\ud[89a-f]../g, '\ufffd');
 }
@@ -83,7 +83,7 @@ function timeText(seconds: number, nanos: number): string {
   return String(BigInt.asIntN(64, timeNs(seconds, nanos)));
 }
 
-/** Undefined if the row has a value that UDFs do not support. */
+/** Converts a row to text. Returns undefined if the row has a value that UDFs do not support. */
 export function rowText(rows: Rows, row: number, groups: GroupTable): string | undefined {
   const { name, database, retentionPolicy } = rows;
   const inner = innerRowText(rows, row);

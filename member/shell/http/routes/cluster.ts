@@ -27,7 +27,7 @@ export interface ClusterApi {
     >
   >;
   remove(id: string): Promise<Result<{ readonly undelivered: number; readonly wasTold: boolean }, OperationError>>;
-  /** Returns the members that do not use the new keys yet. */
+  /** Rotates the cluster's keys. Returns the members that are not using the new keys yet. */
   rotateKeys(): Promise<Result<readonly string[], OperationError>>;
   /** Names of the data that was set aside when a member was added or this one was removed (rules D9, D11). */
   setAside(): Promise<readonly string[]>;
@@ -129,8 +129,8 @@ function topicsJson(topics: ClusterTopics): GoJson {
 }
 
 /**
- * Sends JSON lines: first the past observations numbered higher than `after`, then each new one, until the client
- * disconnects.
+ * Streams observations as JSON lines until the client disconnects. Past observations with a number higher than `after`
+ * are sent first, followed by new ones as they occur.
  */
 async function streamObservations(response: ServerResponse, after: number, api: ClusterApi): Promise<void> {
   response.writeHead(200, { 'Content-Type': 'application/x-ndjson; charset=utf-8', 'Cache-Control': 'no-store' });

@@ -12,12 +12,12 @@ type Work<T> = (body: WireValue) => Promise<Result<T, ApiError>>;
 
 interface Collection {
   readonly path: string;
-  /** What the collection contains, such as `task`. */
+  /** The kind of object in the collection, such as `task`. */
   readonly kind: string;
   readonly list: (exchange: Exchange) => PlainReply;
   readonly show: (id: string, exchange: Exchange) => PlainReply | Promise<PlainReply>;
   readonly remove: (id: string) => Promise<Result<void, ApiError>>;
-  /** Undefined if nothing in the collection can be changed. */
+  /** Handles PATCH requests. Undefined if the collection's objects can't be modified. */
   readonly patch?: (id: string, exchange: Exchange) => Promise<PlainReply>;
 }
 
@@ -38,7 +38,7 @@ export function collectionRoutes({ path, kind, list, show, remove, patch }: Coll
   ];
 }
 
-/** Parses the request's body, passes it to `work`, and creates the response from the result with `show`. */
+/** Parses the request body and passes it to `work`. `show` turns the result into the response. */
 export async function workOn<T>(
   exchange: Exchange,
   work: Work<T>,

@@ -9,7 +9,7 @@ import type { Route } from '../router.ts';
 import { selfLink } from './task-view.ts';
 
 export interface ConfigElement {
-  /** Empty if the section is not a list. */
+  /** The element's name. Empty if the section is not a list. */
   readonly element: string;
   readonly options: Readonly<Record<string, WireValue>>;
   readonly redacted: readonly string[];

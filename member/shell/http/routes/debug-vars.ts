@@ -1,4 +1,4 @@
-/** `GET /debug/vars`: this member's identity, what it runs, and statistics for its tasks and topics. */
+/** `GET /debug/vars`: this member's identity, its workload, and statistics for its tasks and topics. */
 import { formatGoDuration } from '../../../base/duration.ts';
 import { basePath } from '../api-server.ts';
 import { compactJson, type GoJson } from '../go-json.ts';
@@ -48,7 +48,9 @@ export function debugVarsRoutes(api: DebugVarsApi): readonly Route[] {
   ];
 }
 
-/** One property per line, as in 1.5.4, because people search the output with `grep`. */
+/**
+ * Formats an object with one property per line, as in Kapacitor 1.5.4, because people search the output with `grep`.
+ */
 function lines(members: Readonly<Record<string, GoJson>>): string {
   const texts = Object.entries(members).map(([name, value]) => `${JSON.stringify(name)}: ${compactJson(value)}`);
   return `{\n${texts.join(',\n')}\n}\n`;
@@ -63,7 +65,8 @@ function view(api: DebugVarsApi): Readonly<Record<string, GoJson>> {
   const identity = { cluster_id: api.clusterId(), host: api.host, server_id: api.serverId() };
   const kapacitor: Record<string, GoJson> = {};
   api.statistics().forEach((statistic, index) => {
-    // The keys are arbitrary. In 1.5.4 they are random, so clients already identify a statistic by its name and tags.
+    // The keys are arbitrary. Kapacitor 1.5.4 uses random keys, so clients already identify a statistic by its name and
+    // tags.
     kapacitor[`${statistic.name}-${index}`] = {
       name: statistic.name,
       tags: { ...statistic.tags, ...identity },

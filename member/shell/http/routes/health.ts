@@ -13,11 +13,11 @@ interface Metric {
   readonly name: string;
   readonly type: 'counter' | 'gauge';
   readonly help: string;
-  /** Where to find the value in the statistics, and what to divide it by. */
+  /** The statistic and value that the metric is read from, and an optional divisor. */
   readonly from: readonly [statistic: string, value: string, divisor?: number];
 }
 
-/** The values come from the statistics. This table maps them to their Prometheus names. */
+/** Maps the member's statistics to Prometheus metrics. */
 const metrics: readonly Metric[] = [
   gauge('members', ['members', 'members'], 'Members of the cluster by status, as this member sees them.'),
   gauge('warnings', ['health', 'warnings'], 'Warnings of this member; GET /kapacitor/v1/cluster lists them.'),

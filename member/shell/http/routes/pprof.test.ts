@@ -35,7 +35,7 @@ test('a profile can be read as text, and an unknown one gives a 404', async () =
   expect(await get('nosuch')).toMatchObject({ status: 404 });
 });
 
-/** `go tool pprof -raw` can read the expected bytes, and prints the profile that this test defines. */
+/** Given the expected bytes below, `go tool pprof -raw` prints the profile that this test defines. */
 test("writes a profile in pprof's format", () => {
   const frame = (name: string) => ({ name, file: 'f.ts', line: 3 });
   const samples = [{ stack: [frame('inner'), frame('outer')], value: 300 }];

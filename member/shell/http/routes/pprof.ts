@@ -8,7 +8,7 @@ import type { Route } from '../router.ts';
 
 const path = `${basePath}/debug/pprof`;
 const plain = 'text/plain; charset=utf-8';
-/** Maximum duration of a profile. 1.5.4 has no limit. */
+/** Maximum duration of a profile. Kapacitor 1.5.4 has no limit. */
 const longestSeconds = 600;
 
 export function pprofRoutes(commandLine: readonly string[]): readonly Route[] {

@@ -9,7 +9,7 @@ import { pprofRoutes } from './pprof.ts';
 
 export interface ServerApi {
   setLogLevel(level: LogLevel): void;
-  /** All of the member's routes, including those for running outputs. */
+  /** Returns all of the member's routes, including those for the outputs of running tasks. */
   routes(): ReadonlyMap<string, readonly string[]>;
   readonly commandLine: readonly string[];
 }

@@ -15,7 +15,7 @@ export function serviceTestOptions(config: MemberConfig): Readonly<Record<string
 }
 
 const levels: readonly WireValue[] = ['OK', 'INFO', 'WARNING', 'CRITICAL'];
-/** `exactly-one` reproduces a typo in 1.5.4. */
+/** The accepted `qos` values. `exactly-one` reproduces a typo in Kapacitor 1.5.4. */
 const qualities: readonly WireValue[] = ['at-most-once', 'at-least-once', 'exactly-once', 'exactly-one'];
 
 /**

@@ -61,7 +61,7 @@ async function run(exchange: Exchange, name: string, defaults: TestDefaults, api
   if (text.trim() === '') return failure(400, 'failed to decode JSON body: EOF');
   const body = parseLenientJson(text);
   if (!body.ok) return failure(400, `failed to decode JSON body: ${body.error}`);
-  // 1.5.4's client sends null to use the defaults.
+  // Kapacitor 1.5.4's client sends null to request the defaults.
   const given = body.value ?? {};
   if (!isWireObject(given)) return failure(400, 'failed to decode JSON body: expected an object');
   const wrong = wrongTestOption(defaults, given);

@@ -13,7 +13,7 @@ import type { Route } from '../router.ts';
 import { selfLink } from './task-view.ts';
 
 export interface StorageApi {
-  /** Opens a copy of the store. The route closes it. */
+  /** Opens a copy of the store. The route is responsible for closing the file. */
   backup(): Promise<Result<FileHandle, string>>;
 }
 
@@ -51,7 +51,7 @@ async function act(exchange: Exchange): Promise<PlainReply> {
   const body = await readJson(exchange);
   if (!body.ok) return failure(400, `failed to unmarshal storage action ${body.error}`);
   const action = isWireObject(body.value) ? body.value['action'] : undefined;
-  // 1.5.4 rebuilds its indexes here. This store has no separate indexes, so there is nothing to do.
+  // Kapacitor 1.5.4 rebuilds its indexes here. Our store has no separate indexes, so `rebuild` does nothing.
   if (action !== 'rebuild')
     return failure(400, `unknown storage action ${JSON.stringify(action ?? null)}, use "rebuild"`);
   return noContent;

@@ -89,7 +89,7 @@ const templateValues: Values<Template, ReturnType<typeof defineTemplate>> = {
 
 export const taskFields: readonly string[] = Object.keys(taskValues);
 export const templateFields: readonly string[] = Object.keys(templateValues);
-/** Lists include template variables only on request, as in 1.5.4. */
+/** The default fields for template lists. Variables are included only on request, as in 1.5.4. */
 export const usualTemplateFields: readonly string[] = templateFields.filter((field) => field !== 'vars');
 
 export function taskField(task: Task, field: string, options: ViewOptions, context: ViewContext): GoJson {
@@ -178,7 +178,7 @@ function valueView(value: ScriptValue, printer: ScriptPrinter): GoJson {
     case 'list':
       return value.value.map((item) => ({ type: item.type, value: valueView(item, printer), description: '' }));
     case 'star':
-      // This is how 1.5.4 prints the `*` value.
+      // This is how Kapacitor 1.5.4 prints the `*` value.
       return { typeOf: 'star' };
     case 'reference':
     case 'object':

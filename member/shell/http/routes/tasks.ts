@@ -26,8 +26,8 @@ import {
 } from './task-view.ts';
 
 /**
- * What the routes need from the daemon. Each function resolves once the change has been stored and the tasks have been
- * started or stopped.
+ * The daemon operations that the routes use. Each resolves once the change has been stored and the affected tasks have
+ * been started or stopped.
  */
 export interface TaskApi {
   catalog(): Catalog;
@@ -74,7 +74,7 @@ function scriptRoutes(
   of: Pick<Parameters<typeof collectionRoutes>[0], 'list' | 'show' | 'remove'> & {
     readonly create: (body: WireValue) => Changed;
     readonly patch: (id: string, body: WireValue) => Changed;
-    /** Shows the task or template after a change, which may have given it a new ID. */
+    /** Builds the response after a task or template has changed. The change may have given it a new ID. */
     readonly changed: (id: string) => PlainReply;
   },
 ): readonly Route[] {

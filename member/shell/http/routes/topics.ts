@@ -28,7 +28,7 @@ interface TopicSummary {
   readonly collected: number;
 }
 
-/** The part of a member that these routes need. Errors contain the complete text of the response. */
+/** The member operations that these routes use. Each error string is the complete message for the response. */
 export interface TopicApi {
   readonly topics: {
     list(filter: { readonly pattern: string; readonly minLevel: Level }): Result<readonly TopicSummary[], string>;
@@ -63,8 +63,8 @@ export function topicRoutes(api: TopicApi): readonly Route[] {
 }
 
 /**
- * The first path element is the topic. After it, anything other than `events`, `events/ID`, `handlers` or `handlers/ID`
- * is ignored.
+ * A parsed topic path. The first segment is the topic. The rest is ignored unless it is `events`, `events/ID`,
+ * `handlers` or `handlers/ID`.
  */
 interface TopicPath {
   readonly topic: string;
@@ -275,7 +275,7 @@ function handlerJson(spec: HandlerSpec): GoJson {
   };
 }
 
-/** In 1.5.4, options are a Go map, so keys are in byte order at every level. */
+/** Sorts keys at every level. Kapacitor 1.5.4 stores options in a Go map, which is printed in byte order. */
 function sorted(value: JsonValue): GoJson {
   if (Array.isArray(value)) return value.map(sorted);
   if (typeof value !== 'object' || value === null) return value;

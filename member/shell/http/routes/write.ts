@@ -70,7 +70,7 @@ export function takeWrite(query: Query, body: Buffer, api: WriteApi): LaneOutcom
   return parsed.ok ? api.accept(parsed.value, database, retentionPolicy) : 'declined';
 }
 
-/** The error as plain text. The content type is still JSON, as in every other response. */
+/** Returns the error as plain text. The content type is still JSON, like that of every other response. */
 function refused(reason: string, status: number): PlainReply {
   return { kind: 'text', status, text: `${reason}\n` };
 }

@@ -51,7 +51,7 @@ export function durationFromFloat(value: number, unit: Int): Int {
   return intFromFloat(value * Number(unit));
 }
 
-/** The unit is required but ignored, as in 1.5.4. */
+/** Parses a duration string. The unit argument is required but ignored, as in 1.5.4. */
 export function durationFromString(text: string, _unit: Int, context: KernelContext): Int {
   const value = parseDuration(text);
   if (value.ok) return intFromBig(value.value);

@@ -1,4 +1,4 @@
-/** 1.5.4's function library: names, signatures, implementations, and errors for invalid arguments. */
+/** Kapacitor 1.5.4's function library: names, signatures, implementations, and errors for invalid arguments. */
 import { formatFloatPlain } from '../../../base/plain-float.ts';
 import type { Pattern } from '../../text/pattern.ts';
 import { utf8Length } from '../../../base/utf8.ts';

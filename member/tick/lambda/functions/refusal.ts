@@ -1,4 +1,4 @@
-/** The error messages that functions report for invalid arguments. They match 1.5.4's exactly. */
+/** The error messages that functions report for invalid arguments. They match Kapacitor 1.5.4's exactly. */
 import type { ValueType } from '../column.ts';
 
 const goNames: Readonly<Record<ValueType, string>> = {
@@ -20,8 +20,8 @@ const ordinals = ['first', 'second', 'third', 'fourth'];
 const numbers = ['zero', 'one', 'two', 'three', 'four'];
 
 /**
- * For functions whose arguments each accept only one type. `style` determines where the function name and argument
- * position appear in the message.
+ * Creates the argument check for a function whose arguments each accept only one type. `style` determines where the
+ * function name and argument position appear in the error message.
  */
 export function refusePositions(
   name: string,

@@ -3,7 +3,10 @@
  */
 
 const sqrtPi = Math.sqrt(Math.PI);
-/** Above this value the continued fraction for erfc converges quickly. Below it, the series for erf does. */
+/**
+ * The crossover point for erf. The series for erf converges quickly below it, and the continued fraction for erfc
+ * converges quickly above it.
+ */
 const erfBoundary = 2;
 
 export function erf(x: number): number {
@@ -51,7 +54,7 @@ export function gamma(x: number): number {
   let sum = lanczos[0] ?? 0;
   for (let i = 1; i < lanczos.length; i++) sum += (lanczos[i] ?? 0) / (x - 1 + i);
   const base = x + 6.5;
-  // Applies the power in two halves, because the full power could overflow even if the product does not.
+  // Apply the power in two halves, because the full power could overflow even if the product does not.
   const half = base ** ((x - 0.5) / 2);
   return Math.sqrt(2 * Math.PI) * half * Math.exp(-base) * half * sum;
 }

@@ -11,7 +11,7 @@ export function substring(text: string, start: Int, stop: Int, context: KernelCo
   if (start < 0) context.fault = `found negative index for strSubstring: ${start}`;
   else if (stop < 0) context.fault = `found negative index for strSubstring: ${stop}`;
   else if (stop >= utf8Length(text)) context.fault = `stop index too large for string in strSubstring: ${stop}`;
-  // The original Kapacitor crashes with this message. We report it as a normal error.
+  // Kapacitor 1.5.4 crashes with this message. We report it as a normal error.
   else if (start > stop) context.fault = `runtime error: slice bounds out of range [${start}:${stop}]`;
   else return bytesBetween(text, Number(start), Number(stop));
   return '';

@@ -115,7 +115,7 @@ export function trimSuffix(text: string, suffix: string): string {
   return suffix !== '' && text.endsWith(suffix) ? text.slice(0, -suffix.length) : text;
 }
 
-/** Converts each character separately, so that none expands to two characters. */
+/** Converts to upper case one character at a time, so that no character expands to two. */
 export function toUpper(text: string): string {
   return isAscii(text) ? text.toUpperCase() : Array.from(text, upperOf).join('');
 }

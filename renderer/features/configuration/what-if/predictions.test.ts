@@ -27,7 +27,7 @@ test('the second owner stops waiting when the first one is declared dead', () =>
     secondDeliversAfterMs: 5_900,
     latestDeliveryMs: 20_000,
   });
-  // With two owners, only one can crash before the other delivers.
+  // With two owners, the worst case is that the first crashes and the second delivers.
   expect(predict({ ...now, delayMs: 10_000 }, 3).latestDeliveryMs).toBe(5_900);
   expect(predict({ ...now, redundancy: 1 }, 3).secondDeliversAfterMs).toBeNull();
 });

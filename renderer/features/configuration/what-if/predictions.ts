@@ -55,7 +55,7 @@ export interface Prediction {
   readonly owners: number;
   readonly suspectedAfterMs: number;
   readonly deadAfterMs: number;
-  /** Null if there is only one owner. The alert then waits until that owner is back. */
+  /** Null if there is only one owner. The alert is then delayed until that owner restarts. */
   readonly secondDeliversAfterMs: number | null;
   readonly latestDeliveryMs: number | null;
   readonly newsWithinMs: number;
@@ -79,9 +79,9 @@ export function ownersOf({ redundancy }: ClusterSettings, members: number): numb
 
 /**
  * The latest time at which the owner with this rank delivers, if all owners ahead of it crash. The second owner waits
- * for `delayMs`, or until the first is declared dead. For later owners, only the delays count: `delayMs` for each owner
- * ahead. When several owners crash at once, fewer members are left to confirm the deaths, so that can take longer than
- * the delays.
+ * for `delayMs`, or until the first is declared dead. Later owners are assumed to wait the full `delayMs` for each
+ * owner ahead. This is because, after several crashes at once, the few remaining members may take even longer to
+ * confirm the deaths.
  */
 export function turnAfterMs(rank: number, delayMs: number, deadAfterMs: number): number {
   return rank === 1 ? Math.min(delayMs, deadAfterMs) : rank * delayMs;
@@ -137,8 +137,8 @@ export function measurementOf(
 }
 
 /**
- * How far a measurement is from its prediction, as a fraction. For an upper bound, only exceeding it counts as a
- * deviation.
+ * How far a measurement is from its prediction, as a fraction. If the prediction is an upper bound, a lower measurement
+ * counts as 0.
  */
 export function deviation(predicted: number, measured: number, isLimit: boolean): number {
   const off = (measured - predicted) / predicted;

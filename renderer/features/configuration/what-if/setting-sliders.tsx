@@ -20,7 +20,7 @@ const steps: Readonly<Record<Exclude<SettingName, 'redundancy'>, readonly number
   syncIntervalMs: [1_000, 2_000, 5_000, 10_000, 20_000, 30_000, 60_000, 120_000],
 };
 
-/** The positions of a slider. The current value is always one of them. */
+/** The values that a slider can select. They always include the current value. */
 function positions(name: SettingName, running: number, members: number): readonly number[] {
   if (name === 'redundancy') return [...Array.from({ length: members - 1 }, (_, index) => index + 1), 0];
   return [...new Set([...steps[name], running])].toSorted((a, b) => a - b);

@@ -1,4 +1,7 @@
-/** Sliders for the cluster's settings, with the predicted effects. The lab can measure the effects too. */
+/**
+ * Shows sliders for the cluster's settings and predicts their effects. The user can also measure the effects in the
+ * lab.
+ */
 import { FilePen, Play } from 'lucide-react';
 import { useEffect, useMemo, useState, type ReactElement } from 'react';
 import type { Measurement } from '../../../../electron/contract/configuration.ts';
