@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { FaultBook, linkCommands } from './fault-book.ts';
+import { causeOf, FaultBook, linkCommands } from './fault-book.ts';
+import { anAlert } from '../../contract/testing/states.ts';
 import { healthyLink } from '../../../member/api/link-settings.ts';
 
 const cut = { ...healthyLink, cut: true };
@@ -83,5 +84,22 @@ describe('fault book', () => {
     expect(linkCommands([...both('a', 'b'), ...both('a', 'c')], cut)).toBe(
       'kapacitor-lab fault cut a b && kapacitor-lab fault cut a c',
     );
+  });
+});
+
+describe('the cause of a second delivery', () => {
+  const alert = anAlert({ owners: ['a', 'b'], steps: [] });
+  const frozen = (name: string) => ({
+    faults: [{ id: name, kind: 'freeze' as const, members: [name], since: 0 }],
+    members: [],
+  });
+
+  test("is an owner's fault", () => {
+    expect(causeOf(alert, frozen('b'))).toBe('b was frozen while it was handling the alert');
+  });
+
+  test('is never the fault of a member that only published the alert', () => {
+    const published = { at: 0, member: 'c', rank: null, did: 'published' as const, note: '' };
+    expect(causeOf({ ...alert, steps: [published] }, frozen('c'))).toBeNull();
   });
 });

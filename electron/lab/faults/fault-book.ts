@@ -121,8 +121,9 @@ export function causeOf(
   record: AlertRecord,
   { faults, members }: Pick<HostState, 'faults' | 'members'>,
 ): string | null {
-  const concerned = new Set([...record.steps.map(({ member }) => member), ...members.map(({ name }) => name)]);
-  for (const name of concerned) {
+  // The owners are unknown if no member reported publishing the alert.
+  const owners = record.owners.length > 0 ? record.owners : members.map(({ name }) => name);
+  for (const name of owners) {
     const words = faultWords(name, faults, members);
     if (words !== null) return words;
   }
