@@ -2,9 +2,9 @@
  * Measures how smoothly the window runs while three members receive 20,000 points and raise 200 alerts per second.
  * Opens every screen once, each for the same length of time. This is not a test and not part of the suite. Run
  * `MEASUREMENTS=1 npx playwright test --project=measurements` on an otherwise idle computer. `LOAD_MINUTES` sets the
- * duration, which defaults to 5.
+ * duration, which defaults to 5. The members run at the lowest priority, unless `EQUAL_PRIORITY` is set.
  */
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { constants, setPriority } from 'node:os';
 import type { CDPSession } from '@playwright/test';
 import { screenNames, type LabWindow } from '../pages/lab-window.ts';
@@ -18,7 +18,7 @@ import { expect, test } from '../fixtures/window-test.ts';
 const minutes = Number(process.env['LOAD_MINUTES'] ?? 5);
 
 test('every screen under load', async ({ lab, runningApp }) => {
-  test.setTimeout((minutes + 4) * 60_000);
+  test.setTimeout((minutes + 6) * 60_000);
   const { page } = lab;
   const session = await page.context().newCDPSession(page);
   const members = await runningMembers(lab.home);
@@ -27,15 +27,21 @@ test('every screen under load', async ({ lab, runningApp }) => {
   const load = everyBatch((lines) => write(apis, lines));
 
   // On a computer with few cores, the members must not take CPU time away from the window.
-  for (const { pid } of members) setPriority(pid, constants.priority.PRIORITY_LOW);
+  if (process.env['EQUAL_PRIORITY'] === undefined) for (const { pid } of members) lowerPriority(pid);
 
   await visitAll(lab, 500);
   const [host = runningApp.pid] = descendantsLike(runningApp.pid, /browser\.js/);
-  const before = { heap: await heapMb(session), cpu: cpuSeconds(host), ms: performance.now(), batches: load.sent() };
+  const heaps = [await heapMb(session)];
+  const before = { alerts: await delivered(lab), cpu: cpuSeconds(host), ms: performance.now(), batches: load.sent() };
   const measured = await visitAll(lab, (minutes * 60_000) / screenNames.length);
   const seconds = (performance.now() - before.ms) / 1_000;
   const cpu = (cpuSeconds(host) - before.cpu) / seconds;
   const rate = (load.sent() - before.batches) / seconds;
+  const alerts = ((await delivered(lab)) - before.alerts) / seconds;
+  heaps.push(await heapMb(session));
+  // The heap grows at first, while lists fill up and code is compiled. A second round shows whether it levels off.
+  await visitAll(lab, 120_000 / screenNames.length);
+  heaps.push(await heapMb(session));
   await load.stop();
 
   for (const [screen, { frames, firstSecond, shift }] of measured) {
@@ -45,8 +51,9 @@ test('every screen under load', async ({ lab, runningApp }) => {
   }
   const all = [...measured.values()].flatMap(({ frames }) => frames);
   console.log(`all screens            ${described(all)}`);
-  console.log(`heap ${before.heap.toFixed(1)} MB before, ${(await heapMb(session)).toFixed(1)} MB after`);
-  console.log(`host ${(cpu * 100).toFixed(1)} % of a core; ${Math.round(rate * pointsPerBatch)} points/s`);
+  console.log(`heap before, after, and two minutes later: ${heaps.map((mb) => mb.toFixed(1)).join(', ')} MB`);
+  console.log(`host ${(cpu * 100).toFixed(1)} % of a core`);
+  console.log(`${Math.round(rate * pointsPerBatch)} points/s written, ${Math.round(alerts)} alerts/s delivered`);
   expect(all.length).toBeGreaterThan(0);
 });
 
@@ -57,6 +64,22 @@ async function visitAll(lab: LabWindow, eachMs: number): Promise<Map<string, Mea
     measured.set(screen, await measure(lab.page, eachMs));
   }
   return measured;
+}
+
+/** The number of alerts that the inbox has received, according to the status bar. */
+async function delivered({ page }: LabWindow): Promise<number> {
+  const text = await page
+    .getByRole('contentinfo')
+    .getByText(/^Inbox \d/)
+    .innerText();
+  return Number(text.replaceAll(/\D/g, ''));
+}
+
+function lowerPriority(pid: number): void {
+  setPriority(pid, constants.priority.PRIORITY_LOW);
+  // Linux first divides CPU time between sessions, and each member has a session of its own.
+  const session = `/proc/${pid}/autogroup`;
+  if (existsSync(session)) writeFileSync(session, String(constants.priority.PRIORITY_LOW));
 }
 
 async function heapMb(session: CDPSession): Promise<number> {

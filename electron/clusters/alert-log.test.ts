@@ -220,3 +220,17 @@ describe('alert log', () => {
     ]);
   });
 });
+
+test('a pending alert that was published too recently is left for a later call, but a handled one is not', () => {
+  const alerts = new AlertLog({
+    nameOf: (id) => id,
+    isObserved: () => true,
+    causeOf: () => null,
+    delayPerMemberMs: () => 2_000,
+  });
+  for (const key of ['pending', 'handled'])
+    alerts.observe(noticed({ kind: 'published', observer: 'a', after: 100, owners: ['a'], key }));
+  alerts.observe(noticed({ kind: 'handled', observer: 'a', after: 110, rank: 0, latencyMs: 10, key: 'handled' }));
+  expect(alerts.changed(t0 + 99).map(({ key }) => key)).toEqual(['handled']);
+  expect(alerts.changed(t0 + 100).map(({ key }) => key)).toEqual(['pending']);
+});

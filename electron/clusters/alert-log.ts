@@ -125,12 +125,17 @@ export class AlertLog {
     }
   }
 
-  /** The records that have changed since the last call. */
-  changed(): AlertRecord[] {
+  /**
+   * The records that have changed since the last call. Alerts that were published after `publishedBy` and are still
+   * pending are left for a later call.
+   */
+  changed(publishedBy = Infinity): AlertRecord[] {
     this.attachHeld();
-    const records = Array.from(this.touched, (entry) => this.settled(entry));
-    this.touched.clear();
-    return records;
+    const due = [...this.touched].filter(
+      (entry) => (entry.publishedAt ?? 0) <= publishedBy || outcomeOf(entry) !== 'pending',
+    );
+    for (const entry of due) this.touched.delete(entry);
+    return due.map((entry) => this.settled(entry));
   }
 
   private unexplained(delivery: InboxDelivery): void {
@@ -294,7 +299,7 @@ function settles(observation: EventObservation): boolean {
   );
 }
 
-function isEventObservation(observation: StampedObservation): observation is EventObservation {
+export function isEventObservation(observation: StampedObservation): observation is EventObservation {
   return 'key' in observation && 'eventTime' in observation;
 }
 

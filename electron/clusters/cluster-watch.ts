@@ -9,7 +9,7 @@ import type { AlertRecord } from '../contract/state.ts';
 import { AlertLog, levelOf, type InboxDelivery } from './alert-log.ts';
 import type { Access } from './http-call.ts';
 import { MemberClient } from './member-client.ts';
-import { nameOf, updateMember } from './member-state.ts';
+import { memberState, nameOf, updateMember } from './member-state.ts';
 import { asksForTopics, asksForView, withClusterView, withObservation } from './member-views.ts';
 import { ObservationStream, type ReadObservation } from './observation-stream.ts';
 import type { StateStore } from './state-store.ts';
@@ -22,6 +22,11 @@ const topicsEveryMs = 1_000;
  * this interval, so each is shown once instead of after every step.
  */
 const alertsEveryMs = 200;
+/**
+ * After a batch with this many alerts, the next batch waits longer and leaves out alerts that were published a moment
+ * ago. Otherwise the map would show them as waiting until the next update, long after they were delivered.
+ */
+const flood = { alerts: 30, everyMs: 500, youngMs: 400 };
 
 export interface Noticed extends ReadObservation {
   readonly member: string;
@@ -72,6 +77,7 @@ export class ClusterWatch {
   private alertsTimer: NodeJS.Timeout | null = null;
   private topicsTimer: NodeJS.Timeout | null = null;
   private topicsAt = 0;
+  private isFlooded = false;
 
   constructor(options: ClusterWatchOptions) {
     this.options = options;
@@ -117,6 +123,7 @@ export class ClusterWatch {
     clearInterval(this.timer);
     if (this.topicsTimer !== null) clearTimeout(this.topicsTimer);
     for (const name of this.watched.keys()) this.close(name);
+    this.isFlooded = false;
     this.showAlerts();
     this.tellAlerts();
   }
@@ -173,10 +180,10 @@ export class ClusterWatch {
   private async ask(watched: Watched): Promise<void> {
     const view = await watched.client.cluster();
     if (this.watched.get(watched.name) !== watched) return;
-    if (view.ok) {
-      updateMember(this.options, watched.name, (shown) =>
-        withClusterView(shown, view.value, nameOf(this.options), Date.now()),
-      );
+    const shown = memberState(this.options, watched.name);
+    if (view.ok && shown !== undefined) {
+      const value = withClusterView(shown, view.value, nameOf(this.options), Date.now());
+      this.options.store.changeRoutinely({ part: 'member', value });
     }
     this.options.onView?.(watched.name, view);
   }
@@ -207,20 +214,24 @@ export class ClusterWatch {
       pending,
       handlers,
     }));
-    if (JSON.stringify(value) !== JSON.stringify(store.state.topics)) store.change({ part: 'topics', value });
+    if (JSON.stringify(value) !== JSON.stringify(store.state.topics)) store.changeRoutinely({ part: 'topics', value });
   }
 
   private alertsSoon(): void {
-    this.alertsTimer ??= setTimeout(() => this.showAlerts(), alertsEveryMs);
+    this.alertsTimer ??= setTimeout(() => this.showAlerts(), this.isFlooded ? flood.everyMs : alertsEveryMs);
   }
 
   private showAlerts(): void {
     if (this.alertsTimer !== null) clearTimeout(this.alertsTimer);
     this.alertsTimer = null;
-    const changed = this.alerts.changed();
+    const wasFlooded = this.isFlooded;
+    const changed = this.alerts.changed(wasFlooded ? Date.now() - flood.youngMs : Infinity);
+    this.isFlooded = changed.length >= flood.alerts;
+    // Alerts that were left out must be shown even if nothing else happens.
+    if (wasFlooded) this.alertsSoon();
     if (changed.length === 0) return;
     for (const value of changed) this.untold.set(value.key, value);
-    this.options.store.change(...changed.map((value) => ({ part: 'alert' as const, value })));
+    this.options.store.changeRoutinely(...changed.map((value) => ({ part: 'alert' as const, value })));
   }
 
   /** Each alert changes several times in quick succession, so listeners are notified only every two seconds. */

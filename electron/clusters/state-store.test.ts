@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { applyChange } from '../contract/apply-change.ts';
+import { applyChange, applyChanges } from '../contract/apply-change.ts';
 import type { Change, StateNotice } from '../contract/notices.ts';
 import type { AlertRecord, HostState } from '../contract/state.ts';
 import { anAlert } from '../contract/testing/states.ts';
@@ -59,18 +59,31 @@ describe('state store', () => {
     );
   });
 
-  test('gives the page more time after a flood of alerts', () => {
+  test('applying changes as a batch gives the same state as applying them one by one', () => {
+    fc.assert(
+      fc.property(fc.array(change, { maxLength: 20 }), (changes) => {
+        expect(applyChanges(hostState(), changes)).toEqual(changes.reduce(applyChange, hostState()));
+      }),
+    );
+  });
+
+  test.each([
+    { alerts: 1, next: 'changeRoutinely', afterMs: 100 },
+    { alerts: 100, next: 'changeRoutinely', afterMs: 1_000 },
+    { alerts: 100, next: 'change', afterMs: 100 },
+  ] as const)('after a batch of $alerts alerts, $next reaches the page in $afterMs ms', ({ alerts, next, afterMs }) => {
     vi.useFakeTimers();
     const store = new StateStore(hostState());
     const listener = vi.fn();
     store.follow({ listener, isVisible: () => true });
-    for (let at = 0; at < 100; at++) store.change({ part: 'alert', value: alert(String(at), at) });
+    for (let at = 0; at < alerts; at++) store.changeRoutinely({ part: 'alert', value: alert(String(at), at) });
     vi.runAllTimers();
     listener.mockClear();
-    store.change({ part: 'alert', value: alert('next', 100) });
-    vi.advanceTimersByTime(300);
+    store.changeRoutinely({ part: 'alert', value: alert('next', 100) });
+    store[next]({ part: 'member', value: labMemberState(1) });
+    vi.advanceTimersByTime(afterMs - 1);
     expect(listener).not.toHaveBeenCalled();
-    vi.advanceTimersByTime(100);
+    vi.advanceTimersByTime(1);
     expect(listener).toHaveBeenCalledOnce();
   });
 

@@ -2,7 +2,7 @@
  * The host's state, and the pages subscribed to it. Each page first gets a snapshot, then numbered changes in batches.
  * A hidden page gets one batch a second.
  */
-import { applyChange } from '../contract/apply-change.ts';
+import { applyChanges } from '../contract/apply-change.ts';
 import type { Change, StateNotice } from '../contract/notices.ts';
 import type { HostState } from '../contract/state.ts';
 
@@ -10,9 +10,10 @@ const flushMs = 20;
 /** Minimum time between two batches, so that a page redraws at most ten times a second. */
 const pauseMs = 100;
 /**
- * After a batch with this many changes, pause for longer. Otherwise a slow page would fall further and further behind.
+ * After a batch with this many changes, routine changes wait longer. Nobody can read a list that changes faster, and a
+ * slow page would fall further and further behind.
  */
-const flood = { changes: 30, pauseMs: 400 };
+const flood = { changes: 30, pauseMs: 1_000 };
 const hiddenFlushMs = 1_000;
 
 export interface Follower {
@@ -24,9 +25,11 @@ export interface Follower {
 interface Following extends Follower {
   pending: Change[];
   seq: number;
-  /** The earliest time for the next batch. */
-  nextAt: number;
-  timer: NodeJS.Timeout | null;
+  /** When the last batch was sent. */
+  sentAt: number;
+  /** Whether the last batch was large enough to count as a flood. */
+  isFlooded: boolean;
+  next: { readonly dueAt: number; readonly timer: NodeJS.Timeout } | null;
 }
 
 export class StateStore {
@@ -48,12 +51,15 @@ export class StateStore {
   }
 
   change(...changes: readonly Change[]): void {
-    for (const change of changes) this.current = applyChange(this.current, change);
-    for (const follower of this.followers) {
-      follower.pending.push(...changes);
-      this.schedule(follower);
-    }
-    for (const watcher of this.watchers) watcher(this.current, changes);
+    this.apply(changes, false);
+  }
+
+  /**
+   * Like `change`, for things that change all the time, such as alerts, counters and measurements. During a flood of
+   * alerts, these reach a page only once a second.
+   */
+  changeRoutinely(...changes: readonly Change[]): void {
+    this.apply(changes, true);
   }
 
   /**
@@ -66,12 +72,12 @@ export class StateStore {
   }
 
   follow(follower: Follower): () => void {
-    const following: Following = { ...follower, pending: [], seq: 1, nextAt: 0, timer: null };
+    const following: Following = { ...follower, pending: [], seq: 1, sentAt: -Infinity, isFlooded: false, next: null };
     this.followers.add(following);
     follower.listener({ kind: 'snapshot', seq: following.seq, state: this.current });
     return () => {
       this.followers.delete(following);
-      if (following.timer !== null) clearTimeout(following.timer);
+      clearTimeout(following.next?.timer);
     };
   }
 
@@ -91,19 +97,33 @@ export class StateStore {
     });
   }
 
-  private schedule(follower: Following): void {
-    follower.timer ??= setTimeout(
-      () => {
-        follower.timer = null;
-        const changes = merged(follower.pending);
-        follower.nextAt = performance.now() + (changes.length < flood.changes ? pauseMs : flood.pauseMs);
-        follower.pending = [];
-        follower.seq++;
-        follower.listener({ kind: 'changes', seq: follower.seq, changes });
-      },
-      follower.isVisible() ? Math.max(flushMs, follower.nextAt - performance.now()) : hiddenFlushMs,
-    );
+  private apply(changes: readonly Change[], isRoutine: boolean): void {
+    this.current = applyChanges(this.current, changes);
+    for (const follower of this.followers) {
+      follower.pending.push(...changes);
+      schedule(follower, isRoutine);
+    }
+    for (const watcher of this.watchers) watcher(this.current, changes);
   }
+}
+
+function schedule(follower: Following, isRoutine: boolean): void {
+  const now = performance.now();
+  const pause = isRoutine && follower.isFlooded ? flood.pauseMs : pauseMs;
+  const dueAt = follower.isVisible() ? Math.max(now + flushMs, follower.sentAt + pause) : now + hiddenFlushMs;
+  if (follower.next !== null && follower.next.dueAt <= dueAt) return;
+  clearTimeout(follower.next?.timer);
+  follower.next = { dueAt, timer: setTimeout(() => send(follower), dueAt - now) };
+}
+
+function send(follower: Following): void {
+  const changes = merged(follower.pending);
+  follower.next = null;
+  follower.sentAt = performance.now();
+  follower.isFlooded = changes.length >= flood.changes;
+  follower.pending = [];
+  follower.seq++;
+  follower.listener({ kind: 'changes', seq: follower.seq, changes });
 }
 
 /**

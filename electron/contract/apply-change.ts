@@ -1,5 +1,5 @@
 /**
- * Applies one state change. The host does this before it sends a change, and the page does the same with its copy, so
+ * Applies state changes. The host does this before it sends a change, and the page does the same with its copy, so
  * both always hold the same state.
  */
 import { publishedAt } from './alert-times.ts';
@@ -8,6 +8,18 @@ import type { AlertRecord, HostState } from './state.ts';
 
 export const keptAlerts = 1_000;
 const keptCommands = 500;
+
+/** Applies the changes in order. The alert list is rebuilt only once, because a batch can have hundreds of alerts. */
+export function applyChanges(before: HostState, changes: readonly Change[]): HostState {
+  const alerts = new Map<string, AlertRecord>();
+  let state = before;
+  for (const change of changes) {
+    if (change.part === 'alerts') alerts.clear();
+    if (change.part === 'alert') alerts.set(change.value.key, change.value);
+    else state = applyChange(state, change);
+  }
+  return withAlerts(state, alerts);
+}
 
 export function applyChange(state: HostState, change: Change): HostState {
   switch (change.part) {
@@ -28,7 +40,7 @@ export function applyChange(state: HostState, change: Change): HostState {
     case 'faults':
       return { ...state, faults: change.value };
     case 'alert':
-      return { ...state, alerts: withAlert(state.alerts, change.value) };
+      return withAlerts(state, new Map([[change.value.key, change.value]]));
     case 'alerts':
       return { ...state, alerts: change.value };
     case 'data':
@@ -54,13 +66,10 @@ export function newestFirst(a: AlertRecord, b: AlertRecord): number {
   return publishedAt(b) - publishedAt(a) || (a.key < b.key ? -1 : 1);
 }
 
-function withAlert(alerts: HostState['alerts'], alert: AlertRecord): HostState['alerts'] {
-  const known = alerts.findIndex(({ key }) => key === alert.key);
-  const before = alerts[known];
-  if (before !== undefined && publishedAt(before) === publishedAt(alert)) return alerts.with(known, alert);
-  const others = known < 0 ? alerts : alerts.toSpliced(known, 1);
-  const place = others.findIndex((other) => newestFirst(alert, other) < 0);
-  return others.toSpliced(place < 0 ? others.length : place, 0, alert).slice(0, keptAlerts);
+function withAlerts(state: HostState, changed: ReadonlyMap<string, AlertRecord>): HostState {
+  if (changed.size === 0) return state;
+  const all = [...changed.values(), ...state.alerts.filter(({ key }) => !changed.has(key))];
+  return { ...state, alerts: all.toSorted(newestFirst).slice(0, keptAlerts) };
 }
 
 /** When a command finishes, its new entry replaces the one added when it started. Commands are sorted by start time. */

@@ -114,7 +114,7 @@ export class RunningLab {
     this.folderTimer = setInterval(() => this.lookAtFolder(), folderEveryMs);
     this.meter = new ProcessMeter(
       () => supervisor.infos,
-      (value) => store.change({ part: 'processes', value }),
+      (value) => store.changeRoutinely({ part: 'processes', value }),
     );
   }
 
@@ -390,7 +390,8 @@ export class RunningLab {
       secret,
       store,
       onDelivery: (delivery) => {
-        updateLab(this.context, { deliveries: store.count });
+        const value = { ...this.context.store.state.lab, deliveries: store.count };
+        this.context.store.changeRoutinely({ part: 'lab', value });
         this.watch.delivered(delivery);
       },
     });

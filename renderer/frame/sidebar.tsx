@@ -1,6 +1,6 @@
 import { ChevronsUpDown, Copy, Plus, Save, Square } from 'lucide-react';
 import { Tooltip } from 'radix-ui';
-import { Fragment, type ReactElement, type ReactNode } from 'react';
+import { Fragment, useMemo, type ReactElement, type ReactNode } from 'react';
 import type { AlertRecord, HostState } from '../../electron/contract/state.ts';
 import { topicScene, type Owner } from '../state/deliveries.ts';
 import { statusWord } from '../state/member-words.ts';
@@ -24,7 +24,8 @@ import { mainScreens, screensFor, type ScreenPlace } from './places.tsx';
 
 export function Sidebar(): ReactElement {
   const { isNarrow } = useFrame();
-  const open = useHost((host) => openEvents(host.alerts));
+  const alerts = useHost((host) => host.alerts);
+  const open = useMemo(() => openEvents(alerts), [alerts]);
   const isLab = useIsLab();
   const isPast = useIsPast();
   const topics = useHost((host) => host.topics.length);

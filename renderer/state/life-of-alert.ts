@@ -213,7 +213,9 @@ function layRows(host: HostState, history: History, alert: AlertRecord, scale: T
   const member = (name: string): LifeRow => {
     const isTall = faultsOf(history, name, scale).length > 0;
     const rank = rankOf(alert, name);
-    const part = alert.inline ? 'runs the task' : rank === null ? 'publishes only' : `rank ${rank}`;
+    // The owners are unknown if the record begins after the alert was published.
+    const other = alert.owners.length === 0 ? null : 'publishes only';
+    const part = alert.inline ? 'runs the task' : rank === null ? other : `rank ${rank}`;
     return row(name, name, part, isTall ? rowHeight.tall : rowHeight.member);
   };
   return [

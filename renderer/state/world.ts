@@ -4,7 +4,7 @@
  * copy.
  */
 import type { HostState } from '../../electron/contract/state.ts';
-import { applyChange } from '../../electron/contract/apply-change.ts';
+import { applyChanges } from '../../electron/contract/apply-change.ts';
 import type { ObservationNotice, PastChange, StateNotice } from '../../electron/contract/notices.ts';
 import { emptyFacts, observe, type GossipFacts } from './gossip-facts.ts';
 import { emptyHistory, recordState, withPast, type History } from './history.ts';
@@ -53,9 +53,7 @@ export function takeStateNotice(
   if (notice.kind === 'snapshot')
     return { world: { ...withHost(world, notice.state, notice.seq, at), seenSince: at }, gap: false };
   if (world.latest === null || notice.seq !== world.seq + 1) return { world, gap: notice.seq > world.seq };
-  let host = world.latest;
-  for (const change of notice.changes) host = applyChange(host, change);
-  return { world: withHost(world, host, notice.seq, at), gap: false };
+  return { world: withHost(world, applyChanges(world.latest, notice.changes), notice.seq, at), gap: false };
 }
 
 export function takeObservations(world: World, notices: readonly ObservationNotice[], at: number): World {

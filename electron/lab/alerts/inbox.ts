@@ -144,7 +144,9 @@ export class Inbox {
 }
 
 function answer(response: ServerResponse, status: number, body: unknown): void {
-  response.writeHead(status, { 'Content-Type': 'application/json; charset=utf-8' }).end(`${JSON.stringify(body)}\n`);
+  // Without `writeHead`, Node sends a Content-Length instead of chunks, which is cheaper for both sides.
+  response.statusCode = status;
+  response.setHeader('Content-Type', 'application/json; charset=utf-8').end(`${JSON.stringify(body)}\n`);
 }
 
 /** Null if the body is too long. */

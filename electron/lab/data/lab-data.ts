@@ -85,7 +85,8 @@ export class LabData {
           const { data: before } = this.context.store.state;
           if (points > 0) this.recent.add(at, { ...samplePlace, lines });
           const lastPointAt = points > 0 ? at : before.lastPointAt;
-          this.show({ ...before, ...this.generator?.shown, pointsPerSecond: points, lastPointAt });
+          const value = { ...before, ...this.generator?.shown, pointsPerSecond: points, lastPointAt };
+          this.context.store.changeRoutinely({ part: 'data', value });
         },
       });
     }

@@ -6,6 +6,7 @@
 import type { StampedObservation } from '../../../member/base/observation.ts';
 import { differenceOf, type Difference } from '../../contract/difference.ts';
 import type { AlertRecord, HostState, LinkFaultState, ScenarioResult } from '../../contract/state.ts';
+import { isEventObservation } from '../../clusters/alert-log.ts';
 import type { Noticed } from '../../clusters/cluster-watch.ts';
 import type { StateStore } from '../../clusters/state-store.ts';
 import { BoundedFile } from './bounded-file.ts';
@@ -59,12 +60,15 @@ export class Journal {
   }
 
   /**
-   * Writes `observation` entries. Reuses the JSON that the members sent instead of serializing it again, because a busy
-   * lab produces thousands of observations a second.
+   * Writes `observation` entries, reusing the JSON that the members sent. Observations about an alert are left out,
+   * because the alert's record has them as steps. In a busy lab they would take up more than half of the journal.
    */
   writeNoticed(noticed: readonly Noticed[]): void {
     const start = `{"at":${Date.now()},"kind":"observation","member":`;
-    this.append(noticed.map(({ member, text }) => `${start}${JSON.stringify(member)},"observation":${text}}\n`));
+    const lines = noticed
+      .filter(({ observation }) => !isEventObservation(observation))
+      .map(({ member, text }) => `${start}${JSON.stringify(member)},"observation":${text}}\n`);
+    if (lines.length > 0) this.append(lines);
   }
 
   /** Records the state until the journal is closed. */

@@ -4,8 +4,7 @@
  * through that channel on every platform. No other file sends signals.
  */
 import { execFile, type ChildProcess } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { thawFileName, type ToMember } from '../../../member/api/private-channel.ts';
@@ -75,16 +74,25 @@ export interface ProcessUse {
 export async function readUse(pids: readonly number[]): Promise<ReadonlyMap<number, ProcessUse>> {
   if (pids.length === 0 || isWindows) return new Map();
   if (process.platform !== 'linux') return useFromPs(await psOutput(pids));
-  const found = await Promise.all(pids.map(async (pid) => [pid, await useFromProc(pid)] as const));
+  const found = pids.map((pid) => [pid, useFromProc(pid)] as const);
   return new Map(found.flatMap(([pid, use]) => (use === null ? [] : [[pid, use]])));
 }
 
 /** Linux reports CPU time to programs in hundredths of a second, whatever unit the kernel itself uses. */
 const tickMs = 10;
 
-async function useFromProc(pid: number): Promise<ProcessUse | null> {
-  const read = (name: string): Promise<string> => readFile(`/proc/${pid}/${name}`, 'utf8').catch(() => '');
-  const [stat, status] = await Promise.all([read('stat'), read('status')]);
+/** Reads synchronously, because these files are in memory. Using the thread pool would cost more than the read. */
+function readProc(pid: number, name: string): string {
+  try {
+    return readFileSync(`/proc/${pid}/${name}`, 'utf8');
+  } catch {
+    // The process has exited.
+    return '';
+  }
+}
+
+function useFromProc(pid: number): ProcessUse | null {
+  const [stat, status] = [readProc(pid, 'stat'), readProc(pid, 'status')];
   // The second field is the program's name in parentheses. The name may itself contain spaces and parentheses.
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
   const [user, system] = [Number(fields[11]), Number(fields[12])];

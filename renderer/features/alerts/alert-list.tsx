@@ -43,8 +43,7 @@ export function AlertList({
     count: alerts.length,
     getScrollElement: () => box.current,
     estimateSize: () => rowPx,
-    overscan: 8,
-    getItemKey: (index) => alerts[index]?.key ?? index,
+    overscan: 3,
     initialRect: { width: 372, height: 800 },
   });
   const move = (event: KeyboardEvent): void => {
@@ -98,7 +97,8 @@ export function AlertList({
             const alert = alerts[item.index];
             return alert === undefined ? null : (
               <Row
-                key={item.key}
+                // Keyed by position, so that a flood of alerts changes the text of the rows instead of replacing them.
+                key={item.index}
                 host={host}
                 alert={alert}
                 index={item.index}

@@ -209,7 +209,7 @@ function Lines({ lines }: { readonly lines: readonly LogLine[] }): ReactElement 
         aria-live="off"
         tabIndex={0}
         onScroll={onScroll}
-        className="h-full overflow-auto py-1 font-mono text-xs leading-5 [font-variant-ligatures:none]"
+        className="h-full overflow-auto py-1 font-mono text-xs leading-5 contain-strict [font-variant-ligatures:none]"
       >
         <div className="relative min-w-max" style={{ height: rows.getTotalSize() }}>
           {rows.getVirtualItems().map((item) => {

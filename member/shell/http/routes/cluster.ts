@@ -135,10 +135,16 @@ function topicsJson(topics: ClusterTopics): GoJson {
 async function streamObservations(response: ServerResponse, after: number, api: ClusterApi): Promise<void> {
   response.writeHead(200, { 'Content-Type': 'application/x-ndjson; charset=utf-8', 'Cache-Control': 'no-store' });
   response.flushHeaders();
-  const write = (observation: StampedObservation): void => {
-    if (response.destroyed) return;
-    response.write(`${JSON.stringify(observation)}\n`);
+  // Observations from the same turn of the event loop are sent as one chunk, which is cheaper for both sides.
+  let lines = '';
+  const flush = (): void => {
+    if (!response.destroyed && !response.writableEnded) response.write(lines);
+    lines = '';
     if (response.writableLength > backlogLimitBytes) response.destroy();
+  };
+  const write = (observation: StampedObservation): void => {
+    if (lines === '') setImmediate(flush);
+    lines += `${JSON.stringify(observation)}\n`;
   };
   for (const observation of api.observations.after(after)) write(observation);
   const unsubscribe = api.observations.subscribe(write);
