@@ -5,11 +5,12 @@ import type { HostOptions } from './e2e/fixtures/window-test.ts';
 delete process.env['NO_COLOR'];
 
 const inWindow = '**/window/*.spec.ts';
-/** These tests check the page itself, regardless of the host. */
+/** These tests check only the page, so the host makes no difference and they are not repeated in Electron. */
 const ofThePage = '**/window/accessibility.spec.ts';
 /**
- * The Electron stand-in uses the same page and host as the browser, so it runs only the tests that depend on Electron:
- * startup and shutdown, windows, terminals, workers, files and secrets.
+ * The stand-in is a fake Electron that shows the page in Chromium. The browser tests already cover the page, so the
+ * stand-in runs only the tests that depend on Electron: startup and shutdown, windows, terminals, workers, files and
+ * secrets.
  */
 const ofTheHost = [
   'connections',
@@ -23,8 +24,8 @@ const ofTheHost = [
   'two-labs',
 ].map((name) => `**/window/${name}.spec.ts`);
 
-// Journey tests start real members and real browsers. On two cores, running one at a time is both faster and more
-// accurate.
+// These end-to-end tests start real members and real browsers. On two cores, running one at a time is faster and gives
+// more reliable results.
 export default defineConfig<object, HostOptions>({
   testDir: 'e2e',
   testMatch: '**/*.spec.ts',

@@ -6,8 +6,8 @@ import { defineConfig } from 'vite';
 const renderer = fileURLToPath(new URL('./renderer', import.meta.url));
 
 /**
- * Both hosts send this policy with the page. Vite's preview server sends it too, so that violations show up even
- * without a host.
+ * The desktop app and the browser host both send this policy with the page. Vite's preview server sends it too, so that
+ * violations also show up in a preview.
  */
 const contentSecurityPolicy = [
   "default-src 'none'",

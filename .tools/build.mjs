@@ -41,7 +41,8 @@ const parts = {
     outputs: ['dist/member/kapacitord.js', 'dist/member/kapacitord-main.bytecode'],
     build: async () => {
       const bytecode = join(root, 'dist/member/kapacitord-main.bytecode');
-      // V8 would accept the old bytecode if the new source happened to have the same length.
+      // Delete the old bytecode. V8 checks only the length of the source, so it would run stale bytecode if the new
+      // source happened to be equally long.
       rmSync(bytecode, { force: true });
       await bundle({
         'member/kapacitord': 'member/cli/kapacitord.ts',

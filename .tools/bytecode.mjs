@@ -15,8 +15,8 @@ const limitMs = 60_000;
 const database = 'db=telegraf&rp=autogen';
 
 /**
- * This script covers features that the samples rarely use: lambdas of every type, window statistics, and an endpoint
- * for reading results.
+ * A TICKscript for the workload. It covers features that the sample tasks rarely use: lambdas of every type, window
+ * statistics, and an endpoint for reading results.
  */
 const everyday = `stream
     |from()

@@ -46,7 +46,7 @@ function copyParts(parts, folder, filter = () => true) {
   for (const part of parts) cpSync(join(root, part), join(folder, part), { recursive: true, filter });
 }
 
-/** electron-builder packs the same files. Its patterns are either files, or folders followed by `/**`. */
+/** Copies the files that electron-builder would pack. Each pattern in its list is a file, or a folder plus `/**`. */
 function copyAppFiles(folder) {
   const { files } = parse(readFileSync(join(root, 'electron-builder.yml'), 'utf8'));
   copyParts([...files.map((pattern) => pattern.replace(/\/\*\*$/, '')), ...packages()], folder);
@@ -57,7 +57,7 @@ function makeServerArchive() {
   const name = `kapacitor-${version}-${process.platform}-${process.arch}`;
   const folder = join(release, name);
   rmSync(folder, { recursive: true, force: true });
-  // This package is only needed for a lab's terminals.
+  // The server archive leaves out node-pty, which only a lab's terminals need.
   const needed = packages().filter((path) => !path.includes('node-pty'));
   const parts = ['dist/package.json', 'dist/member', 'resources/server', 'resources/monitoring', ...needed];
   copyParts(parts, folder, (file) => !file.endsWith('.map'));

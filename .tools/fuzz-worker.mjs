@@ -25,8 +25,8 @@ const session = new Session();
 session.connect();
 
 /**
- * Frees as much memory as possible. `gc()` is not enough, because explicit collections don't age compiled code. V8
- * would keep every lambda's code cached, and the heap would appear to grow.
+ * Frees as much memory as possible. `gc()` is not enough, because it doesn't evict anything from V8's cache of compiled
+ * code. Every lambda's code would stay there, and the heap would appear to grow.
  */
 function collect() {
   session.post('HeapProfiler.collectGarbage');

@@ -165,7 +165,7 @@ function checkFunctions(file, text) {
   visit(source);
 }
 
-/** Reports a file or function that is too long, unless the ratchet lists it and it has not grown. */
+/** Reports a file or function that is too long, unless tidy-ratchet.json lists it and it has not grown. */
 function hold(kind, key, length, file, line, message) {
   measured[kind][key] = length;
   const allowed = ratchet[kind][key];

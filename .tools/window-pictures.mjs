@@ -25,7 +25,7 @@ const { values: options } = parseArgs({
   },
 });
 
-/** name → [query, optional action on the page] */
+/** The screenshots by name. Each has the demo page's URL query string and, optionally, an action to perform first. */
 const shots = {
   'first-start': ['scene=first-start&still'],
   'first-start-progress': ['scene=plain&still', startLab(2200)],
@@ -482,7 +482,10 @@ server.close();
 console.log(problems === 0 ? 'no problem found' : `${problems} problems`);
 process.exitCode = problems === 0 ? 0 : 1;
 
-/** Runs in the page. Layout shifts right after a click are left out, as in the browser's own score. */
+/**
+ * Runs in the page and records layout shifts. Shifts right after user input are ignored, as in the browser's Cumulative
+ * Layout Shift score.
+ */
 function watchShifts() {
   window.shifts = [];
   const observer = new PerformanceObserver((list) => {

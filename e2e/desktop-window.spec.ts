@@ -37,7 +37,7 @@ test.beforeEach(async () => {
   writeFileSync(join(folder, 'dist/package.json'), '{"type":"commonjs"}');
   writeFileSync(join(folder, 'dist/lab/browser.js'), `console.log('${inBrowser}')`);
   const modules = join(folder, 'node_modules');
-  // Copies only the package's own files, because this machine may already have the binary.
+  // The tests need an `electron` package without its downloaded binary, which this machine may already have.
   cpSync(join(root, 'node_modules/electron'), join(modules, 'electron'), {
     recursive: true,
     filter: (path) => !/[\\/]electron[\\/](dist|path\.txt)$/.test(path),

@@ -53,7 +53,10 @@ const apis = (): string[] => lab.ready.members.map(({ api }) => api);
 const point = (host: string, value: number, atMs: number): string =>
   `failover,host=${host} value=${value} ${atMs}000000`;
 
-/** Waits long enough for any duplicate delivery to arrive: both delays plus one second. */
+/**
+ * Waits for the first delivery, then long enough for any duplicate to arrive: `delayMs` for each of the two owners,
+ * plus one second.
+ */
 async function settled(
   host: string,
   limitMs: number,

@@ -1,6 +1,6 @@
 /**
- * Tests the packaged app in Electron, if a packaged app is provided. The files that would be packaged are always
- * tested.
+ * Tests the packaged app. The test in real Electron runs only if ELECTRON_OVERRIDE_DIST_PATH is set. The files that go
+ * into the package are always tested, using the Electron stand-in.
  */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';

@@ -1,8 +1,8 @@
 /**
- * The lab's guard: a small process that briefly outlives the lab's supervisor. It reads the pids of the supervisor's
- * children from standard input ("+PID STARTED", "-PID"). When that pipe closes for any reason, the guard kills all the
- * children, including frozen ones, and exits. STARTED is the process's start time in clock ticks, if available. The
- * guard checks it to avoid killing an unrelated process that has reused the pid.
+ * The lab's guard: a small process that cleans up after the lab's supervisor has exited. The supervisor reports its
+ * children on the guard's standard input: "+PID STARTED" adds one, and "-PID" removes it. When that pipe closes for any
+ * reason, the guard kills all the children, including frozen ones, and exits. STARTED is the process's start time in
+ * clock ticks, if available. The guard checks it to avoid killing an unrelated process that has reused the pid.
  */
 import { createInterface } from 'node:readline';
 import { processStart } from './lab/processes/process-start.ts';
@@ -35,5 +35,6 @@ lines.on('close', () => {
   process.exit(0);
 });
 
-// Closing or interrupting the terminal terminates the supervisor. The guard must survive to clean up.
+// Ctrl+C, or closing the terminal, ends the supervisor and signals the guard too. The guard ignores these signals, so
+// that it can still clean up.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => undefined);

@@ -1,6 +1,6 @@
 /**
- * Composition root of the Electron host. It creates the scheme, the host, the connection and the window, in this order,
- * and closes them in reverse. All logic is in other modules.
+ * Composition root of the Electron host. It creates the `lab://` URL scheme, the host, the page's connection to the
+ * host, and the window, in this order, and closes them in reverse. All logic is in other modules.
  */
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';

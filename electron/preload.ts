@@ -1,6 +1,6 @@
 /**
- * Exposes two sets of functions to the page: the contract's functions, which use the same protocol on every host, and
- * the desktop-only functions.
+ * Exposes two objects to the page: `window.lab`, which talks to the host with the same protocol as in a browser, and
+ * `window.desktop`, which has the desktop-only functions.
  */
 import { contextBridge, ipcRenderer } from 'electron';
 import type { Place } from './contract/app-link.ts';

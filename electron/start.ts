@@ -24,7 +24,10 @@ function hasDisplay(): boolean {
   );
 }
 
-/** Runs a host in this terminal and exits when the host does, unless `takesOver` has started another host. */
+/**
+ * Runs a host in this terminal and exits when the host does. `takesOver` is called first: if it starts a fallback host
+ * and returns true, this process keeps running.
+ */
 function run(
   program: string,
   script: string,

@@ -115,7 +115,7 @@ export class LabWindow {
     await expect(dialog).toBeHidden();
   }
 
-  /** Starts recording every sentence that the story line shows, however briefly. */
+  /** Starts recording every sentence that the `story` element shows, however briefly. */
   async keepStory(): Promise<void> {
     await this.story.evaluate((element) => {
       const kept: [string, number][] = [];
@@ -133,7 +133,7 @@ export class LabWindow {
     });
   }
 
-  /** Each sentence that the story line has shown, with the wall-clock time at which it appeared. */
+  /** Each sentence that the `story` element has shown, with the wall-clock time at which it appeared. */
   private keptStory(): Promise<readonly (readonly [string, number])[]> {
     return this.page.evaluate(() => {
       const kept: unknown = Reflect.get(window, 'keptStory');

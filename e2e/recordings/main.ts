@@ -32,7 +32,7 @@ const { values: options, positionals: names } = parseArgs({
 /** How many recordings in each group passed previously. These counts must never decrease. */
 const ratchetFile = join(root, '.tools/conformance-ratchet.json');
 
-/** Returns all recordings by group: the packed ones, plus unpacked ones if a folder was specified. */
+/** Returns all recordings by group: those packed in the repository, plus any in the folder given with `--with`. */
 function allRecordings(): ReadonlyMap<string, Group> {
   const groups = new Map(groupNames().map((name) => [name, readGroup(name)]));
   if (options.with === undefined) return groups;

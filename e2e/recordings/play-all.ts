@@ -20,14 +20,15 @@ export interface Result {
 interface Kind {
   readonly player: Player<unknown>;
   /**
-   * How many members to use. Recordings use the same database names, so concurrent recordings need separate members.
+   * How many members to use. Recordings that use the same database names can run at the same time only on separate
+   * members.
    */
   readonly members: number;
   /** How many recordings play on one member at the same time. */
   readonly lanes: number;
 }
 
-/** Keyed by the first part of a group's name. */
+/** Keyed by the part of a recording group's name before the first slash. */
 const kinds: Readonly<Record<string, Kind>> = {
   cases: { player: casePlayer, members: 4, lanes: 1 },
   api: { player: apiPlayer, members: 1, lanes: 1 },

@@ -1,4 +1,6 @@
-/** Starts the built `dist/electron/main.cjs` in the stand-in and gives the test its page. */
+/**
+ * Starts the built `dist/electron/main.cjs` with a fake `electron` module (the stand-in), and gives the test its page.
+ */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { existsSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -15,8 +17,8 @@ export interface StandInApp {
   readonly page: Page;
   readonly process: ChildProcess;
   /**
-   * Everything that was blocked or unexpected: requests to other origins, links opened externally, error dialogs, and
-   * calls to Electron functions that the stand-in doesn't implement.
+   * The next four lists record what was blocked or unexpected: requests to other origins (`refused`), links opened
+   * externally, error dialogs, and calls to Electron functions that the stand-in doesn't implement (`unmodelled`).
    */
   readonly refused: readonly string[];
   readonly external: readonly string[];

@@ -26,11 +26,11 @@ export interface Bounds {
 }
 
 export type ToStandIn =
-  /** The user closes the last window. */
+  /** The user closes the most recently opened window. */
   | { readonly kind: 'close-window' }
-  /** The user moves the last window. */
+  /** The user moves the most recently opened window. */
   | { readonly kind: 'move-window'; readonly bounds: Bounds }
-  /** The user chooses this entry. */
+  /** The user chooses an entry from the application menu or the tray icon's menu. */
   | { readonly kind: 'menu' | 'tray'; readonly entry: string }
   /** The user clicks the latest notification. */
   | { readonly kind: 'click-notification' }

@@ -1,5 +1,6 @@
 /**
- * Accessing anything that the stand-in doesn't implement throws an error naming it, so that no test passes by accident.
+ * Wraps a fake object so that reading a property it doesn't implement throws an error with that property's name. This
+ * keeps tests from passing by accident.
  */
 export function strict<T extends object>(name: string, object: T): T {
   return new Proxy(object, {

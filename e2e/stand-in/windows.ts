@@ -39,7 +39,7 @@ export type OpenHandler = (details: { url: string }) => { action: 'deny' | 'allo
 let nextId = 1;
 const windows: StandInWindow[] = [];
 
-/** The class that `electron` exports, with access to the stand-in's other parts. */
+/** Creates the fake `BrowserWindow` class. Its windows reach the rest of the fake Electron through `surroundings`. */
 export function browserWindowClass(surroundings: WindowSurroundings): unknown {
   class BrowserWindow extends StandInWindow {
     constructor(options: WindowOptions) {

@@ -21,7 +21,7 @@ test('the first-start screen, and a lab that is starting', async ({ fresh }) => 
     15_000,
     () => 'no member is started',
   );
-  // Pauses startup, because the startup steps disappear once the lab has started.
+  // Freeze a member so that the lab can't finish starting. The list of startup steps would then disappear.
   process.kill(member, 'SIGSTOP');
   try {
     await expect(first.steps).toBeVisible();

@@ -16,7 +16,7 @@ const test = base.extend<{
   readonly sshd: SomeSshd;
   readonly receiver: Awaited<ReturnType<typeof standIn>>;
 }>({
-  // Playwright inspects the first parameter to determine which fixtures are needed.
+  // Playwright requires the first parameter to be a destructuring pattern, so this names a fixture that it doesn't use.
   remote: async ({ hostKind: _anyHost }, use) => {
     const remote = await startLab();
     await use(remote);

@@ -22,8 +22,8 @@ async function lastingDeath(lab: LabWindow): Promise<{ readonly at: number; read
       .toContain('dead');
   const beliefs = await new Past(lab.page).beliefs();
   const at = Date.now();
-  // Keeps the member dead for two more seconds, because the test can only move the playhead to within half a second of
-  // the returned timestamp.
+  // Keep the member dead for two more seconds, and return the middle of that period. The test can position the playhead
+  // only to within half a second, so it needs a margin on both sides.
   await expect.poll(() => Date.now() - at, { timeout: 5_000 }).toBeGreaterThan(2_000);
   await labCommand(lab.home, 'fault', 'heal');
   await expect(lab.memberLink('kapacitor-2')).toHaveAccessibleName('kapacitor-2, alive', { timeout: 40_000 });

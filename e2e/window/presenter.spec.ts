@@ -4,7 +4,7 @@
 import type { Page } from '@playwright/test';
 import { expect, test } from '../fixtures/window-test.ts';
 
-/** Draws a line across the link between two members. */
+/** Cuts the link between two members by dragging the mouse across it. */
 async function cutAcross(page: Page, a: string, b: string): Promise<void> {
   const middleOf = async (name: string): Promise<{ x: number; y: number }> => {
     const box = await page.getByRole('button', { name: new RegExp(`^${name}, `) }).boundingBox();

@@ -65,7 +65,7 @@ test('a stream is recorded, replayed at once and in real time, and the command l
   await expect(row).toBeHidden();
 });
 
-/** One point a second: web-02 dips to 17 % for ten seconds, web-03 to 5 % for a minute. */
+/** One point per second and host. Idle CPU dips to 17% for ten seconds on web-02, and to 5% for a minute on web-03. */
 function sampleLines(): string {
   const idle = (host: string, second: number): number =>
     host === 'web-02' && second >= 100 && second < 110 ? 17 : host === 'web-03' && second >= 30 && second < 90 ? 5 : 70;

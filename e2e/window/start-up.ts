@@ -34,7 +34,7 @@ test('the palette shows its results within 100 ms', async ({ lab: { page } }) =>
   const timer = await field.evaluateHandle((input) => ({
     ms: new Promise<number>((resolve) => {
       input.addEventListener('input', ({ timeStamp }) => {
-        // The second frame begins after the first one has been painted.
+        // Wait for two animation frames, because the second begins only after the first has been painted.
         requestAnimationFrame(() => requestAnimationFrame(() => resolve(performance.now() - timeStamp)));
       });
     }),

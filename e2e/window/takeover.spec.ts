@@ -27,13 +27,15 @@ test(`${rounds} takeovers in a row: each is announced within ${limitMs} ms, and 
 
     await lab.keepStory();
     await labCommand(lab.home, 'fault', 'crash', first.name);
-    // If the second owner queries the other owners first, it reports only that it handled the event, not a takeover.
+    // Accept either observation. If the second owner (rank 1) checks with the other owners before it sends the alert,
+    // it reports only `handled`, not `owner-took-over`.
     const takeover = observed(
       second.api,
       ({ kind, rank }) => kind === 'owner-took-over' || (kind === 'handled' && rank === 1),
       40_000,
     );
-    // An alert is raised when the level changes, so every round starts or ends the incident.
+    // Only a change of level raises an alert, so the rounds alternate between making web-03 hot and returning it to
+    // normal.
     await labCommand(lab.home, 'fault', 'incident', 'web-03', round % 2 === 0 ? 'hot' : 'none');
     const { at } = await takeover;
     delays.push((await lab.saidAt(new RegExp(`^${second.name} has taken over\\.`), at, 30_000)) - at);

@@ -29,7 +29,7 @@ test('S12: two labs and two connections have four colours; stopping one lab leav
     tabs
       .locator('[style*="--kl-hue"]')
       .evaluateAll((lines) => lines.map((line) => getComputedStyle(line).backgroundColor));
-  // The two labs also serve as the remote clusters.
+  // Connect to each of the two labs by address, as if it were a remote cluster.
   for (const [name, [member]] of [
     ['staging', ofFirst],
     ['edge', ofSecond],

@@ -22,7 +22,7 @@ const delivered = (member: string | null, after: number, extra: Partial<InboxDel
   path: '/t/cpu-alerts',
   ...extra,
 });
-/** Each method returns the records that it changed. */
+/** Wraps an `AlertLog` so that each method returns the alert records that it changed. */
 const log = (isObserved = true, known: readonly AlertRecord[] = []) => {
   const alerts = new AlertLog(
     {

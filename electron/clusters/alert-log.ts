@@ -26,7 +26,7 @@ export interface AlertLogOptions {
   readonly nameOf: (memberId: string) => string;
   /** Whether members report observations at all. Other Kapacitor implementations do not. */
   readonly isObserved: () => boolean;
-  /** Explains why a second delivery was permitted (rule D25). */
+  /** Explains why an alert was delivered twice. Rule D25 lists the permitted causes. */
   readonly causeOf: (record: AlertRecord) => string | null;
   readonly delayPerMemberMs: () => number;
 }
@@ -103,10 +103,10 @@ export class AlertLog {
   }
 
   /**
-   * Call this regularly. It creates a record for each delivery that no observation explains, and finds lost events. An
-   * event is lost if every owner has had its turn and none has handled it. Turns count only while `isWhole` is true,
-   * which means that all members are running and connected. A member that has just come back may still deliver events
-   * that it had stored.
+   * Call this regularly. It creates a record for each delivery that matches no event reported by a member, and finds
+   * lost events. Owners take turns by rank, and an event is lost if the last turn has passed and none has handled it.
+   * Turns count only while all members are running and connected (`isWhole`), because a member that was away may still
+   * deliver its stored events when it returns.
    */
   tick(now: number, isWhole: boolean): void {
     this.wholeSince = isWhole ? (this.wholeSince ?? now) : null;
@@ -194,8 +194,8 @@ export class AlertLog {
       const { record } = entry;
       if (record.level !== delivery.level || entry.timeNs !== timeNs) continue;
       if (record.topic !== delivery.topic && !record.inline) continue;
-      // The inbox can't distinguish events that differ only in group or ordinal, so choose the one with the fewest
-      // deliveries.
+      // Several events can have the same ID, level and time, for example if they come from different groups. A delivery
+      // does not say which one it belongs to, so choose the event with the fewest deliveries.
       if (best === undefined || record.deliveries.length < best.record.deliveries.length) best = entry;
     }
     return best;
@@ -284,8 +284,9 @@ function broughtNothingNew({ did, note }: AlertStep): boolean {
 }
 
 /**
- * Whether this observation shows that the event needs no further action. This includes dropped copies, except those
- * dropped as `same-event`. That reason only means that a second member published the event.
+ * Whether this observation shows that the event needs no further action: a member either learned that it was handled,
+ * or dropped its copy. A copy dropped as `same-event` does not count, because that only means that a second member also
+ * published the event.
  */
 function settles(observation: EventObservation): boolean {
   return (
@@ -321,7 +322,7 @@ const askReasons = {
   'newer-owner': 'it had only just become an owner',
 } as const;
 
-/** Explanations of why a second delivery was permitted (rule D25). */
+/** The text for each permitted cause of a duplicate delivery (rule D25). */
 const causes = {
   'first-owner': 'the first owner handled it as well',
   'delay-ran-out': 'the delay expired under load',
@@ -329,7 +330,7 @@ const causes = {
   'membership-change': 'the membership changed within one delay',
 } as const;
 
-/** Returns null if the observation does not represent a step. */
+/** Converts an observation to a step in the alert's history. Returns null for observations that are not shown there. */
 function stepOf(observation: EventObservation, nameOf: (id: string) => string): AlertStep | null {
   const step = (did: AlertStep['did'], note: string, rank: number | null = null): AlertStep => ({
     at: observation.at,

@@ -44,7 +44,10 @@ export interface ClusterWatchOptions {
    * such members.
    */
   readonly canAnswer: (name: string) => boolean;
-  /** Explains why a second delivery was permitted (rule D25) when the cause is not visible to members. */
+  /**
+   * Explains why an alert was delivered twice (rule D25) when the members can't know the cause, such as a fault that
+   * the lab injected.
+   */
   readonly causeOf: (record: AlertRecord) => string | null;
   /** Called with each batch of observations. */
   readonly onObservations: (noticed: readonly Noticed[]) => void;

@@ -1,6 +1,6 @@
 /**
- * Timestamps in the members' format: RFC3339 with up to nine decimal places. Nanoseconds are exact; milliseconds are
- * rounded.
+ * Timestamps in the members' format: RFC3339 with up to nine decimal places. `instantNs` parses them exactly, and
+ * `instantMs` rounds down to milliseconds.
  */
 
 const pattern = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)(?:\.(\d{1,9}))?(Z|[+-]\d\d:\d\d)$/;

@@ -99,7 +99,9 @@ export class MemberClient {
     return this.call(`/tasks/${id}`, { method: 'DELETE' });
   }
 
-  /** Creates the handler. If it already exists, only its URL is updated, using the result of `newUrl`. */
+  /**
+   * Creates the handler if it is missing. An existing one is kept, except that its URL is replaced with `newUrl(url)`.
+   */
   async defineMissingHandler(
     topic: string,
     handler: HandlerDefinition,

@@ -10,8 +10,8 @@ import { instantMs } from './instant.ts';
 type Names = (memberId: string) => string;
 
 /**
- * Applies this member's response to `GET /cluster`. If another member is still suspect, its deadline from an earlier
- * observation is kept.
+ * Applies this member's response to `GET /cluster`. For a member that is still suspect, the time at which it will be
+ * declared dead (`deadAt`) is kept from an earlier observation.
  */
 export function withClusterView(member: LabMember, view: ClusterView, nameOf: Names, seenAt: number): LabMember {
   const views = view.members.map((other): MemberView => {

@@ -1,6 +1,6 @@
 /**
  * Reads one member process's observations as numbered JSON lines. After a disconnect, it resumes from the last sequence
- * number. A new process restarts the numbering and gets a new stream.
+ * number. If the member has restarted, the numbers start over.
  */
 import type { ClientRequest, IncomingMessage } from 'node:http';
 import type { StampedObservation } from '../../member/base/observation.ts';

@@ -62,7 +62,7 @@ export interface ClientCommand {
 export interface ImportCommand {
   readonly kind: 'import';
   readonly from: KapacitorApi;
-  /** The member to import into, or null for a lab. */
+  /** The member to import into. Null to import into a lab instead. */
   readonly to: KapacitorApi | null;
   readonly dir: string | null;
   readonly replaces: boolean;
@@ -125,7 +125,7 @@ interface Flags {
   readonly words: readonly string[];
 }
 
-/** As in the other programs, KAPACITOR_UNSAFE_SSL in `environment` has the same effect as --skipVerify. */
+/** As in our other command-line programs, KAPACITOR_UNSAFE_SSL in `environment` has the same effect as --skipVerify. */
 export function parseCommand(
   line: readonly string[],
   environment: Readonly<Record<string, string | undefined>> = {},

@@ -131,8 +131,8 @@ async function logs(
   if (command.isFollowing) {
     await Promise.race([interrupted, client.closed]);
   } else {
-    // After one round trip, the host has started sending the recent log lines. Wait a little longer for the last lines
-    // to arrive.
+    // `snapshot` is called only to wait for a round trip. By then, the host has started sending the recent log lines.
+    // Then wait a little longer for the rest.
     await snapshot(client.bridge);
     await new Promise((resolve) => setTimeout(resolve, 200));
   }
@@ -259,7 +259,7 @@ async function scenario(client: ControlClient, command: ClientCommand, output: O
   const undo = client.bridge.subscribe('state', null, (notice) => {
     const run = scenarioIn(notice);
     if (run === null) return;
-    // A single notice may cover several steps, so report each step.
+    // The scenario may have advanced by several steps since the last state update, so print every step not yet printed.
     for (const [i, step] of run.steps.entries()) {
       if (i <= told || i > run.current) continue;
       told = i;

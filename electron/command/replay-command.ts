@@ -12,7 +12,10 @@ import type { ReplayCommand } from './arguments.ts';
 import { labDir, snapshot, type ClientSurroundings } from './clients.ts';
 import { refuse } from './output.ts';
 
-/** Returns the exit code. `program` is the executable that contains the engine. */
+/**
+ * Returns the exit code. The replay runs in a child process; `program` is the path of its script, which contains the
+ * task engine.
+ */
 export async function runReplay(
   command: ReplayCommand,
   surroundings: ClientSurroundings,

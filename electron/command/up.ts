@@ -209,7 +209,7 @@ export function startDetached(
       resolve(0);
     });
     child.on('exit', (code) => {
-      // The lab's standard error output since it started.
+      // The error messages that the background process has written to the log file since it started.
       const said =
         readFileSync(logFile)
           .subarray(size)
@@ -222,7 +222,7 @@ export function startDetached(
   });
 }
 
-/** Environment variables that the lab needs but its child processes must not inherit. */
+/** Environment variables that the background lab process needs, but that `childEnvironment` removes. */
 function ownEnvironment(): Record<string, string> {
   const home = process.env['KAPACITOR_LAB_HOME'];
   return home === undefined ? {} : { KAPACITOR_LAB_HOME: home };

@@ -1,6 +1,6 @@
 /**
- * The text codec that all hosts use. It supports everything that structured clone supports and JSON loses (undefined,
- * -0, NaN, infinities, bigint, Date, Map, Set, bytes, errors). It throws on functions, symbols and cycles.
+ * The text codec that all hosts use. Like structured clone, it preserves the values that JSON loses (undefined, -0,
+ * NaN, infinities, bigint, Date, Map, Set, bytes, errors). It throws on functions, symbols and cycles.
  *
  * Messages are encoded as JSON. Values that JSON can't represent become objects whose only key is `$`. A plain object
  * that happens to have that key is encoded as a list of entries.
@@ -25,8 +25,8 @@ export function decode(text: string): unknown {
   } catch (cause) {
     throw new CodecError('not JSON', { cause });
   }
-  // Most messages contain no special values and need no unpacking. JSON never escapes `$`, so this search can't miss
-  // one.
+  // `encode` marks values that JSON can't represent with the key `$`. Most messages have none and need no unpacking.
+  // `JSON.stringify` never escapes `$`, so this search can't miss one.
   return text.includes(`"${tag}":`) ? unpack(parsed) : parsed;
 }
 
@@ -96,7 +96,7 @@ function packObject(value: object, path: readonly object[]): Json {
   return fromEntries(entries) as Json;
 }
 
-/** Like Object.fromEntries, but `__proto__` is an ordinary key. */
+/** Builds an object from entries. Unlike assignment, `Object.fromEntries` treats `__proto__` as an ordinary key. */
 function fromEntries(entries: Iterable<readonly [string, unknown]>): object {
   return Object.fromEntries(entries);
 }

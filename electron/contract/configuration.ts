@@ -38,7 +38,7 @@ const itemKind = z.enum(['task', 'template', 'handler', 'option']);
 /** One task, template, handler or option, with each member's version of it. */
 const comparedItem = z.object({
   kind: itemKind,
-  /** An option's path, or `TOPIC/HANDLER`. */
+  /** The ID of a task or template, `TOPIC/HANDLER` for a handler, or the path of an option. */
   id: z.string(),
   /** The item's text on each member, by member name. Null if a member does not have the item. */
   texts: z.record(z.string(), z.string().nullable()),
@@ -56,7 +56,7 @@ export const comparison = z.object({
   unread: z.array(z.object({ member: memberName, reason: z.string() })),
 });
 
-/** The result of aligning one item. If the item still differs, `error` says why. */
+/** The result of changing one item on a member to match another member. If it still differs, `error` says why. */
 export const alignedItem = z.object({ kind: itemKind, id: z.string(), error: z.string().nullable() });
 
 /** A setting as written in TOML. A null value means the default. */

@@ -94,7 +94,7 @@ export const clusterContents = z.object({
   items: z.array(
     z.object({
       ...copyName.shape,
-      /** For example `stream, telegraf` or `slack`. */
+      /** A short description, such as `stream, telegraf` for a task or `slack` for a handler. */
       detail: z.string(),
       /** Why the definition can't be copied. Null if it can. */
       problem: z.string().nullable(),
@@ -138,7 +138,8 @@ export const rolloutChange = z.object({
   /** The definition before and after the rollout, without secrets. Members with identical diffs share an entry. */
   diffs: z.array(z.object({ members: z.array(z.string()), before: z.string(), after: z.string() })),
   /**
-   * Identifies exactly what would happen on each member. A rollout starts only if this fingerprint is still the same.
+   * Identifies exactly what would happen on each member. A rollout starts only if the fingerprint has not changed since
+   * the comparison.
    */
   fingerprint: z.string(),
   /** The other changes that must be rolled out together with this one. */

@@ -31,8 +31,8 @@ export interface Desktop {
   /** Replaces the page's actions in the menu. `run` is called with the ID of the one that the user chooses. */
   showActions(actions: readonly DesktopAction[], run: (id: string) => void): void;
   /**
-   * Calls `open` whenever the user follows a link or clicks a notification. If a destination is already pending, `open`
-   * is called right away.
+   * Calls `open` with the destination whenever the user follows a link to the app or clicks a notification. If that
+   * happened before `onOpen` was called, `open` is called right away.
    */
   onOpen(open: (place: Place) => void): void;
 }

@@ -7,7 +7,7 @@ import type { Difference } from './difference.ts';
 import type { LogLine } from './notices.ts';
 import type { HostState } from './state.ts';
 
-/** The state of the window at the time a moment was shared. */
+/** What the window was showing when the user shared this point in time, so that the recipient sees the same. */
 const sharedMoment = z.object({
   at: z.number(),
   screen: z.string(),
@@ -41,7 +41,7 @@ export type FilmEntry = { readonly at: number } & (
   | { readonly kind: 'now' }
 );
 
-/** How far back a film goes. */
+/** How much of the lab's recent history a film covers. */
 export const filmMs = 3_600_000;
 
 export function filmLine(entry: FilmEntry | FilmTitle): string {

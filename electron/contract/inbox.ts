@@ -12,21 +12,28 @@ export const inboxDelivery = z.object({
   /** Event time, in wall-clock milliseconds. */
   eventAt: z.number(),
   message: z.string(),
-  /** The event's series and values, for message kinds without a preview. Empty if unknown. */
+  /**
+   * The event's series and values. They are shown if the inbox can't preview this kind of message. Empty if unknown.
+   */
   fields: z.array(z.tuple([z.string(), z.string()])),
   /** Member ID of the sender. Null if the sender is a different Kapacitor implementation. */
   member: z.string().nullable(),
   /** The sender's `host:port`. */
   from: z.string(),
   /**
-   * The handler that made the request. Null if the request was addressed to the inbox itself, because the handler is
-   * then unknown.
+   * The handler that made the request. It is known only for requests that the lab redirected, so this is null if the
+   * handler's own URL points to the inbox.
    */
   handler: z.string().nullable(),
   kind: z.string(),
-  /** The original destination of the request. Null if it was addressed to the inbox itself. */
+  /**
+   * Where the request would have gone if the lab had not redirected it to the inbox. Null if the handler's own URL
+   * points to the inbox.
+   */
   to: z.string().nullable(),
-  /** True if the service is not configured, in which case the address and keys are only examples. */
+  /**
+   * True if the alert service is not configured, in which case the request's address and API keys are only examples.
+   */
   isExample: z.boolean(),
   line: z.string(),
   url: z.string().nullable(),

@@ -97,8 +97,9 @@ export const streams = {
   log: { parameter: z.string(), notice: z.array(logLine) },
   observations: { parameter: z.null(), notice: z.array(observationNotice) },
   /**
-   * The lab's history for the last hour, then live changes, as text in the film.ts format. On the window's own link,
-   * this stream instead carries the film file that the user opened, terminated by an empty string.
+   * The lab's history for the last hour, then live changes, as text in the film.ts format. If subscribed on the
+   * window-wide link rather than a cluster's, this stream instead carries the film file that the user opened,
+   * terminated by an empty string.
    */
   film: { parameter: z.null(), notice: z.string() },
 } as const;

@@ -99,7 +99,7 @@ const troubleFacts = z.object({
   /** Total duration of all checks. */
   tookMs: z.number(),
   checks: z.array(z.object({ name: z.string(), isFine: z.boolean(), text: z.string() })),
-  /** Recent events, newest first, with their original text. */
+  /** Recent errors, exits and starts, newest first, with their original text. */
   events: z.array(
     z.object({ at: z.number(), name: z.string(), kind: z.enum(['error', 'exit', 'start']), text: z.string() }),
   ),
@@ -115,7 +115,10 @@ const troubleFacts = z.object({
 const influxAddress = z.string().min(1).max(2_048);
 /** Calls that start long-running operations return immediately. Progress arrives as notices. */
 export const requests = {
-  /** Plans the lab and checks its ports. Only the displayed plan is changed. */
+  /**
+   * Works out the lab's setup from these options and checks that its ports are free. Updates the plan that the window
+   * shows, but starts nothing.
+   */
   'lab.plan': call(
     z
       .object({
@@ -134,7 +137,8 @@ export const requests = {
   'lab.cancel': call(nothing, nothing, true),
   'lab.stop': call(nothing, nothing, true),
   /**
-   * Earlier changes to members and faults, read from the lab's journal, oldest first. Returns at most the newest 2,000.
+   * Past changes to the members and to the injected faults, from the lab's journal, oldest first. Limited to the newest
+   * 2,000.
    */
   'lab.past': call(nothing, z.array(pastChange), false),
   /**
@@ -227,8 +231,8 @@ export const requests = {
     true,
   ),
   /**
-   * Lists an InfluxDB 1.x server's subscriptions and what each one does. If `url` is null, queries the lab's InfluxDB.
-   * `at` is the server's address without credentials.
+   * Lists an InfluxDB 1.x server's subscriptions, each with its destinations and state. If `url` is null, queries the
+   * lab's InfluxDB. `at` is the server's address without credentials.
    */
   'data.subscriptions': call(
     z.object({ url: influxAddress.nullable() }),
@@ -263,7 +267,7 @@ export const requests = {
     apiAnswer,
     true,
   ),
-  /** Immediately retries all members of a connection. */
+  /** Immediately tries again to reach every member of the connected cluster. */
   'connection.probe': call(nothing, nothing, false),
   'config.read': call(z.object({ name: memberName }), memberConfig, false),
   /** Checks a configuration file's text as the member would. Changes nothing. */
@@ -301,7 +305,7 @@ export const requests = {
   'inbox.read': call(z.object({ after: z.number().int().min(0) }), inboxPage, false),
   /** Sets whether alerts that would leave this computer go to the inbox instead. Takes effect immediately. */
   'inbox.catch': call(z.object({ isOn: z.boolean() }), nothing, true),
-  /** Hides all deliveries so far. If `isEmpty` is false, shows them again. */
+  /** With `isEmpty: true`, hides all deliveries received so far. With `false`, shows them again. */
   'inbox.empty': call(z.object({ isEmpty: z.boolean() }), nothing, true),
   /** Lists the changes made in a lab since it was copied from this cluster. Sends only GET requests. */
   'rollout.compare': call(
@@ -326,7 +330,7 @@ export const requests = {
   /** Sends a test alert to the given topic from the given member. */
   'alerts.test': call(z.object({ topic: z.string().min(1), member: memberName }), nothing, true),
   'trouble.read': call(nothing, troubleFacts, false),
-  /** Returns the text of a report without secrets. Writes nothing to disk. */
+  /** Returns the text of a troubleshooting report, with secrets removed. Writes nothing to disk. */
   'trouble.report': call(nothing, z.object({ text: z.string() }), false),
   /** Saves the most recently returned report in the lab's folder. */
   'trouble.save': call(nothing, z.object({ file: z.string() }), false),
@@ -393,8 +397,8 @@ export const requests = {
   /** Lists the items that can be copied from this connection into a lab. Sends only GET requests. */
   'connections.contents': call(z.object({ name: connectionName }), clusterContents, false),
   /**
-   * Starts the lab, redirects all its alerts to its own inbox, and copies these definitions into it. If `into` is null,
-   * creates a new lab.
+   * Copies these definitions from the connected cluster into the lab named `into`, or into a new lab if `into` is null.
+   * First starts that lab and redirects all its alerts to its own inbox.
    */
   'connections.copy': call(
     z.object({ name: connectionName, into: z.string().min(1).max(64).nullable(), items: z.array(copyName) }),

@@ -49,7 +49,10 @@ export function incidentAt(spans: readonly IncidentSpan[], second: number): Inci
   return spans.find((one) => isIn(one, second))?.incident ?? null;
 }
 
-/** Starts a shape at the given second, and drops everything planned after that. */
+/**
+ * Switches a host's sample data to a shape, such as a spike, at second `from`. Incidents planned after that are
+ * dropped.
+ */
 export function withShape(spans: readonly IncidentSpan[], chosen: Shape, from: number): IncidentSpan[] {
   const begun = shapeIncidents[chosen];
   if (begun === null) return cutAt(spans, from);

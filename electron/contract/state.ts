@@ -45,7 +45,7 @@ export const labMember = z.object({
   clusterId: z.string().nullable(),
   views: z.array(memberView),
   /**
-   * When this member last responded, in wall-clock ms. Its views date from that response. Null before the first
+   * When this member last responded, in wall-clock ms. `views` was last updated at that time. Null before the first
    * response.
    */
   seenAt: z.number().nullable(),
@@ -122,7 +122,7 @@ export const alertRecord = z.object({
    * `unsent`: an owner handled the event, but no handler ran. `failed`: every handler that ran failed.
    */
   outcome: z.enum(['pending', 'once', 'unchanged', 'inline', 'duplicate', 'unsent', 'failed', 'lost']),
-  /** Why a second delivery was permitted (rule D25). Null if there was none. */
+  /** Why the alert was delivered twice. Rule D25 lists the permitted causes. Null if there was no duplicate. */
   cause: z.string().nullable(),
 });
 
@@ -145,7 +145,10 @@ export const labPlan = z.object({
   redundancy: z.number(),
   delayPerMemberMs: z.number(),
   data: z.enum(['generator', 'none', 'url', 'spawn']),
-  /** True if the members run the bundled program. Other programs cannot redirect their alerts. */
+  /**
+   * True if the members run the kapacitord that ships with this app. Other builds can't redirect their alerts to the
+   * inbox.
+   */
   isBundled: z.boolean(),
   /** If true, all alerts go to the inbox, regardless of their handlers. */
   keepsAlerts: z.boolean(),
@@ -266,7 +269,7 @@ export const connectionState = z.object({
   ),
   /**
    * The kinds of information that the responding members can't provide, for example because they run Kapacitor 1.5.4.
-   * `members` is their view of which members are alive. `alerts` is the outcome of each alert.
+   * The value `members` stands for their view of which members are alive, and `alerts` for the outcome of each alert.
    */
   lacks: z.array(z.enum(['members', 'alerts'])),
   /** The latest rollout since this window was opened. */
@@ -280,12 +283,12 @@ export const connectionState = z.object({
 export const hostState = z.object({
   host: z.enum(['electron', 'browser']),
   version: z.string(),
-  /** For a remote connection, only the name is set, because a connection has no folder, ports or inbox. */
+  /** For a remote connection, only `lab.name` is set, because a connection has no folder, ports or inbox. */
   lab,
   /** Null for a lab. */
   connection: connectionState.nullable(),
   members: z.array(labMember),
-  /** Measured at most once a second. */
+  /** The lab's processes. Their CPU and memory use is measured at most once a second. */
   processes: z.array(labProcess),
   topics: z.array(topicOwners),
   links: z.array(linkFault),
@@ -295,7 +298,10 @@ export const hostState = z.object({
   scenarios: z.array(scenarioSummary),
   scenario: scenarioRun.nullable(),
   commands: z.array(commandLine),
-  /** Missing for connections, for labs that have not started, and in older films. */
+  /**
+   * Points in time that the user has named. Missing for remote connections, for labs that have not started, and in
+   * films saved by older versions.
+   */
   marks: z.array(mark).exactOptional(),
 });
 
@@ -315,7 +321,9 @@ export const clusterList = z.object({
   /** The cluster that a page shows initially. */
   first: z.string(),
   clusters: z.array(clusterSummary),
-  /** The saved film that the user has opened with the app. Null if there is none. */
+  /**
+   * The film file (a lab's saved history, for playback) that the user has opened with the app. Null if there is none.
+   */
   film: z.string().nullable(),
 });
 

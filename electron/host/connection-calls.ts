@@ -27,7 +27,9 @@ interface ConnectionCallOptions {
 }
 
 export interface StartedLab extends LabFolder {
-  /** True if the lab contains only the samples, which copied definitions may overwrite. */
+  /**
+   * True if the lab is new and contains only the sample definitions. Definitions copied into it may overwrite those.
+   */
   readonly isNew: boolean;
 }
 

@@ -17,7 +17,7 @@ import { shownChange } from '../remote/rollout/review.ts';
 import { someMember, type SomeMember } from '../remote/testing/some-member.ts';
 import { ConnectionDoor } from './connection-door.ts';
 
-// The real function needs a running lab.
+// Tests replace `prepareRollout`, because the real one needs a running lab.
 vi.mock('../remote/rollout/prepare.ts', { spy: true });
 
 let folder = '';

@@ -27,12 +27,12 @@ export interface ConnectionDoorOptions {
   readonly secrets: () => Promise<ConnectionSecrets>;
   readonly host: HostState['host'];
   readonly version: string;
-  /** Every change is recorded here. */
+  /** The file that logs every change sent to the remote cluster. */
   readonly changesFile: string;
   readonly checksOutputs: boolean;
   readonly onTrouble: (message: string) => void;
   readonly network?: ProbeNetwork;
-  /** Null if this is not a valid lab name. */
+  /** Returns the folder of the lab with this name, or null if the name is invalid. */
   readonly labOf: (name: string) => LabFolder | null;
   readonly programs: RolloutPrograms;
 }

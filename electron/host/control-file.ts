@@ -103,7 +103,7 @@ async function removeSocket(of: ControlFile | null): Promise<void> {
   if (of !== null && process.platform !== 'win32') await rm(of.address, { force: true });
 }
 
-/** Removes the control file. The supervisor calls this while its socket is still listening. */
+/** Removes the control file if it is still this process's own. Call this before closing the control socket. */
 export async function removeControlFile(dir: string, content: ControlFile): Promise<void> {
   if ((await readControlFile(dir))?.token === content.token) await rm(labFiles.control(dir), { force: true });
   await removeSocket(content);

@@ -1,4 +1,7 @@
-/** Reads saved films that the user opens with the app. The page validates their contents. */
+/**
+ * Reads the films that the user opens with the app. A film is a saved history of a cluster, in a `.kapfilm` file. The
+ * page validates its contents.
+ */
 import { createReadStream, existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { createGunzip } from 'node:zlib';
@@ -7,7 +10,7 @@ import { linkScheme } from '../contract/app-link.ts';
 
 /**
  * Returns the film file named on the command line, or null. npm changes the working directory, so relative paths are
- * resolved against the directory that the user ran it from.
+ * resolved against `INIT_CWD`, the directory in which the user ran npm.
  */
 export function filmAsked(words: readonly string[], environment = process.env): Result<string | null, string> {
   const word = words.find((each) => each.endsWith('.kapfilm') && !each.startsWith(linkScheme));
@@ -23,7 +26,8 @@ export function sendFilm(file: string | null, listener: (text: string) => void):
   stream.setEncoding('utf8');
   stream.on('data', (text: string) => listener(text));
   stream.on('end', () => listener(''));
-  // An empty string ends the film early. The page then reports that the film is damaged.
+  // On a read error, send the end marker (an empty string). The page then finds the film incomplete and reports it as
+  // damaged.
   stream.on('error', () => listener(''));
   return () => stream.destroy();
 }

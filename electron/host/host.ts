@@ -49,7 +49,8 @@ export function createHost(options: HostOptions): Host {
     ...terminalCalls(lab, terminals),
     ...testCalls(lab),
   };
-  // Close the terminals when the lab stops. Their members are gone, and the lab's guard would kill the shells anyway.
+  // Close the terminals when the lab stops. Their members are gone, and the lab's cleanup process (the guard) would
+  // kill the shells anyway.
   lab.store.watch(({ lab: { status } }) => {
     if (status === 'stopping') terminals.closeAll();
   });

@@ -39,7 +39,7 @@ export class LabDoor implements WireServer {
     return door;
   }
 
-  /** The lab's folder. It changes if the lab is replanned before its first start. */
+  /** The lab's folder. It can change if the lab is given new options (`replan`) before its first start. */
   get folder(): LabFolder {
     return this.opened?.lab.plan ?? this.place;
   }

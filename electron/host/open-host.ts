@@ -1,4 +1,7 @@
-/** Assembles a host: the lab, its scenarios, its calls, and the control socket that exists while the lab runs. */
+/**
+ * Assembles a host: the lab, its scenarios, the handlers for the page's requests, and the control socket that exists
+ * while the lab runs.
+ */
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { HostState } from '../contract/state.ts';
 import { Lab, type Release } from '../lab/lab.ts';
@@ -16,10 +19,10 @@ export interface HostSetup {
   readonly options: PlanOptions;
   readonly programs: Programs;
   readonly home: string;
-  /** True if the user chose the folder, in which case the page must not offer a different one. */
+  /** True if the user specified the lab's folder, in which case the page must not offer to use a different folder. */
   readonly isFolderFixed: boolean;
   readonly checksOutputs: boolean;
-  /** Creates a new link to the page. Null if this host does not serve the page. */
+  /** Creates a new URL that opens the page in a browser. Returns null if this host does not serve the page. */
   readonly newLink: () => string | null;
   /** Called after `kapacitor-lab down` has stopped the lab. */
   readonly onDown: () => void;

@@ -15,7 +15,8 @@ import { Rollout } from '../remote/rollout/rollout.ts';
 import { HostFailure } from './host-failure.ts';
 
 /**
- * `resources` contains the app's samples, which do not count as changes. `checkScripts` compiles the changed scripts.
+ * `resources` is the folder with the app's sample tasks and handlers, which are excluded from rollouts. `checkScripts`
+ * compiles the changed scripts.
  */
 export type RolloutPrograms = Pick<Programs, 'resources' | 'checkScripts'>;
 
@@ -23,7 +24,7 @@ interface RolloutsOptions {
   readonly store: StateStore;
   /** The name of the connection. */
   readonly name: string;
-  /** Null if this is not a valid lab name. */
+  /** Returns the named lab's folder, or null if the name is not valid. */
   readonly labOf: (name: string) => LabFolder | null;
   readonly programs: RolloutPrograms;
   readonly members: () => RemoteMembers;
@@ -41,8 +42,8 @@ export class Rollouts {
   private work: Promise<void> | null = null;
   private isClosed = false;
   /**
-   * Each member's counters at the first comparison, used as a baseline. An older baseline gives more reliable averages
-   * for the period before the change.
+   * Each member's counters from when a lab was first compared with this cluster. They are used to compute the load
+   * before a rollout. The oldest reading is kept, because a longer period gives more reliable averages.
    */
   private readonly earlier = new Map<string, MemberCounts>();
 

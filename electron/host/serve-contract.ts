@@ -62,7 +62,7 @@ async function answer(
 ): Promise<Answer<unknown>> {
   const refusal = isRequest(name) ? (options.refusalOf?.(name) ?? null) : null;
   if (refusal !== null) return refused('refused', refusal);
-  // The input was validated against this call's schema.
+  // The cast is safe, because the input is validated against this call's schema below, before the call is made.
   const call = isRequest(name) ? (calls[name] as ((input: unknown) => Promise<unknown>) | undefined) : undefined;
   if (!isRequest(name) || call === undefined) return refused('invalid-input', `there is no call ${name}`);
   const parsed = requests[name].input.safeParse(input);

@@ -1,4 +1,7 @@
-/** The contract's streams from a lab: state, terminals, logs, observations. Frequent messages are sent in batches. */
+/**
+ * The streams that the page can subscribe to in a lab: state, terminals, logs and observations. Frequent messages are
+ * sent in batches.
+ */
 import type { Noticed } from '../clusters/cluster-watch.ts';
 import type { StateStore } from '../clusters/state-store.ts';
 import type { LogLine, ObservationNotice } from '../contract/notices.ts';
@@ -8,7 +11,10 @@ import type { StreamSources } from './serve-contract.ts';
 import type { Terminals } from './terminals.ts';
 
 const batchMs = 50;
-/** Maximum number of items in one notice. A page that opens a full log receives it in parts. */
+/**
+ * Maximum number of items in one message to the page. When the page opens a long log, it receives the lines in several
+ * messages.
+ */
 const batchLimit = 2_000;
 
 /** The streams that every cluster has, whether it is a lab or a connection. */

@@ -20,7 +20,7 @@ export interface TerminalRequest {
   readonly labFolder: string;
   readonly columns: number;
   readonly rows: number;
-  /** If the lab dies, its guard kills the shells too. */
+  /** The guard is a watchdog process. If the lab dies, it kills the registered shells too. */
   readonly guard: Pick<GuardLink, 'add' | 'remove'>;
 }
 
@@ -127,8 +127,8 @@ function shellFor(request: TerminalRequest): { file: string; words: string[]; en
     TERM: 'xterm-256color',
     COLORTERM: 'truecolor',
   });
-  // The launchers set this variable themselves. If it were set in the shell, every Electron program started there would
-  // run as Node.
+  // The scripts that launch our command-line programs set this variable themselves. If it were set in the shell, every
+  // Electron program started there would run as Node.
   delete environment['ELECTRON_RUN_AS_NODE'];
   if (process.platform === 'win32') {
     return { file: 'cmd.exe', words: ['/K', `prompt ${request.member}$$ `], environment };

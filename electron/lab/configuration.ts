@@ -67,7 +67,7 @@ export async function checkConfig(plan: Plan, name: string, text: string): Promi
 /** The command line that has the same effect as replacing the file. */
 export async function applyCommand(plan: Plan, name: string, text: string): Promise<string> {
   const changes = tomlChanges((await readMemberConfig(plan, name)) ?? '', text);
-  // The two versions of the file differ only in their comments.
+  // If no option has changed (only comments, for example), the closest command is to open the file in an editor.
   if (changes.length === 0) return `$EDITOR ${labFiles.memberConfig(plan.dir, name)}`;
   return configCommand(name, changes, (path) => optionAt(path)?.field.secret === true);
 }
@@ -124,8 +124,8 @@ function observersOf(context: LabContext, name: string): readonly string[] {
 }
 
 /**
- * Whether the restarted member and each running observer see each other as alive. Both directions are checked, because
- * an observer's view may date from before the restart.
+ * Whether the restarted member and each running member in `observers` see each other as alive. The observers' view
+ * alone is not enough, because it may date from before the restart.
  */
 function isSeen(context: LabContext, name: string, observers: readonly string[], from: number): boolean {
   const member = memberState(context, name);
@@ -140,10 +140,7 @@ function lists(views: readonly { readonly member: string; readonly status: strin
   return views.some(({ member, status }) => member === name && status === 'alive');
 }
 
-/**
- * Keeps the cluster settings shown in the plan up to date. If all members' configurations agree on new values, the lab
- * adopts those values.
- */
+/** Updates the plan's redundancy and delay per member from the members' configuration files, if all members agree. */
 async function followFiles(context: LabContext): Promise<void> {
   const { plan } = context;
   const found = new Set<string>();

@@ -61,7 +61,7 @@ export async function addToCluster(
 
 /**
  * Forms a cluster from members that run a different Kapacitor implementation. This requires that implementation's own
- * command-line tool. If the tool is not installed next to the engine, the members stay separate.
+ * command-line tool. If the tool is not installed next to its server program, the members stay separate.
  */
 async function formForeign(
   context: LabContext,

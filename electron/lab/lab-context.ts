@@ -38,8 +38,8 @@ export function apiOf(member: PlannedMember): string {
 }
 
 /**
- * Returns a URL that includes the lab's secret, so it grants access even if the operating system can't identify the
- * caller.
+ * Returns a member's URL with the lab's secret as the password. The member then accepts the request even if the
+ * operating system can't tell it which user is calling.
  */
 export function ownerUrl({ secret }: Pick<Plan, 'secret'>, port: number): string {
   return `http://lab:${secret}@127.0.0.1:${port}`;

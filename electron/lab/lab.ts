@@ -126,7 +126,9 @@ export class Lab {
     return this.store.state.lab.status === 'running';
   }
 
-  /** The running lab's guard, or null. */
+  /**
+   * The link to the guard, a process that kills the lab's processes if the lab dies. Null if the lab is not running.
+   */
   get guard(): GuardLink | null {
     return this.running?.context.guard ?? null;
   }
@@ -354,7 +356,8 @@ export class Lab {
   }
 
   /**
-   * Drops subscriptions that send only to this address, unless it belongs to a member. Returns how many were dropped.
+   * Drops the InfluxDB subscriptions whose only destination is this address, and returns their number. Fails if the
+   * address belongs to one of the lab's members.
    */
   async unsubscribe(destination: string): Promise<Result<number, LabError>> {
     const influx = influxUrl(this.plan);
@@ -425,8 +428,8 @@ export class Lab {
   }
 
   /**
-   * Any other request to a member's HTTP API, recorded as `command`. An HTTP error status is returned as a normal
-   * response.
+   * Sends a request that may change something to a member's HTTP API, and records `command` as its equivalent command
+   * line. An HTTP error status is returned as a normal response.
    */
   async changeApi(name: string, path: string, call: HttpCall, command: string): Promise<Result<HttpAnswer, LabError>> {
     const send = async ({ context: { plan } }: RunningLab): Promise<Result<HttpAnswer, LabError>> => {
@@ -479,7 +482,9 @@ export class Lab {
       : ok(await compareMembers(this.running));
   }
 
-  /** If no items are listed in `only`, aligns everything that differs. */
+  /**
+   * Changes `member` to match the member named in `like`. If `only` lists no items, changes everything that differs.
+   */
   align(order: AlignOrder): Promise<Result<AlignedItem[], LabError>> {
     const { member, like, only } = order;
     return this.act(
@@ -577,7 +582,8 @@ export class Lab {
 
   private show(plan: Plan): void {
     this.current = plan;
-    // Removes the members from the state. Until they start, only the plan lists them.
+    // Clears the previous plan's members from the state. The new plan's members are added when they start, and until
+    // then appear only in the plan.
     this.store.change(...this.store.state.members.map(({ name }) => ({ part: 'member-gone' as const, name })), {
       part: 'data',
       value: dataShown(plan),

@@ -149,7 +149,7 @@ export class RunningLab {
     return false;
   }
 
-  /** Cancels startup at the next opportunity in the current step. */
+  /** Cancels startup and kills the lab's processes. The current startup step ends as soon as it notices. */
   cancel(): void {
     this.isCancelled = true;
     this.context.supervisor.killAll();
@@ -278,8 +278,8 @@ export class RunningLab {
   }
 
   /**
-   * Changes which alerts go to the inbox, both now and after each restart. The lab notifies the members directly, so
-   * the change applies before they receive the first copied definition.
+   * Changes which alerts go to the inbox. The change is saved for later restarts, and also sent straight to the running
+   * members. That way it is already in effect when definitions are then copied into the lab.
    */
   async redirectAlerts(part: Partial<Pick<Plan, 'keepsAlerts' | 'catchesAlerts'>>): Promise<Result<void, LabError>> {
     const plan: Plan = { ...this.context.plan, ...part };

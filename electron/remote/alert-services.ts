@@ -18,7 +18,10 @@ export interface AlertService {
   /** For example `smtp` or `slack/ops`. */
   readonly id: string;
   readonly section: string;
-  /** The option that names the element, and its value. The key is null if the section does not repeat. */
+  /**
+   * Identifies one element of a repeating section, such as `{ key: 'workspace', name: 'ops' }` for `[[slack]]`. `key`
+   * is null if the section does not repeat.
+   */
   readonly element: { readonly key: string | null; readonly name: string };
   readonly isUsed: boolean;
   /** Excludes secrets, file paths and the element's name. */
@@ -47,8 +50,8 @@ function servicesIn(shown: ShownSections): readonly AlertService[] {
         section,
         Object.entries(given).filter(([option]) => option !== key),
       );
-      // If a section has only one element, that element is implicitly the default. The lab also has a built-in element,
-      // so the copy must be marked as the default explicitly.
+      // If a config section has only one element (such as one Slack workspace), that element is implicitly the default.
+      // In the lab, the copy sits next to a built-in element, so it must be marked as the default explicitly.
       if (elements.length === 1 && 'default' in options) options['default'] = true;
       // HTTP POST endpoints can't be disabled, so the example endpoint that every Kapacitor has must be excluded by
       // name.

@@ -79,8 +79,8 @@ export class ConnectionBook {
   }
 
   /**
-   * Returns the contents of a shareable file. It never contains secrets, and notifications are off, because they are a
-   * per-user preference.
+   * Exports the named connections as the text of a file that can be shared. It never contains secrets, and
+   * notifications are turned off in it, because they are a per-user preference.
    */
   export(names: readonly string[]): string {
     const chosen = this.connections.filter(({ name }) => names.includes(name));

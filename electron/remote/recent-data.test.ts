@@ -9,7 +9,7 @@ let server: Server;
 let options: Record<string, unknown>;
 let statements: string[];
 
-/** Acts as both a member and an InfluxDB server on the same host. */
+/** Starts one HTTP server that acts as both a member and an InfluxDB server. */
 beforeEach(async () => {
   statements = [];
   server = createServer((request, response) => {

@@ -5,7 +5,10 @@ import { recentInInflux } from '../lab/data/influx-recent.ts';
 import { readSections } from '../lab/import/overrides.ts';
 import type { KapacitorApi } from '../lab/import/kapacitor-api.ts';
 
-/** The member reports its InfluxDB address, but not the credentials. */
+/**
+ * Reads recent points from the InfluxDB that a remote member uses. Fails if that InfluxDB needs a login, because the
+ * member reveals its address but not the credentials.
+ */
 export async function recentElsewhere(api: KapacitorApi, seconds: number): Promise<Result<RecentWrite[], string>> {
   const answer = await api.call('GET', '/config');
   if (!answer.ok) return answer;

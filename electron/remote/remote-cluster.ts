@@ -28,8 +28,8 @@ import { vendorList } from './vendor-list.ts';
 const foreignEveryMs = 5_000;
 const [firstRetryMs, lastRetryMs] = [1_000, 30_000];
 /**
- * An assumed value, used to show how long owners will wait. The actual delay is in the members' configuration, which is
- * not read here.
+ * The assumed delay before the next owner takes over an alert. It is used only for display. The actual delay is in the
+ * members' configuration, which is not read here.
  */
 const usualDelayPerMemberMs = 10_000;
 
@@ -51,7 +51,10 @@ interface Reached {
   report: ProbeReport | null;
   /** True if the member responds but has no member list, like Kapacitor 1.5.4. Null until this is known. */
   isForeign: boolean | null;
-  /** False once the vendor's `kapacitorctl` has also failed to return a member list for this member. */
+  /**
+   * Whether to try InfluxData's `kapacitorctl member list` when this member has no cluster routes. False once that has
+   * failed too.
+   */
   hasVendorList: boolean;
   /** The latest member list that this member returned. Null while the member is not responding. */
   view: ClusterView | null;
@@ -185,7 +188,8 @@ export class RemoteCluster {
     const report = await probe({ url, settings, secrets, detour, network });
     if (this.isClosed || this.members.get(member.name) !== member) return;
     member.report = report;
-    // A reopened tunnel has new local endpoints. In that case `access` was reset above, so the watch is reopened below.
+    // A reopened tunnel has new local addresses. In that case `access` was cleared above, so `wasUp` is false and the
+    // member is watched again at its new address.
     const wasUp = member.access !== null && memberState({ store }, member.name)?.process === 'running';
     this.showProcess(member, report.cause === null ? 'running' : 'unreachable', report.cause);
     if (report.cause !== null) return this.retry(member);

@@ -31,8 +31,8 @@ it("reads the documented output of the vendor's kapacitorctl", () => {
 });
 
 /**
- * A fake `kapacitorctl` that prints the documented output if the member responds, and otherwise nothing. It also
- * attempts a write request.
+ * A fake `kapacitorctl`. It prints the documented output only if its GET succeeds, its DELETE is refused, and its URL
+ * doesn't contain the password. Otherwise it fails.
  */
 const program = `#!/usr/bin/env node
 const http = require('node:http');

@@ -1,7 +1,8 @@
 /**
- * Uses the vendor's `kapacitorctl` to get the member list from a member without cluster routes. That program has no
- * option for a private CA, and passing it the URL would expose the password to other programs. It therefore connects to
- * a loopback relay, with a password valid only for this call. The relay forwards only GET requests.
+ * Uses the vendor's `kapacitorctl` to get the member list from a member whose HTTP API has no cluster routes.
+ * `kapacitorctl` has no option for a private CA, and passing it the member's URL would expose the password to other
+ * programs. So we point it at a relay on loopback instead, with a password valid only for this call. The relay forwards
+ * only GET requests to the member.
  */
 import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
@@ -14,7 +15,9 @@ import type { MemberClient } from '../clusters/member-client.ts';
 const limitMs = 5_000;
 const api = '/kapacitor/v1';
 
-/** Null if the program is missing, or if it can't get a list from this member either. */
+/**
+ * Gets the member list by running `kapacitorctl member list`. Null if that program is missing or can't get the list.
+ */
 export async function vendorList(client: MemberClient, program = 'kapacitorctl'): Promise<ClusterView | null> {
   const password = randomBytes(24).toString('hex');
   const login = `Basic ${Buffer.from(`lab:${password}`).toString('base64')}`;

@@ -68,7 +68,8 @@ function runInstaller(installer: string, runner: string, output: NodeJS.WriteStr
   const folder = dirname(installer);
   const { version } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as { version: string };
   const child = fork(runner, [installer], {
-    // The download stays in the temporary folder until it is complete.
+    // Use the temporary copy of the package as the installer's temp folder, so that a partial download is deleted along
+    // with that copy.
     env: { ...process.env, TMPDIR: folder, TEMP: folder, TMP: folder, NODE_NO_WARNINGS: '1' },
     stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
   });

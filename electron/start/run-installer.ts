@@ -61,7 +61,10 @@ async function watchedFetch(...[input, init]: Parameters<typeof fetch>): Promise
   }
 }
 
-/** If the parent has just died, sending fails. That error must not crash this process before `disconnect` cleans up. */
+/**
+ * Reports download progress to the parent process. Sending fails if the parent has just died. That error is ignored, so
+ * that this process lives long enough for its `disconnect` handler to clean up.
+ */
 function tell(arrived: Arrived): void {
   process.send?.(arrived, () => undefined);
 }

@@ -16,7 +16,7 @@ export function commandFolder(environment = process.env): string {
     : join(homedir(), '.local/bin');
 }
 
-/** Returns a message for the user. */
+/** Installs the launchers in `folder`. Returns a message that tells the user what was installed and any conflicts. */
 export async function installCommands(
   folder: string,
   launchers: readonly Launcher[],

@@ -8,8 +8,8 @@ import { isOurPage } from './wire-ipc.ts';
 
 export class DesktopPage {
   /**
-   * The page that has registered its actions. It is not ready to navigate until it has also received the full list of
-   * labs.
+   * The page that last sent its menu actions or reported that it is ready. It can be told to open a place (`canOpen`)
+   * only once it has received the full list of labs.
    */
   private page: WebContents | null = null;
   private canOpen = false;

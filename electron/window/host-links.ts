@@ -1,4 +1,4 @@
-/** Lets the main process call its own host, over the protocol that pages use. */
+/** Lets Electron's main process make calls to the lab host in the same way as a page does, over the same protocol. */
 import { socketBridge, type SocketBridge, type SocketLike } from '../contract/socket-bridge.ts';
 import type { WireServer } from '../host/wire-server.ts';
 
@@ -18,7 +18,7 @@ export function hostLinks(wire: WireServer): SocketBridge {
     return socket;
   };
   const links = socketBridge({ open, later: (run, ms) => setTimeout(run, ms) });
-  // Limits state updates to one per second.
+  // Act like a hidden page, which gets at most one state update per second.
   links.setVisible(false);
   return links;
 }

@@ -19,7 +19,7 @@ export function openMainWindow(preload: string, placement: Placement | null): Br
       notes = openWindow(preload, url, { width: 900, height: 700 });
       notes.once('closed', () => (notes = null));
     } else if (url.startsWith(notesUrl)) notes?.focus();
-    // Links open in the user's browser. Nothing else can leave the window.
+    // Open https links in the user's browser. Block every other attempt to open a window.
     if (url.startsWith('https://')) void shell.openExternal(url);
     return { action: 'deny' };
   });
@@ -46,7 +46,8 @@ function openWindow(preload: string, url: string, options: Options): BrowserWind
   window.webContents.on('will-navigate', (event) => {
     if (!event.url.startsWith(pageUrl)) event.preventDefault();
   });
-  // The page may only copy text. Electron grants every permission unless a handler denies it.
+  // The only permission that the page gets is writing to the clipboard. Electron grants every permission unless a
+  // handler denies it.
   const isAllowed = (permission: string): boolean => permission === 'clipboard-sanitized-write';
   const { session } = window.webContents;
   session.setPermissionRequestHandler((_page, permission, answer) => answer(isAllowed(permission)));

@@ -22,8 +22,8 @@ export interface MenuHandlers {
 }
 
 /**
- * Which menu each palette group appears in. Groups that depend on the selection or change every second appear only in
- * the palette. Each group in a menu's `below` list gets its own submenu.
+ * Maps the command palette's groups of actions to menus. Those in `groups` appear directly in the menu, and each one in
+ * `below` gets a submenu. Groups that depend on the selection or change every second appear only in the palette.
  */
 const menus = [
   { label: 'Lab', groups: ['Lab'], below: ['Members', 'Faults', 'Scenarios'] },

@@ -26,7 +26,7 @@ function connect(wire: WireServer, page: WebContents, connections: Map<number, W
     if (!page.isDestroyed()) page.send('lab:lost');
   });
   connections.set(id, connection);
-  // A reloaded page opens a new connection with new subscriptions.
+  // End the connection when the page reloads or navigates away. A reloaded page opens a new one and subscribes again.
   const leave = (details: { isMainFrame: boolean; isSameDocument: boolean }): void => {
     if (details.isMainFrame && !details.isSameDocument) end();
   };

@@ -13,7 +13,7 @@ export interface Leap {
   readonly toWallMs: number;
 }
 
-/** Smaller clock adjustments are ignored, because they are negligible compared with the one-hour retention time. */
+/** Clock jumps shorter than this are ignored, because they are negligible compared with the one-hour retention time. */
 const smallestLeapMs = 1_000;
 
 export function ageMs({ wallMs, leaps }: AlertsState, sinceWallMs: number): Millis {
@@ -29,7 +29,8 @@ export function ageMs({ wallMs, leaps }: AlertsState, sinceWallMs: number): Mill
 export function noteLeap(state: AlertsState, out: Outgoing, byMs: Millis): void {
   if (Math.abs(byMs) < smallestLeapMs) return;
   const { wallMs, leaps } = state;
-  // If the clock has been set back, skipped periods that are now in the future no longer count as skipped.
+  // If the clock was set back, it will now run through times that an earlier forward jump skipped. Remove those times
+  // from the recorded jumps.
   const passed = leaps
     .filter(({ fromWallMs }) => fromWallMs < wallMs)
     .map(({ fromWallMs, toWallMs }) => ({ fromWallMs, toWallMs: Math.min(toWallMs, wallMs) }));
@@ -37,7 +38,7 @@ export function noteLeap(state: AlertsState, out: Outgoing, byMs: Millis): void 
   writeLeaps(state, out);
 }
 
-/** Drops skipped periods that ended more than `keepMs` ago. */
+/** Forgets wall-clock jumps (`Leap`) that happened more than `keepMs` ago. */
 export function pruneLeaps(state: AlertsState, out: Outgoing, keepMs: Millis): void {
   const kept = state.leaps.filter(({ toWallMs }) => state.wallMs - toWallMs < keepMs);
   if (kept.length === state.leaps.length) return;

@@ -29,7 +29,7 @@ export interface AlertsOptions {
   readonly outboxBytesLimit?: number;
   /** Maximum number of events queued for each handler on a standalone member. Default: 5000. */
   readonly queueLimit?: number;
-  /** Maximum total size in bytes of the incomplete events that an owner holds. Default: 256 MB. */
+  /** Maximum total size in bytes of the events that an owner has not finished handling. Default: 256 MB. */
   readonly queueBytesLimit?: number;
   /** Maximum total size in bytes of the stored event states. Default: 256 MB, or less if the heap is small. */
   readonly statesBytesLimit?: number;
@@ -91,7 +91,7 @@ export type AlertsEvent =
   /** The result of a `send` output. */
   | { readonly kind: 'answer'; readonly from: MemberId; readonly token: number; readonly message: CallResult }
   | { readonly kind: 'members'; readonly view: MembersView }
-  /** The complete list of standalone handlers. Replaces the previous list. */
+  /** All handlers that are defined on topics, as opposed to inline in a task's script. Replaces the previous list. */
   | { readonly kind: 'handlers'; readonly specs: readonly HandlerSpec[] }
   /**
    * A task with inline handlers starts. The state of its own topic is restored, and the topic's `collected` count
@@ -105,8 +105,8 @@ export type AlertsEvent =
   | { readonly kind: 'attempted'; readonly attempt: number; readonly error: string | null; readonly durationMs: Millis }
   | { readonly kind: 'delete-topic'; readonly topic: string }
   /**
-   * An alert node found different states for one event ID in two topics. It chooses one of them, as 1.5.4 does when it
-   * restores a group.
+   * Overwrites an event's state in one topic. When an alert node restores a group, its inline topic and its named topic
+   * may disagree about the event. The node then copies the state from one to the other, as 1.5.4 does.
    */
   | { readonly kind: 'update-event'; readonly topic: string; readonly event: string; readonly state: EventState }
   /** The shell detected that the event loop was blocked. The core also detects stalls independently. */
@@ -122,7 +122,10 @@ export type AlertsEvent =
 export type CallResult = PeerAnswer | 'rejected' | null;
 
 export type AlertsOutput =
-  /** Run this handler for this event. Exactly one `attempted` input must follow within `limitMs`. */
+  /**
+   * Run this handler for this event. The caller must report the result within `limitMs`, with exactly one input of kind
+   * `attempted`.
+   */
   | {
       readonly kind: 'attempt';
       readonly attempt: number;
@@ -132,7 +135,10 @@ export type AlertsOutput =
       readonly limitMs: Millis | null;
     }
   | { readonly kind: 'persist'; readonly batch: StoreBatch }
-  /** Send a request to a peer. One `answer` input with this token must follow within `timeoutMs`. */
+  /**
+   * Send a request to a peer. The caller must report the result within `timeoutMs`, with one input of kind `answer`
+   * that has the same token.
+   */
   | {
       readonly kind: 'send';
       readonly to: MemberId;

@@ -72,9 +72,9 @@ import { fromWirePublication } from './wire.ts';
 /** How often a cluster member wakes up to check whether the event loop was blocked. */
 const heartbeatMs = 200;
 /**
- * If the event loop was blocked for longer than this, copies may be stale, so the owner checks with the other owners
- * before handling them (rule D19). Shorter pauses are harmless, because there is no takeover as long as a member
- * responds within a quarter of `delayPerMemberMs`.
+ * If the event loop was blocked for longer than this, another owner may have handled this member's pending events in
+ * the meantime. The member then asks the other owners before handling them (rule D19). Shorter pauses are harmless,
+ * because no other owner takes over as long as this member responds within a quarter of `delayPerMemberMs`.
  */
 function stallLimitMs({ view }: AlertsState): number {
   return Math.max(500, view.delayPerMemberMs / 4);
@@ -127,8 +127,8 @@ function contextOf(state: AlertsState, out: Outgoing): HandlingContext {
 }
 
 /**
- * Updates the clocks. Returns true if the event loop was blocked, or if the wall clock moved ahead of the monotonic
- * one.
+ * Updates the clocks. Returns true if this cluster member has stalled: either the event loop was blocked, or the wall
+ * clock jumped ahead of the monotonic one, as it does when the computer sleeps.
  */
 function readClocks(state: AlertsState, out: Outgoing, { nowMs, wallMs }: Now): boolean {
   assert(nowMs >= state.nowMs, 'the monotonic clock never goes back');
@@ -144,7 +144,8 @@ function readClocks(state: AlertsState, out: Outgoing, { nowMs, wallMs }: Now): 
 function noteStall(context: HandlingContext): void {
   const { state } = context;
   state.doubtUntilMs = state.nowMs + state.view.delayPerMemberMs;
-  // A member that was dead or had stopped may have returned during the pause and sent alerts.
+  // A peer that was dead or had stopped may have returned during the pause and sent alerts. Treat it as gone only since
+  // now, so that levels confirmed before the pause are no longer trusted.
   for (const peer of state.peers.values()) {
     if (peer.goneMs !== null) peer.goneMs = state.nowMs;
     peer.silence = null;
@@ -275,7 +276,8 @@ function handleHere(
   const key = eventKey(publication, trail.ordinal);
   // In a cluster, events from a replay do not change the shared state (rule D22).
   if (publication.replay === null || topic.isInline || !state.view.isInitialized) {
-    // The group is left out, because only owners compare groups.
+    // `group` is null, because it is needed only when a topic's owners compare states, and this event does not go
+    // through owners.
     const facts = {
       member: state.options.self,
       key: '',
@@ -332,8 +334,8 @@ function answer(context: HandlingContext, from: MemberId, request: PeerRequest):
 }
 
 /**
- * If this member was cut off for a while, other owners may already have handled the events that arrive now, just as
- * after a blocked event loop (rule D19).
+ * Records that a peer was heard from. If this member was cut off until now, other owners may already have handled the
+ * events that now arrive. It then takes the same precautions as after a blocked event loop (rule D19).
  */
 function hearFrom(context: HandlingContext, peer: Peer | undefined): void {
   if (peer !== undefined && hear(context.state, peer)) noteStall(context);
@@ -376,7 +378,8 @@ function takeMembers(context: HandlingContext, view: MembersView): void {
 }
 
 /**
- * Called when a task with inline handlers starts. Restores the state of its topic and resets the topic's count to 0.
+ * Called when a task with inline handlers starts. Restores the event states of the task's topic. The topic's count of
+ * collected events starts again at 0.
  */
 function openInline(context: HandlingContext, id: string, handlers: readonly HandlerSpec[]): void {
   const { state } = context;
@@ -403,9 +406,9 @@ function deleteInline({ state, out }: HandlingContext, id: string): void {
 }
 
 /**
- * Deletes the topic's events and state, but keeps its handler definitions. On an uninitialized member, these handlers
- * get no events until they are replaced, as in Kapacitor 1.5.4. In a cluster they keep working, so that all owners
- * behave the same.
+ * Deletes the topic's events and state, but keeps its handler definitions. On a member that is not in a cluster, these
+ * handlers get no more events until they are redefined, as in Kapacitor 1.5.4. In a cluster they keep working, so that
+ * all owners behave the same.
  */
 function deleteTopic(context: HandlingContext, id: string): void {
   const { state, out } = context;

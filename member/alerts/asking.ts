@@ -16,7 +16,7 @@ import type { AlertsState, AskReason, Pending, Register } from './state.ts';
 import { leavesToOthers } from './stopping.ts';
 import { askedEvent, fromWireRegister, registerOfGroup, toWireRegister } from './topics.ts';
 
-/** Waits for the event's completion. If none arrives in time, asks the other owners. */
+/** Waits for another owner to report that it has handled the event. If none does in time, asks the other owners. */
 export function wait(context: HandlingContext, pending: Pending, waitMs: Millis): void {
   const { state, out } = context;
   pending.phase = 'waiting';
@@ -79,7 +79,7 @@ function canAnswer(state: AlertsState, id: MemberId): boolean {
   return peer !== undefined && isReachable(state, peer);
 }
 
-/** Call this when all owners have responded or the wait has timed out. */
+/** Decides whether to handle the event or keep waiting. Call this when all owners have responded or timed out. */
 export function settle(context: HandlingContext, pending: Pending): void {
   const { delayPerMemberMs } = context.state.view;
   for (const id of pending.asked) pending.unanswered.add(id);
@@ -136,7 +136,10 @@ function stateOf(state: AlertsState, key: string): AskedState {
   return { key, state: 'unknown' };
 }
 
-/** Removes entries older than `delayPerMemberMs`. Any copy that arrives later is treated as stale anyway. */
+/**
+ * Forgets which events this member reported as unknown to other owners, once `delayPerMemberMs` has passed. A copy that
+ * arrives later than that is treated as stale anyway.
+ */
 export function pruneDisclaimed({ disclaimed, nowMs, view }: AlertsState): void {
   for (const [key, atMs] of disclaimed) if (nowMs - atMs >= view.delayPerMemberMs) disclaimed.delete(key);
 }
@@ -209,7 +212,7 @@ export function doubtAll(context: HandlingContext): void {
   for (const pending of state.pending.values()) {
     if (pending.phase === 'handling' && pending.hasStarted) continue;
     if (pending.phase === 'asking') {
-      // Responses that arrived during the pause may still be waiting to be read.
+      // Extend the deadline: responses that arrived while the event loop was blocked may not have been read yet.
       pending.askUntilMs = state.nowMs + callTimeoutMs(state);
       wakePending(state, pending, pending.askUntilMs);
     }

@@ -11,9 +11,9 @@ import { publication } from './testing/publications.ts';
 import { toWirePublication } from './wire.ts';
 
 const at = (second: number): bigint => 1_500_000_000_000_000_000n + BigInt(second) * 1_000_000_000n;
-/** A is the first owner, B the second, and C owns nothing. */
+/** A topic whose first owner is A and whose second owner is B. C is not an owner. */
 const mine = topicOwnedBy(A, B);
-/** B is the first owner, A the second. */
+/** A topic whose first owner is B and whose second owner is A. */
 const second = topicOwnedBy(B, A);
 
 function joined(topic: string): Bench {

@@ -29,7 +29,10 @@ const minuteMs = 60_000;
 /** Approximate memory used by a completed event. */
 const completionBytes = 1000;
 
-/** Passes the event to its topic's handlers, unless it is not a state change (rule D16). */
+/**
+ * Passes the event to its topic's handlers. An event that is late, or that is dropped because it doesn't change the
+ * state, is marked complete instead (rule D16).
+ */
 export function handle(context: HandlingContext, pending: Pending, cause: HandlingCause): void {
   const { state, out } = context;
   const { publication, key, trail } = pending;
@@ -38,7 +41,8 @@ export function handle(context: HandlingContext, pending: Pending, cause: Handli
     pending.phase = 'waiting';
     return undefined;
   }
-  // If the first owner handles a forwarded event, the event keeps the cause that was recorded in the previous topic.
+  // The cause says why this member handles the event. An event forwarded from another topic keeps the cause it had
+  // there, unless this member is standing in for the first owner here.
   pending.cause = cause === 'first-owner' ? trail.cause : cause;
   const topic = ensureTopic(state, publication.topic);
   const staleness = staleOutcome(state, topic, pending);
@@ -48,20 +52,22 @@ export function handle(context: HandlingContext, pending: Pending, cause: Handli
   const before = registerOfGroup(topic, publication.event, group);
   const isRepeated = before?.key === key;
   const previousLevel = isRepeated ? before.previousLevel : (newest?.level ?? 'OK');
-  // If this event arrived late or is being processed again, other owners may have sent newer events. In that case it
-  // does not confirm the current level.
+  // If this event arrived late or is being processed again, other owners may have sent newer events since. So it is no
+  // proof that its level is still the current one.
   const isFresh = pending.askFirst === null || pending.askFirst === 'same-level';
   const confirmedMs = isFresh ? state.nowMs : null;
   const facts = { member: state.options.self, key, previousLevel, updatedWallMs: state.wallMs, group, confirmedMs };
-  // An event that changes nothing still confirms the level, so an older event that arrives afterwards counts as late.
-  // But if the node repeats levels after an interval, the register must keep the time the level was last sent.
+  // Record the event in the register (the stored state of its event ID) even if it repeats the level, so that an older
+  // event arriving afterwards counts as late. The exception is a node that resends an unchanged level after an
+  // interval: there the register must keep the time when the level was last sent.
   if (staleness === null || publication.stateChangesIntervalNs === 0n)
     mergeRegister(state, out, topic.id, publication.event, registerOf(publication, facts));
   if (staleness !== null) return complete(context, pending, staleness);
   if (!isRepeated) ensureTopic(state, publication.topic).collected++;
   pending.phase = 'handling';
   pending.hasStarted = false;
-  // Starts at 1, so that the event can't be complete before all handlers have received it.
+  // Count one extra attempt during `dispatch`, so that a handler that finishes at once can't complete the event before
+  // the other handlers have received it.
   pending.attemptsLeft = 1;
   dispatch(context, publication, { previousLevel, trail, ref: eventRef(key, publication), work: pending });
   pending.attemptsLeft--;
@@ -76,8 +82,8 @@ export function bringsNoChange(state: AlertsState, pending: Pending): boolean {
 }
 
 /**
- * Why an event from a `stateChangesOnly` node is not a state change, compared with the last event with the same ID and
- * group. Null if it is a change (rule D16).
+ * Why to drop an event from a `stateChangesOnly` node: it is older than the last event with the same ID and group
+ * (`late`), or it repeats that event's level (`no-change`). Null if it must be sent (rule D16).
  */
 function staleOutcome(state: AlertsState, topic: Topic, pending: Pending): 'late' | 'no-change' | null {
   const { publication, key, told } = pending;
@@ -93,9 +99,9 @@ function staleOutcome(state: AlertsState, topic: Topic, pending: Pending): 'late
 }
 
 /**
- * Whether a different level may have been sent since the last known state (`last`), either by an owner that did not
- * respond or for an event that is still pending here. If so, the event is sent, because a duplicate delivery is better
- * than a missed one.
+ * Whether `last`, the newest level known here, may be out of date: an owner that did not respond may have sent another
+ * level since, or an earlier event is still pending here. If so, this event is sent even though it repeats the level,
+ * because a duplicate delivery is better than a missed one.
  */
 function mayHaveChanged(state: AlertsState, pending: Pending, last: Register): boolean {
   for (const id of pending.unanswered) if (!isConfirmedSince(last, state.peers.get(id))) return true;
@@ -170,7 +176,10 @@ function forgetCompletion({ state, out }: Pick<HandlingContext, 'state' | 'out'>
   out.write('alert-completed', completion.key, null);
 }
 
-/** Adds a completed key to the hash for its topic and minute, or removes it. Call this whenever the keys change. */
+/**
+ * Updates the hash of the events completed in a topic in one minute: `sign` 1 adds this event's key, and -1 removes it.
+ * Call this whenever an entry is added to or deleted from `state.completed`.
+ */
 export function hashCompletion(state: AlertsState, { topic, key, atWallMs }: Completion, sign: 1 | -1): void {
   let minutes = state.completedHashes.get(topic);
   if (minutes === undefined) state.completedHashes.set(topic, (minutes = new Map()));
@@ -188,14 +197,17 @@ export function hashCompletion(state: AlertsState, { topic, key, atWallMs }: Com
   if (minutes.size === 0) state.completedHashes.delete(topic);
 }
 
-/** Call this when a later copy lists more owners. They are notified of the completion too (rule D20). */
+/**
+ * Call this when another copy of an already completed event arrives. If it lists additional owners, they are told of
+ * the completion too (rule D20).
+ */
 export function widenCompletion(context: HandlingContext, completion: Completion, owners: readonly MemberId[]): void {
   const { state, out } = context;
   const added = owners.filter((id) => !completion.owners.includes(id));
   const wider = added.length === 0 ? completion : { ...completion, owners: [...completion.owners, ...added].sort() };
   state.completed.set(completion.key, wider);
-  // Write the row again even if it is unchanged. The acknowledgement waits for this write, and therefore also for the
-  // original write, which may not be on disk yet.
+  // Store the completion again even if it is unchanged. Our acknowledgement of the later copy waits for this write, and
+  // therefore also for the first write of the completion, which may not be on disk yet.
   out.write('alert-completed', completion.key, wider);
   for (const id of added) {
     const peer = state.peers.get(id);
@@ -204,8 +216,8 @@ export function widenCompletion(context: HandlingContext, completion: Completion
 }
 
 /**
- * Processes another member's report that an event is complete. The report can arrive directly from the owner, in the
- * response to an ask request, or during a sync.
+ * Processes another member's report that an event is complete. The report can arrive directly from that owner, as the
+ * answer when this member asked about the event (`AskRequest`), or during a sync.
  */
 export function receiveCompletion(
   context: HandlingContext,

@@ -30,7 +30,7 @@ export function eventJson(event: AlertEvent): Result<string, string> {
   return ok(`${head},"duration":${durationNs},"level":"${level}",${tail}`);
 }
 
-/** `{"series":[…]}`, as in query results and `httpOut`. Null if there are no series. */
+/** `{"series":[…]}`, as in query results and `httpOut`. If there are no series, the result is `{"series":null}`. */
 export function seriesJson(series: readonly DataSeries[]): Result<string, string> {
   if (series.length === 0) return ok('{"series":null}');
   const rows: string[] = [];

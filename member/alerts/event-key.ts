@@ -15,9 +15,9 @@ export function joinKey(parts: readonly string[]): string {
 }
 
 /**
- * The key that identifies an event (rule D15: equal keys mean the same event). `ordinal` distinguishes otherwise
- * identical publications. For a forwarded event, `ordinal` also contains the previous topics, so the key is the same no
- * matter which member forwards it.
+ * The key that identifies an event (rule D15: equal keys mean the same event). `ordinal` is a counter that tells
+ * otherwise identical publications apart. When a handler forwards an event to another topic, the source topic is
+ * appended to `ordinal`, as in `0<cpu`. The key is therefore the same no matter which member forwards the event.
  */
 export function eventKey(publication: Publication, ordinal: string): string {
   const { topic, event, timeNs, level, name, group, replay } = publication;

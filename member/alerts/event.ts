@@ -2,7 +2,7 @@ import type { JsonValue } from '../base/store.ts';
 import type { Result } from '../base/result.ts';
 import type { DataSeries, DataValue, Level } from './publication.ts';
 
-/** An event as passed to handlers: a publication plus the topic's previous state for that event ID. */
+/** An event as passed to handlers: what the task published, plus the topic's previous state for that event ID. */
 export interface AlertEvent {
   readonly topic: string;
   readonly id: string;
@@ -42,8 +42,8 @@ export const emptyEvent: AlertEvent = {
 };
 
 /**
- * Defines a handler, which is either standalone on a topic or inline in a task. For an inline handler, `topic` is the
- * task's own topic.
+ * Defines a handler, which is either standalone on a topic or inline in a task's script. For an inline handler, `topic`
+ * is a topic that is created automatically for its alert node.
  */
 export interface HandlerSpec {
   /** Unique within its topic. */
@@ -74,7 +74,9 @@ export type Matcher = (context: MatchContext) => Result<boolean, string>;
 
 /** What the core does when this handler gets an event. */
 export type HandlerEffect =
-  /** The executor sends the event. An `attempted` input reports the result. */
+  /**
+   * The core asks the executor to send the event. The result comes back to the core as an input of kind `attempted`.
+   */
   | { readonly kind: 'send' }
   /** Forwards the event to other topics. */
   | { readonly kind: 'publish'; readonly topics: readonly string[] }

@@ -18,11 +18,14 @@ const slack = 0.1;
 interface Place {
   readonly id: string;
   readonly events: Map<string, Register>;
-  /** Null if the task is not running. */
+  /** Null if these events belong to the inline topic of a task that is not running. */
   readonly topic: Topic | null;
 }
 
-/** `out` is null while the stored state is being restored. States that don't fit into memory then stay on disk. */
+/**
+ * Evicts event states if they exceed the memory limit. `out` is null while the stored state is being restored. Evicted
+ * states are then removed from memory but stay on disk.
+ */
 export function boundStates(state: AlertsState, out: Outgoing | null): void {
   const limit = state.options.statesBytesLimit;
   if (state.newStatesBytes < limit * slack) return;

@@ -26,7 +26,7 @@ export interface HandlingContext {
   readonly out: Outgoing;
   /** Publishes an event on behalf of a `publish` or `aggregate` handler. */
   readonly publish: (publication: Publication, origin: Origin | null) => void;
-  /** Called when all attempts for an owner's event have finished. */
+  /** Called when every handler has finished its attempt for an event that this member is handling as an owner. */
   readonly finished: (pending: Pending) => void;
 }
 
@@ -152,7 +152,8 @@ export function dispatch(
         previousLevel: facts.previousLevel,
       });
     else if (effect.kind === 'aggregate') {
-      // An event that was withdrawn from other handlers' queues is dispatched again. Don't collect it twice.
+      // If `round` is above 0, the event was withdrawn from the handlers' queues and is now being dispatched again.
+      // This aggregate handler already collected it the first time.
       if (round === 0) runtime.gathered.push(publication);
     } else
       enqueue(context, runtime, {
@@ -182,9 +183,10 @@ function doesMatch(context: HandlingContext, runtime: HandlerRuntime, event: Ale
 }
 
 /**
- * Forwards an event to other topics, which have their own state, owners and handlers. The key is the same no matter
- * which owner forwards the event, because it is derived from the ordinal and previous topics. An event is never
- * forwarded to a topic it has already passed through; Kapacitor 1.5.4 would loop forever.
+ * Forwards an event to other topics, which have their own state, owners and handlers. If several owners forward the
+ * same event, their copies get the same deduplication key. That is because the key depends on the event's repeat number
+ * (`ordinal`) and the topics it has passed through, not on the owner. An event is never forwarded to a topic it has
+ * already passed through; Kapacitor 1.5.4 would loop forever.
  */
 function forward(
   context: HandlingContext,
@@ -346,7 +348,8 @@ function asPublication(event: AlertEvent): Publication {
 }
 
 /**
- * Retries a failed attempt when it is due. After a restart, the handler may not exist yet, or may have been deleted.
+ * Runs a retry that is due. If the handler is missing, it was either deleted or has not been recreated yet after a
+ * restart. The retry is then postponed, and dropped after `handlerRetryForMs`.
  */
 export function runRetry(context: HandlingContext, retry: Retry): void {
   const { publication } = retry;

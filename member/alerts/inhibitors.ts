@@ -1,12 +1,15 @@
 import { ownOf } from '../base/own-members.ts';
 /**
  * Suppresses a category of alerts for certain tags (`.inhibit`, `.category`). Each member keeps one list of inhibitors
- * for all its tasks, and never stores the list or sends it to peers. An inhibited event is never published, so it can't
- * cause another member's uninhibited copy to be marked complete (rule D23).
+ * for all its tasks, and never stores the list or sends it to peers. A member never publishes an event that it
+ * inhibits. So if another member raises the same event uninhibited, that copy is still handled (rule D23).
  */
 export interface Inhibitor {
   readonly category: string;
-  /** If the inhibiting group lacks a tag, the value is an empty string, as in Kapacitor 1.5.4. */
+  /**
+   * The tag values that an event must have to be suppressed. They come from the group that caused the inhibition. A tag
+   * that the group lacks is an empty string, as in Kapacitor 1.5.4.
+   */
   readonly tags: Readonly<Record<string, string>>;
   isInhibiting: boolean;
 }

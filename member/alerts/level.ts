@@ -11,7 +11,10 @@ export function isLevel(value: unknown): value is Level {
   return typeof value === 'string' && Object.hasOwn(ranks, value);
 }
 
-/** The level with this rank. Ranks come from `levelRank`, or from lambdas that use the four constants. */
+/**
+ * The level with this rank. Ranks come from `levelRank`, or from lambdas that use `OK`, `INFO`, `WARNING` and
+ * `CRITICAL`.
+ */
 export function levelOfRank(rank: number): Level {
   return levels[rank] ?? 'OK';
 }

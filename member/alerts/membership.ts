@@ -32,7 +32,7 @@ export function followMembers(context: HandlingContext, view: MembersView): void
   for (const { id, status } of view.members) {
     if (id === state.options.self) continue;
     const peer = state.peers.get(id) ?? addPeer(state, id);
-    // Right after startup, the status comes from the store and may be stale.
+    // Record when a peer is gone, except right after startup: the status then comes from the store and may be stale.
     if (!isGone(status)) peer.goneMs = null;
     else if (before.isInitialized && !wasGone.has(id)) {
       peer.goneMs = state.nowMs;
@@ -57,7 +57,10 @@ function addPeer(state: AlertsState, id: MemberId): ReturnType<typeof newPeer> {
   return peer;
 }
 
-/** Called when this member is removed. Outputs its cluster data for saving, then deletes the local copy (rule D11). */
+/**
+ * Called when this member is removed from the cluster. Hands its shared alert data to the shell to be saved for the
+ * operator, and deletes that data from its own state and store (rule D11).
+ */
 function setAside({ state, out }: HandlingContext): void {
   const rows: [AlertsTable, string, JsonValue][] = [];
   for (const topic of state.topics.values()) {

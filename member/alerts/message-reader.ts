@@ -89,7 +89,7 @@ const publication = message<WirePublication>({
   replay: [18, nullable(text)],
 });
 
-/** This field is optional, because earlier versions neither send nor store the group. */
+/** An event's group. It is optional, because earlier versions neither send nor store it. */
 const group = written({ optional: 'text' }, (value, at) => (value === undefined ? null : nullable(text)(value, at)));
 
 const cause = words('first-owner', 'delay-ran-out', 'owner-failed', 'membership-change');
@@ -146,7 +146,7 @@ const position = message<SyncPosition>({
 });
 const topicDigest = message<TopicDigest>({ topic: [1, text], registers: [2, text], completions: [3, record(text)] });
 
-/** The request's kind is not part of the message, because each kind has its own method. */
+/** The wire format of each request. A request's `kind` is not encoded, because each kind has its own RPC method. */
 export const peerRequests = messages<PeerRequest>({
   publications: { sentWallMs: [1, number], copies: [2, list(copy)] },
   completions: { completions: [1, list(reported)] },
@@ -173,7 +173,7 @@ const states = messageOneOf(
   }),
   [2, 'state'],
 );
-/** The response to any alert request. */
+/** The wire format of the response to any of the `peerRequests`. */
 export const peerAnswer = messageOneOf(
   messages<PeerAnswer>({
     accepted: {},

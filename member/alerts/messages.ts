@@ -62,7 +62,10 @@ export type Completion = {
 export type AskRequest = {
   readonly kind: 'ask';
   readonly keys: readonly string[];
-  /** The events that are reported only on a level change. The owner also needs their last known level (rule D16). */
+  /**
+   * The events from `stateChangesOnly` nodes. For these, the asking owner also needs the last known level, to decide
+   * whether the level has changed (rule D16).
+   */
   readonly events: readonly AskedEvent[];
 };
 
@@ -102,7 +105,7 @@ export type SyncRequest = {
 export type TopicDigest = {
   readonly topic: string;
   readonly registers: string;
-  /** One hash per minute, covering the keys completed in that minute. */
+  /** For each minute, a hash of the keys of all events that were completed in that minute. */
   readonly completions: { readonly [minute: string]: string };
 };
 
@@ -124,7 +127,7 @@ export type BusyAnswer = {
 export type AskAnswer = {
   readonly kind: 'states';
   readonly states: readonly AskedState[];
-  /** The responding member's last known states for the requested events, without their messages. */
+  /** The responding member's last known states for the requested events. The alerts' message texts are left out. */
   readonly registers: readonly WireRegister[];
 };
 
@@ -163,15 +166,18 @@ export type WireRegister = {
   readonly key: string;
   /** The event ID's level before this event. */
   readonly previousLevel: Level;
-  /** The wall-clock time when the event was handled. Deleting a topic removes the states updated up to that point. */
+  /**
+   * The wall-clock time when the event was handled. Deleting the topic removes this state only if this time is not
+   * later than the deletion.
+   */
   readonly updatedWallMs: number;
   /** The event's measurement and group. Members running earlier versions neither send nor store it. */
   readonly group?: string | null;
 };
 
 /**
- * A `Publication` with 64-bit integers as text. In data, integers are written as `{"i":"12"}`, and floats that JSON
- * can't represent as `{"f":"NaN"}`.
+ * A `Publication` in JSON form, with 64-bit integers as strings. In `series` and `fields`, an integer is written as
+ * `{"i":"12"}`, and a float that JSON can't represent as `{"f":"NaN"}`.
  */
 export type WirePublication = {
   readonly topic: string;

@@ -46,7 +46,10 @@ export function receiveCopy(context: HandlingContext, copy: ReceivedCopy, from: 
   return true;
 }
 
-/** Accepts events from this member's own outbox that have been waiting for room. */
+/**
+ * Accepts events that this member published to topics it owns itself. They wait in its outbox until it has room for
+ * more pending events.
+ */
 export function receiveOwn(context: HandlingContext): void {
   const { state, out } = context;
   const { self } = state.options;

@@ -1,6 +1,7 @@
 /**
  * Sends queued messages to the other members, in batches and in order, and retries with backoff until they respond.
- * Publications and ask requests are sent immediately; completions are sent only once they are on disk (rule D21).
+ * Publications and `ask` requests ("have you handled this event?") are sent immediately. Completions ("I have handled
+ * this event") are sent only once they are on disk (rule D21).
  */
 import { ageMs } from './age.ts';
 import type { MemberId } from '../base/ids.ts';
@@ -19,7 +20,10 @@ const batchBytes = 1_000_000;
 const callLimit = 8;
 const askCallLimit = 4;
 const askBatchLimit = 1_000;
-/** How many recent completions are kept for an unresponsive peer. The peer receives older ones when it syncs. */
+/**
+ * How many completions (notices that an event has been handled) are queued for an unresponsive peer. The peer receives
+ * older ones when it syncs.
+ */
 const tellLimit = 10_000;
 const firstBackoffMs = 100;
 /** The lowest link speed that a cluster supports: 200 kB/s. */
@@ -181,7 +185,7 @@ function sendCompletions(state: AlertsState, out: Outgoing, peer: Peer): void {
   );
 }
 
-/** The register that the completed event wrote to its topic. Null if a later event has replaced it. */
+/** The state (`Register`) that the completed event stored in its topic. Null if a later event has overwritten it. */
 function registerOfCompleted(state: AlertsState, completion: Completion | undefined): Register | null {
   const topic = completion === undefined ? undefined : state.topics.get(completion.topic);
   if (topic === undefined || completion === undefined) return null;
@@ -192,8 +196,8 @@ function registerOfCompleted(state: AlertsState, completion: Completion | undefi
 function sendAsk(state: AlertsState, out: Outgoing, peer: Peer): void {
   const keys = [...peer.asks].slice(0, askBatchLimit);
   for (const key of keys) peer.asks.delete(key);
-  // If an event is reported only when its level changes, this member also asks for the last level, which it may not
-  // know (rule D16).
+  // For `stateChangesOnly` events, also ask the peer for the event's previous level. This member needs it to tell
+  // whether the level has changed, and may not know it (rule D16).
   const events = keys.flatMap((key) => {
     const publication = state.pending.get(key)?.publication;
     return publication?.stateChangesOnly === true ? [askedEvent(publication)] : [];
@@ -237,8 +241,8 @@ export function noteSilence(state: AlertsState, peer: Peer): void {
 export function isReachable({ view, nowMs }: AlertsState, { silence, goneMs }: Peer): boolean {
   const { delayPerMemberMs } = view;
   const hasFailedForLong = silence !== null && silence.untilMs - silence.sinceMs >= delayPerMemberMs / 4;
-  // As long as there is something to send, a failed call is retried within three times `delayPerMemberMs`. If the last
-  // failure is older, nothing has been sent since, so the peer may be reachable again.
+  // Only recent failures count. A failed call is retried within three times `delayPerMemberMs`, as long as there is
+  // something to send. So an older failure means that we have stopped calling, and the peer may be reachable again.
   if (hasFailedForLong && nowMs - silence.untilMs < 3 * delayPerMemberMs) return false;
   return goneMs === null;
 }

@@ -1,4 +1,4 @@
-/** Events that an owner keeps, in memory and on disk, until they are complete. */
+/** Pending events. A topic's owner keeps each event in memory and on disk until it knows that it has been handled. */
 import type { Millis } from '../base/deadline.ts';
 import { joinKey } from './event-key.ts';
 import type { Outgoing } from './outgoing.ts';
@@ -8,7 +8,10 @@ import type { AlertsState, AskReason, Pending } from './state.ts';
 import { askedEvent } from './topics.ts';
 import { toWirePublication } from './wire.ts';
 
-/** After a restart, `union` holds the owners listed in the previously received copies of the event. */
+/**
+ * Creates the pending entry for a received copy of an event. After a restart, pass `facts.union`: all the owners that
+ * were listed in copies received before the restart.
+ */
 export function newPending(
   state: AlertsState,
   copy: ReceivedCopy,

@@ -50,7 +50,8 @@ export function hasRoom({ pendingBytes, options }: AlertsState): boolean {
 }
 
 /**
- * Sends a publication to its topic's owners. If this member is an owner and has room, returns this member's own copy.
+ * Sends a publication to its topic's owners. If this member is itself an owner and its pending queue has room, returns
+ * the copy that it should process.
  */
 export function publishShared(
   state: AlertsState,
@@ -64,8 +65,8 @@ export function publishShared(
   const { ownersVersion } = state.view;
   out.observe({ kind: 'published', ...eventRef(key, publication), ...eventFacts(publication), owners });
   const self = state.options.self;
-  // If other events are already waiting for room, this one must wait too, because changes to one event ID must stay in
-  // order.
+  // If earlier events are still waiting for room in this member's pending queue, this one must wait behind them,
+  // because changes to one event ID must stay in order.
   const takesItNow = owners.includes(self) && state.ownPublications.length === 0 && hasRoom(state);
   const targets = takesItNow ? owners.filter((id) => id !== self) : owners;
   if (targets.length > 0) {
@@ -93,7 +94,10 @@ function queueFor(state: AlertsState, owner: MemberId, sequence: number): void {
   queue?.push(sequence);
 }
 
-/** The next publication queued for this member as an owner, if there is room for it. */
+/**
+ * Takes the next event from the outbox that this member published to a topic it owns itself. Undefined if there is
+ * none, or if the member's queue of pending events is still full.
+ */
 export function nextOwn(state: AlertsState): OutboxEntry | undefined {
   while (state.ownPublications.length > 0 && state.view.isInitialized && hasRoom(state)) {
     const entry = state.outbox.get(state.ownPublications.shift() ?? 0);

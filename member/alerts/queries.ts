@@ -98,7 +98,9 @@ export function pendingCount(state: AlertsState, topicId: string): number {
 
 /** Statistics about the events that this member has not finished processing. */
 export interface Waiting {
-  /** Events that this member keeps as an owner until they are complete. */
+  /**
+   * Events that this member holds as an owner of their topic, because no owner is known to have finished handling them.
+   */
   readonly owned: number;
   /** Events published by this member's tasks that some owners have not received yet. */
   readonly unsent: number;

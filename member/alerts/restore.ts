@@ -85,7 +85,8 @@ function restoreOutbox(state: AlertsState, sequence: number, value: JsonValue): 
   if (entry.unacknowledged.has(state.options.self)) state.ownPublications.push(sequence);
   state.nextSequence = Math.max(state.nextSequence, sequence + 1);
   if (copy.via.length > 0) return;
-  // Resumes the count from before the restart, so that another identical publication counts as a new event.
+  // Identical publications are told apart by a counter, the ordinal (rule D15). Resume it from before the restart, so
+  // that the next identical publication counts as a new event.
   const base = eventKey(publication, '');
   const count = Math.max(state.ordinals.get(base)?.count ?? 0, Number(copy.ordinal) + 1);
   state.ordinals.set(base, { count, atMs: state.nowMs });

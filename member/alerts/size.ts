@@ -2,10 +2,11 @@
 import type { DataSeries, Publication } from './publication.ts';
 import type { Register } from './state.ts';
 
-/** An event's size without its messages and data. */
+/** The estimated fixed size of an event, not counting its message, details and data. */
 const frameBytes = 500;
 /**
- * This leaves enough headroom: messages between members are limited to 16 MiB, and a character can take three bytes.
+ * The largest event that is sent to other members in full. The size estimate counts one byte per character, but a
+ * character can take three. Even then, the event fits the 16 MiB limit for messages between members.
  */
 const largestEventBytes = 4_000_000;
 

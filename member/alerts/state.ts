@@ -21,7 +21,10 @@ export interface AlertsState {
   /** The owners of each topic, cached until the members change. */
   readonly owners: Map<string, readonly MemberId[]>;
   readonly topics: Map<string, Topic>;
-  /** The state of topics whose tasks are not running. */
+  /**
+   * The event states of inline topics (a task's own topics) whose task is not running. They are restored when it starts
+   * again.
+   */
   readonly closedInline: Map<string, Map<string, Register>>;
   /** Bytes of event state added since the last memory check. */
   newStatesBytes: number;
@@ -36,15 +39,21 @@ export interface AlertsState {
 
   readonly outbox: Map<number, OutboxEntry>;
   outboxBytes: number;
-  /** Outbox entries addressed to this member as an owner, waiting until it has room for them. */
+  /**
+   * Outbox entries that this member must deliver to itself, because it owns their topic. They wait here until it has
+   * room for more pending events.
+   */
   readonly ownPublications: number[];
   nextSequence: number;
-  /** How many times this member has published events that differ only in their ordinal (rule D15). */
+  /**
+   * How many times this member has published each event. The count gives every repeat of an identical event its own
+   * number, the ordinal (rule D15).
+   */
   readonly ordinals: Map<string, { count: number; atMs: Millis }>;
   readonly pending: Map<string, Pending>;
   /**
-   * Pending events from `stateChangesOnly` nodes, by event ID and group. Registers don't include them until they are
-   * complete.
+   * Pending events from `stateChangesOnly` nodes, by event ID and group. They are tracked here because an event updates
+   * the stored state (`Register`) only when this member has finished with it.
    */
   readonly pendingChanges: Map<string, Set<Pending>>;
   pendingBytes: number;
@@ -54,14 +63,17 @@ export interface AlertsState {
    */
   readonly disclaimed: Map<string, Millis>;
   readonly completed: Map<string, Completion>;
-  /** Events completed up to this time have been evicted, because there were too many to keep. */
+  /**
+   * `completed` may lack events that were completed up to this time. They were evicted because there were too many to
+   * keep.
+   */
   completedSinceWallMs: number;
-  /** Hashes of completed keys by topic and minute, for sync. */
+  /** Hashes of the completed events' keys, by topic and minute. Members compare them when they sync. */
   readonly completedHashes: Map<string, Map<number, [number, number, number]>>;
 
   /**
-   * The handler for each running attempt. Events are stored on the handlers instead of in this map, because a map that
-   * has grown can keep old entries in memory for a long time.
+   * The handler for each running delivery attempt, by attempt number. The event is stored on the handler rather than
+   * here, because a `Map` that has grown can keep deleted entries in memory for a long time.
    */
   readonly attempts: Map<number, HandlerRuntime>;
   nextAttempt: number;
@@ -81,7 +93,7 @@ export interface AlertsState {
    * owners are asked before such a copy is handled.
    */
   doubtUntilMs: Millis;
-  /** When the next input is due. If the input arrives much later, the event loop was blocked. */
+  /** When the next heartbeat should wake this core. If it is woken much later, the event loop was blocked. */
   expectedByMs: Millis;
   /** When a request or response last arrived from any other member. */
   heardMs: Millis;
@@ -91,11 +103,11 @@ export interface Topic {
   readonly id: string;
   /** A task's own topic (rule D13): it has no owners, no deduplication and no sync. */
   readonly isInline: boolean;
-  /** The newest register for each event ID. */
+  /** The latest state (`Register`) of each event ID. */
   readonly events: Map<string, Register>;
   /**
-   * If several groups share an event ID, `events` holds only the newest register. This map holds the last register for
-   * each remaining group, by row key.
+   * If several groups share an event ID, `events` holds only the state of the group with the newest event. This map
+   * holds the latest state of each other group, under the key of its row in the store.
    */
   readonly otherGroups: Map<string, { readonly event: string; readonly register: Register }>;
   /** Number of events at each level. The topic's own level is calculated from these. */
@@ -116,20 +128,26 @@ export interface Register {
   readonly key: string;
   readonly previousLevel: Level;
   readonly updatedWallMs: number;
-  /** The event's measurement and group. Null if an earlier version wrote the register. */
+  /** The event's measurement and group. Null if an older version of this program stored the state. */
   readonly group: string | null;
   /**
-   * When this member itself sent or confirmed this level for a fresh event. Null if another member did so, or if it
-   * happened before this member started.
+   * When this member last handled a fresh event (not a late or reprocessed one) with this level. Null if another member
+   * handled it, or if that was before this member started.
    */
   readonly confirmedMs: Millis | null;
 }
 
-/** A publication's ordinal, and the topics that it has already passed through. */
+/**
+ * A publication's history. `via` lists the topics that it has already passed through. `ordinal` tells it apart from
+ * otherwise identical events (rule D15).
+ */
 export interface Trail {
   readonly ordinal: string;
   readonly via: readonly string[];
-  /** Why the owner of the previous topic handled the event. `first-owner` if a task published it. */
+  /**
+   * For an event forwarded from another topic: why that topic's owner handled it. For an event straight from a task:
+   * `first-owner`.
+   */
   readonly cause: HandlingCause;
 }
 
@@ -163,12 +181,12 @@ export interface OutboxEntry {
  */
 export type AskReason = 'stale-copy' | 'stalled' | 'not-synced' | 'newer-owner' | 'same-level';
 
-/** An event in a shared topic that an owner holds until the event is complete. */
+/** An event in a shared topic that has not been completed yet. Each of the topic's owners keeps a copy until then. */
 export interface Pending {
   readonly key: string;
   readonly publication: Publication;
   readonly trail: Trail;
-  /** The first list of owners that was received. It determines the ranks. */
+  /** The topic's owners, as listed in the first copy of the event to arrive. Their order determines the ranks. */
   readonly owners: readonly MemberId[];
   readonly ownersVersion: number;
   readonly union: Set<MemberId>;
@@ -177,7 +195,7 @@ export interface Pending {
   readonly receivedMs: Millis;
   readonly receivedWallMs: number;
   phase: 'waiting' | 'asking' | 'handling';
-  /** Why all other owners must be asked before this event is handled. Null for a new copy. */
+  /** Why this member must ask all other owners before it handles the event. Null if there is no need to ask first. */
   askFirst: AskReason | null;
   readonly asked: Set<MemberId>;
   /**
@@ -188,10 +206,16 @@ export interface Pending {
   askUntilMs: Millis;
   /** Owners that could not be asked or did not respond. They may have sent a different level. */
   readonly unanswered: Set<MemberId>;
-  /** The newest register that the other owners reported for this event ID and group, if they were asked. */
+  /**
+   * The newest state that the other owners reported for this event ID and group. Null if they were not asked or
+   * reported none.
+   */
   told: Register | null;
   cause: HandlingCause;
-  /** The number of unfinished attempts, and whether any attempt has started. */
+  /**
+   * How many handler deliveries of this event are still queued or running. `hasStarted` is true once any of them has
+   * begun.
+   */
   attemptsLeft: number;
   hasStarted: boolean;
   /** Increases when the event is withdrawn from the handlers' queues. Queue entries with an older round are skipped. */
@@ -203,7 +227,7 @@ export interface HandlerRuntime {
   readonly prepared: PreparedHandler;
   readonly queue: QueuedEvent[];
   running: RunningAttempt | null;
-  /** When an attempt last began or ended. */
+  /** When this handler last began or finished a delivery attempt. */
   movedMs: Millis;
   /** Events collected by an `aggregate` handler since its last interval. They are lost if the member stops. */
   readonly gathered: Publication[];
@@ -240,7 +264,7 @@ export interface Peer {
   /** The outbox entries to send, in order. */
   publications: number[];
   publicationCalls: number;
-  /** Keys of completions to report. */
+  /** Keys of completed events that the peer has not been told about yet. */
   readonly tells: string[];
   isTelling: boolean;
   readonly asks: Set<string>;

@@ -1,8 +1,8 @@
 /**
  * Anti-entropy (rule D23). Each member fetches the data that it lacks from every other member: at every full-sync
- * interval, when a member joins or returns, and when the owners change. Members compare hashes instead of data: one hash
- * for each topic's registers, and one for the keys that were completed in the same minute. Responses are limited to
- * 1 MiB. Since every member does this, all end up with the same data.
+ * interval, when a member joins or returns, and when the owners change. Members compare hashes instead of data. For
+ * each topic, one hash covers its registers (the state of each event ID). The keys of completed events have one hash
+ * per minute. Responses are limited to 1 MiB. Since every member does this, all end up with the same data.
  */
 import { ownersOf } from './owners.ts';
 import { joinKey } from './event-key.ts';
@@ -23,7 +23,7 @@ import { call, isReachable } from './peers.ts';
 import type { AlertsState, Peer, Topic } from './state.ts';
 import { forgetEvents, fromWireRegister, mergeRegister, registersHash, registersOf, toWireRegister } from './topics.ts';
 
-/** Maximum size of the JSON in bytes. The limit for the whole message is 1 MiB. */
+/** The maximum size of a sync response's entries, measured as JSON. Leaves a margin below the 1 MiB message limit. */
 const answerLimitBytes = 900_000;
 const digestLimitBytes = 200_000;
 const callTimeoutMs = 10_000;
@@ -103,8 +103,8 @@ export function answerSync(state: AlertsState, request: SyncRequest, from: Membe
 }
 
 /**
- * Builds a response, sorted by (topic, part, id). It starts where the previous response ended, and stops at the size
- * limit.
+ * Builds a sync response. Entries are ordered by topic, then by part (registers before completions), then by ID. The
+ * response starts where the previous one ended, and stops at the size limit.
  */
 class AnswerParts {
   readonly registers: WireRegister[] = [];

@@ -48,7 +48,7 @@ export function uncount(topic: Topic, register: Register): void {
   topic.hash = null;
 }
 
-/** Drops the registers in `otherGroups` whose event ID is no longer in the topic. */
+/** When an event ID has been removed from the topic, this drops the states that `otherGroups` still holds for it. */
 export function dropOtherGroups(topic: Topic, out: Outgoing | null): void {
   for (const [row, { event }] of topic.otherGroups) {
     if (topic.events.has(event)) continue;
@@ -106,7 +106,10 @@ export function mergeRegister(
   return true;
 }
 
-/** Stores a register in memory only. Returns false if it is outdated. */
+/**
+ * Stores an event ID's state (its register) in memory, but not on disk. Returns false if the stored state is at least
+ * as new.
+ */
 export function placeRegister(topic: Topic, event: string, register: Register): boolean {
   const newest = topic.events.get(event);
   const { group } = register;
@@ -124,7 +127,7 @@ export function placeRegister(topic: Topic, event: string, register: Register): 
   return true;
 }
 
-/** All of a topic's registers, with their row keys. */
+/** All of a topic's event states (registers), each with the key of its row in the store. */
 export function registersOf(
   topic: Topic,
 ): readonly { readonly row: string; readonly event: string; readonly register: Register }[] {
@@ -149,7 +152,7 @@ export function persistRegister(
   out.write(topic.isInline ? 'alert-inline' : 'alert-registers', rowKey(topic, event), row);
 }
 
-/** The topic, event ID and group that identify an event in a request for its last level. */
+/** Identifies an event (topic, event ID and group) when asking other owners for its last level. */
 export function askedEvent(publication: Publication): AskedEvent {
   return { topic: publication.topic, event: publication.event, group: groupOf(publication) };
 }
@@ -215,7 +218,10 @@ export function registersHash(topic: Topic): string {
   return topic.hash;
 }
 
-/** Deletes a topic's events up to a wall-clock time (rule D23). Removes the topic if no events are left. */
+/**
+ * Deletes the topic's events that were last updated at or before `upToWallMs` (rule D23). Removes the topic if no
+ * events are left.
+ */
 export function forgetEvents(state: AlertsState, out: Outgoing, topicId: string, upToWallMs: number): void {
   const topic = state.topics.get(topicId);
   if (topic === undefined || topic.isInline) return;

@@ -42,8 +42,8 @@ export type FromMember =
   | { readonly kind: 'failed'; readonly reason: string };
 
 /**
- * A member that blocks its own main thread receives no messages. To thaw it, the lab creates a file with this name in
- * the system's temporary folder. A helper thread in the member watches for the file and removes it.
+ * A member that was frozen by blocking its main thread can't receive a `thaw` message. Instead, the lab creates a file
+ * with this name in the system's temporary folder. A helper thread in the member watches for the file and removes it.
  */
 export function thawFileName(pid: number): string {
   return `kapacitor-lab-thaw-${pid}`;

@@ -26,7 +26,7 @@ export interface Field<T> {
   readonly choices: readonly string[];
   /** If true, the API shows only whether the option is set, not its value. */
   readonly secret: boolean;
-  /** If true, the option must be set to a non-empty value when its element is enabled. */
+  /** If true, the option must not be empty when its section (or its entry in a `[[list]]` section) is enabled. */
   readonly needed: boolean;
   /**
    * If true, a zero or empty value in one of the file's `[[list]]` elements is replaced with the option's default, as
@@ -88,7 +88,10 @@ function field<T>(kind: FieldKind, help: string, value: T, options: FieldOptions
 export const unsetList: readonly string[] = [];
 export const unsetMap: MapValue = {};
 
-/** The zero value, used for a missing option in a section element that gets no defaults. */
+/**
+ * The zero value for a field type, such as "" or 0. An option omitted from a `[[list]]` entry usually gets this value
+ * instead of its default.
+ */
 export function zeroOf(kind: FieldKind): unknown {
   switch (kind) {
     case 'string':

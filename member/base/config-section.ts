@@ -10,7 +10,7 @@ export interface Section<F extends Fields> {
    * empty in that case.
    */
   readonly builtIn: Readonly<Record<string, string | boolean>> | null;
-  /** These flags control how elements may be written in the file (see `RepeatingOptions`). */
+  /** This flag and `allowsTable` are explained in `RepeatingOptions`. */
   readonly soleIsBuiltIn: boolean;
   readonly allowsTable: boolean;
   /** The option that identifies the elements of a repeating section. */
@@ -32,7 +32,10 @@ interface SectionOptions {
  */
 interface RepeatingOptions extends SectionOptions {
   readonly builtIn?: Readonly<Record<string, string | boolean>>;
-  /** If true and the file has only one element, that element is merged with the built-in element and the defaults. */
+  /**
+   * If true and the file has only one `[[name]]` element, the options that it omits come from `builtIn` or their
+   * defaults.
+   */
   readonly soleIsBuiltIn?: boolean;
   /**
    * If true, `[name]` is also accepted and defines a single element. That syntax dates from before the section allowed

@@ -3,7 +3,8 @@
 /** Characters that may need escaping. Most strings contain none. */
 const special = /["\\<>&\u2028\u2029\ud800-\udfff]|\p{Cc}/u;
 /**
- * These characters are rare, so they are replaced one by one. Control characters from U+007F up don't need escaping.
+ * Rare characters, which `escapeChar` replaces one by one. The pattern also matches the control characters U+007F to
+ * U+009F, but those are left unchanged.
  */
 const seldom = /[\u2028\u2029]|\p{Cc}|\p{Cs}/gu;
 
@@ -13,7 +14,8 @@ export function jsonText(text: string): string {
 }
 
 /**
- * Uses regular expressions instead of a function call per character, because many alert details contain JSON or HTML.
+ * Escapes each common character with its own `replace`. A callback per character would be slow, because alert details
+ * often contain JSON or HTML, which is full of such characters.
  */
 function escapeText(text: string): string {
   // Backslashes must be replaced first, because the other replacements introduce new ones.

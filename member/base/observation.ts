@@ -89,15 +89,15 @@ export type ClusterObservation =
   | { readonly kind: 'health-restored'; readonly reason: string };
 
 /**
- * Identifies an event. It is the same on every member: topic, event ID, event time (RFC3339 with nanoseconds), level,
- * group, ordinal.
+ * Identifies an event in the same way on every member: by topic, event ID, event time (RFC3339 with nanoseconds) and
+ * level. `key` also includes the group and a counter that tells otherwise identical events apart.
  */
 export interface EventRef {
   readonly topic: string;
   readonly event: string;
   readonly level: string;
   readonly eventTime: string;
-  /** The complete key from rule D15 (what makes two events the same) as text. Identical on all members. */
+  /** The event's full key, as text. Two events with the same key are the same event (rule D15), on any member. */
   readonly key: string;
 }
 
@@ -126,9 +126,9 @@ export type AlertObservation =
         readonly silent: readonly string[];
       })
   /**
-   * `cause` is missing or `first-owner` if the rank 0 owner handled a new event. Any other value is a cause from rule
-   * D25 (when a second delivery is permitted). The `EventFacts` fields are included if the member published the event
-   * to itself.
+   * This member handled an event. `cause` is missing or `first-owner` in the normal case: the first owner (rank 0)
+   * handled a new event. Any other value names a situation in which a second delivery is permitted (rule D25). The
+   * `EventFacts` fields are included if this member also raised the event.
    */
   | ({ readonly kind: 'handled' } & EventRef &
       Partial<EventFacts> & {
@@ -136,7 +136,7 @@ export type AlertObservation =
         readonly latencyMs: number;
         readonly cause?: HandlingCause;
       })
-  /** Two owners handled the same event. Detected when the second one reports completion (invariant 7). */
+  /** Two owners handled the same event. This is detected when the second owner reports completion (invariant 7). */
   | ({ readonly kind: 'delivered-twice' } & EventRef & {
         readonly by: readonly string[];
         readonly cause: HandlingCause;

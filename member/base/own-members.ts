@@ -3,7 +3,7 @@
  * is lost, and `constructor` exists on every object.
  */
 
-/** Sets a key, even one with a special name. */
+/** Sets an own property. Unlike plain assignment, this also works for the name `__proto__`. */
 export function setOwn<Value>(record: Record<string, Value>, name: string, value: Value): void {
   if (name === '__proto__')
     Object.defineProperty(record, name, { value, writable: true, enumerable: true, configurable: true });

@@ -24,7 +24,7 @@ export type WirePart =
   | 'flag'
   | 'uint32'
   | 'double'
-  /** In the cores' messages, 64-bit integers are decimal strings. */
+  /** A 64-bit integer on the wire. In the decoded message, it is a decimal string. */
   | 'int64'
   | 'json'
   | 'json-object'
@@ -43,7 +43,10 @@ export function written(wire: Wire, check: Check): Check {
   return Object.assign((value: unknown, at: string) => check(value, at), { wire });
 }
 
-/** Attaches the wire format to a container's check. Nested lists have no wire format, because they can't be sent. */
+/**
+ * Gives the check for a container, such as a list, a wire format that is derived from its item's format. If the item is
+ * itself a container (a list of lists), the check gets no wire format, because such a value can't be sent.
+ */
 function within({ wire }: Check, wireOf: (part: WirePart) => Wire, check: Check): Check {
   return wire !== undefined && isPart(wire) ? written(wireOf(wire), check) : check;
 }
@@ -151,7 +154,10 @@ type VariantOf<Union, Tag extends keyof Union, Kind> = Union extends unknown
     : never
   : never;
 
-/** Defines one message per variant of a union. The discriminator tag is not one of the message's fields. */
+/**
+ * Defines one message per variant of a union. Don't list the property that tells the variants apart (`kind` by default)
+ * among a message's fields.
+ */
 export function messages<Union extends { readonly [Name in Tag]: string }, Tag extends string = 'kind'>(fields: {
   readonly [Kind in Union[Tag]]: MessageFields<VariantOf<Union, Tag, Kind>>;
 }): { readonly [Kind in Union[Tag]]: Check } {

@@ -16,8 +16,8 @@ export function isWireList(value: WireValue | undefined): value is readonly Wire
 }
 
 /**
- * Converts to plain JSON. Integers beyond 2^53 lose precision. Such values are very long durations, so the loss doesn't
- * matter.
+ * Converts to plain JSON. Integers beyond 2^53 lose precision. In practice these are durations of over 104 days in
+ * nanoseconds, so the loss doesn't matter.
  */
 export function plainObject(value: WireObject): { readonly [key: string]: JsonValue } {
   return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, plainJson(member)]));

@@ -1,22 +1,25 @@
 /**
- * Limits the cost of scripts, lambdas and templates. Loops that can amplify their input call `spend` with the work they
- * do, in units of about a nanosecond. Anything that runs user code calls `allow` with a budget. When the budget is
- * exceeded, `spend` throws, so only the task or handler fails, not the whole member. The remaining budget is scoped to
- * the current call stack, so it doesn't have to be passed as an argument.
+ * Limits the cost of scripts, lambdas and templates. Loops that can do a lot of work for a small input report that work
+ * to `spend`, in units of about a nanosecond. Anything that runs user code calls `allow` with a budget. When the budget
+ * is exceeded, `spend` throws, so only the task or handler fails, not the whole member. The remaining budget is scoped
+ * to the current call stack, so it doesn't have to be passed as an argument.
  */
 export class TooMuchWork extends Error {}
 
 interface Allowance {
   readonly work: number;
-  /** Work done up to the last check. */
+  /** The work done up to the most recent check of the budget (see `lookEvery`). */
   spent: number;
-  /** When the first check took place. */
+  /** When the budget and the clock were first checked (see `lookEvery`). The time limit runs from then. */
   startMs: number | undefined;
 }
 
 /** The number of work units between checks of the budget and the clock. */
 const lookEvery = 1_000_000;
-/** The time limit per budgeted work unit, in nanoseconds. It stops work whose cost was underestimated. */
+/**
+ * A budget also sets a time limit: this many nanoseconds for each of its work units. The time limit stops work whose
+ * cost was underestimated.
+ */
 const slowestUnitNs = 2;
 /**
  * The time limit applies only once this fraction of the work budget has been spent. If time runs out earlier, the cause
@@ -71,7 +74,7 @@ export function allow<T>(work: number, run: () => T): T {
   return within(work, run, false);
 }
 
-/** Like `allow`, but for one part of a larger task. The work also counts towards the larger task's budget. */
+/** Like `allow`, but the work also counts towards the caller's budget. */
 export function allowPart<T>(work: number, run: () => T): T {
   return within(work, run, true);
 }

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 /**
- * Compiles scripts and prints the result for each. A rollout runs this as a separate program, because only the member
- * code includes the engine. It reads a list of `ScriptToCheck` from standard input.
+ * Compiles scripts and prints the result for each. Reads a list of `ScriptToCheck` from standard input. A rollout runs
+ * this as a separate program, because the script engine is bundled only with the member code.
  */
 import { text } from 'node:stream/consumers';
 import { errorText } from '../base/error-text.ts';

@@ -1,6 +1,6 @@
 /**
- * The command-line flags of gossip-peer. They match those of memberlist-peer and follow the syntax of Go's `flag`
- * package.
+ * The command-line flags of gossip-peer. They match those of memberlist-peer, its counterpart built on the real
+ * memberlist library, and follow the syntax of Go's `flag` package.
  */
 import { parseGoDuration } from '../base/duration.ts';
 import { err, ok, type Result } from '../base/result.ts';
@@ -14,7 +14,7 @@ export interface GossipPeerFlags {
   readonly port: number;
   readonly advertise: Endpoint | null;
   readonly join: readonly string[];
-  /** 0 means a single attempt. */
+  /** 0 means that a failed join is not retried. */
   readonly joinRetryMs: number;
   /** The first key is used for encryption. */
   readonly keys: readonly Uint8Array[];
@@ -23,7 +23,7 @@ export interface GossipPeerFlags {
   readonly label: string;
   readonly log: 'none' | 'json' | 'stderr';
   readonly isTracing: boolean;
-  /** 0 means off. */
+  /** How often to check for and print changes in the members' states. 0 turns this off. */
   readonly watchMs: number;
   readonly settings: GossipSettings;
 }
@@ -144,7 +144,10 @@ export function splitList(text: string): readonly string[] {
     .filter((part) => part !== '');
 }
 
-/** Accepts `-x` and `--x`, `x=v` and `x v`. A boolean needs no value but accepts `=`. */
+/**
+ * Accepts `-flag=value` and `-flag value`, with one or two dashes. A boolean flag needs no value, and takes one only
+ * after `=`.
+ */
 function readFlags(args: readonly string[]): Result<ReadonlyMap<string, string>, string> {
   const kinds = new Map(flagTable.map(([name, kind]) => [name, kind] as const));
   const values = new Map<string, string>();

@@ -149,7 +149,7 @@ class GossipPeer {
     }
   }
 
-  /** If this peer quits without announcing it, the other peers detect that by probing. */
+  /** Shuts down. With `isLeaving`, tells the other peers first. Otherwise they find out when their probes fail. */
   quit(isLeaving: boolean): void {
     if (!isLeaving) {
       this.#shutDown();

@@ -5,6 +5,6 @@ import { fileURLToPath } from 'node:url';
 import { tuneRuntime } from '../daemon/tune-runtime.ts';
 import { runProgram } from './run-program.ts';
 
-// Tune the runtime first, because bytecode is valid only with the runtime settings it was created with.
+// Set the runtime's flags first, because cached bytecode only loads under the flags that it was compiled with.
 tuneRuntime();
 runProgram(join(dirname(fileURLToPath(import.meta.url)), 'kapacitord-main.js'));

@@ -1,7 +1,8 @@
 #!/usr/bin/env node
 /**
  * Runs the tests in a folder: `script-tests.js FOLDER [--json]`. `kapacitor-lab test` runs this as a separate program,
- * because only the member code includes the engine. The exit status is 0 if all tests passed, otherwise 1.
+ * because the lab's own program does not include the task engine. The exit status is 0 if all tests passed, otherwise
+ * 1.
  */
 import { errorText } from '../base/error-text.ts';
 import { runTestsIn, type FinishedTest } from '../shell/script-tests/test-folder.ts';

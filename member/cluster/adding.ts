@@ -160,7 +160,8 @@ export class Adder {
       if (hello.clusterId !== context.identity.clusterId)
         return this.#otherCluster(adding, hello.member, hello.clusterId);
       if (record === undefined || record.epoch < hello.epoch) return this.#sync(adding);
-      // The new member may have restarted with different addresses while no other member was running.
+      // The member being added is already in the cluster. But it may have restarted at a new address while no other
+      // member was running to notice. If so, sync with it to learn that address.
       const hasMoved = hello.rpc !== '' && hello.rpc !== record.rpc;
       return hasMoved && adding.hellos === 1 ? this.#sync(adding) : this.#alreadyThere(adding, record);
     }
@@ -315,7 +316,8 @@ export class Adder {
       this.#withdraw(adding);
       return this.#differentSecret(adding);
     }
-    // The new member may have left the cluster since its last response. If it has not, its key is outdated.
+    // The new member does not know the cluster key. It may have left the cluster since its last response, so send
+    // another hello. If this keeps happening, its key is outdated.
     if (failure.kind === 'untrusted' && adding.hellos < helloLimit) return this.#hello(adding);
     if (failure.kind === 'untrusted') {
       const claim = `member at ${address} says that it is in this cluster, but does not know its key`;
@@ -354,7 +356,7 @@ export class Adder {
     else this.#withdraw(adding);
   }
 
-  /** Does nothing if a later invitation to the same member has replaced this one. */
+  /** Withdraws this operation's invitation, unless a later invitation to the same member has replaced it. */
   #withdraw({ member, epoch }: Adding): void {
     if (member !== null && this.#context.invitations.get(member)?.epoch === epoch) this.#keeper.dropInvitation(member);
   }

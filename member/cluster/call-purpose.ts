@@ -15,7 +15,10 @@ export type CallPurpose =
   | { readonly kind: 'comparing-clocks'; readonly member: MemberId; readonly askedWallMs: Millis }
   | { readonly kind: 'sync-members'; readonly member: MemberId; readonly generation: number }
   | { readonly kind: 'sync-handlers'; readonly member: MemberId }
-  /** `rest` contains the entries to push next. `changing` is set if a user is waiting for the result. */
+  /**
+   * Sends handler entries to another member in chunks: `entries` in this call, `rest` in later ones. `changing` is set
+   * if a user is waiting for the result.
+   */
   | {
       readonly kind: 'push-handlers';
       readonly member: MemberId;

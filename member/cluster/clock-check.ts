@@ -13,8 +13,8 @@ export interface ClockSeen {
 
 /**
  * Checks this member's clock. Handler changes are ordered by time, so a member whose clock is wrong must not change
- * handlers. A clock counts as correct if a majority of members, including this one, roughly agree with it. Returns
- * undefined if the clock is correct, or otherwise the closest of the clocks that disagree.
+ * handlers. The clock counts as correct if a majority of members, including this one, roughly agree with it. Returns
+ * undefined in that case. Otherwise, of the clocks that disagree, returns the one with the smallest difference.
  */
 export function findClockFault(clocks: readonly ClockSeen[]): ClockSeen | undefined {
   const others = clocks

@@ -103,8 +103,8 @@ export class ClusterContext {
   }
 
   /**
-   * Encodes this member's gossip metadata. Encoding can fail only before startup, in which case the member does not
-   * start.
+   * Encodes this member's gossip metadata. Fails if the addresses and roles make it too long. `createCluster` checks
+   * this and refuses to start, so it doesn't happen in a running member.
    */
   metadata(): Result<Uint8Array, string> {
     const record = this.selfRecord();
@@ -116,7 +116,7 @@ export class ClusterContext {
     });
   }
 
-  /** This member's profile, according to its options. */
+  /** The details that this member announces about itself, such as its addresses and roles, taken from its options. */
   profile(mayOwn: boolean): MemberProfile {
     const { addresses, roles, versions, redundancy, delayPerMemberMs } = this.options;
     return { ...addresses, roles, versions, redundancy, delayPerMemberMs, mayOwn };
@@ -147,8 +147,8 @@ export class ClusterContext {
   }
 
   /**
-   * Records that this member has left its current cluster. The proof remains valid after the cluster's keys have been
-   * deleted here.
+   * Records that this member has left its current cluster, together with a proof that the cluster's members can verify.
+   * The proof is created now, because it needs a cluster key, and this member is about to delete those keys.
    */
   depart(epoch: number): void {
     const { clusterId } = this.identity;
@@ -219,7 +219,10 @@ export class ClusterContext {
     this.#call(purpose, { address, request, credentials: null, joinSecret, timeoutMs });
   }
 
-  /** Removes and returns the purpose of a call. Returns undefined if its result is no longer needed. */
+  /**
+   * Call this when a call has ended. Returns why the call was made, and forgets the call. Returns undefined if the
+   * call's result is no longer needed.
+   */
   takeCall(call: number): CallPurpose | undefined {
     const purpose = this.#calls.get(call);
     this.#calls.delete(call);
@@ -240,9 +243,9 @@ export class ClusterContext {
   }
 
   /**
-   * Notifies the alerts core early when this member leaves its cluster, so that the core empties its tables before the
-   * departure is stored. If the process crashes in between, the member is still in the cluster and leaves after
-   * restarting.
+   * Call this when this member leaves its cluster. It notifies the alerts core before this step's writes are committed,
+   * so that the core empties its tables before the departure is stored. If the process crashes in between, it restarts
+   * as a member of the cluster and then leaves again.
    */
   membersLeftEarly(): void {
     this.#early.push({ kind: 'members-changed' }, { kind: 'handlers-changed' });

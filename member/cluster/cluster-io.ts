@@ -23,15 +23,15 @@ export interface ClusterOptions {
   readonly redundancy: number;
   readonly delayPerMemberMs: Millis;
   /**
-   * The maximum interval between data comparisons with other members. Invariant 3 in resources/docs/cluster.md relies
-   * on this limit.
+   * The longest time between full syncs with other members. It limits how long members can disagree after faults have
+   * ended (invariant 3 in resources/docs/cluster.md).
    */
   readonly fullSyncIntervalMs: Millis;
   /** A secret that both the adding member and the new member must know (rule D28). Empty means none. */
   readonly joinSecret: string;
   /**
-   * Describes what an outsider would gain access to by adding this member to another cluster. Outsiders may add the
-   * member only if the result is null.
+   * Says what this member has to protect, such as `it has tasks`, or null if nothing. Whoever adds the member to
+   * another cluster gains access to all of it, so outsiders may do that only if the result is null.
    */
   readonly belongings: () => string | null;
   /** Returns a keyed hash as text. It can't be forged without the key. */
@@ -108,7 +108,7 @@ export type ClusterEvent =
       readonly request: ClusterRequest;
     }
   | { readonly kind: 'called'; readonly call: number; readonly result: Result<ClusterResponse, RpcFailure> }
-  /** Another member refused a call that one of this member's other cores made. */
+  /** Another member refused a call made by a different part of this member, such as the alerts core. */
   | { readonly kind: 'refused'; readonly member: MemberId; readonly refusal: Refusal }
   | { readonly kind: 'gossip-event'; readonly event: GossipEvent }
   /** The result of `join-gossip`. */
@@ -120,7 +120,10 @@ export type ClusterOutput =
   | { readonly kind: 'persist'; readonly batch: StoreBatch }
   /** Save this data where an operator can find it (rules D9, D11). It must be on disk before the next `persist`. */
   | { readonly kind: 'set-aside'; readonly name: string; readonly content: JsonValue }
-  /** The shell must respond before the timeout with exactly one `called` input that carries the same call number. */
+  /**
+   * Call another member. Before the timeout, the shell must feed back exactly one input of kind `called` with the same
+   * call number.
+   */
   | {
       readonly kind: 'call';
       readonly call: number;
@@ -128,8 +131,8 @@ export type ClusterOutput =
       readonly request: ClusterRequest;
       readonly credentials: Credentials | null;
       /**
-       * The join secret that the called member must know, for calls without credentials. If undefined, any member may
-       * respond.
+       * Only for calls without credentials: the called member must prove that it knows this join secret. If undefined,
+       * it need not prove anything.
        */
       readonly joinSecret?: string | undefined;
       /** If true, the call uses a new connection, because the host name may now resolve to a different IP address. */
@@ -148,8 +151,14 @@ export type ClusterOutput =
   /** The member list, a member's profile or a member's status has changed. */
   | { readonly kind: 'members-changed' }
   | { readonly kind: 'handlers-changed' }
-  /** Sent once after `start`: this member has found no other member with its ID at its former address. */
+  /**
+   * Sent once after `start`, when the check for a duplicate has passed: no other member with this member's ID is
+   * running at its former address (see `namesake.ts`).
+   */
   | { readonly kind: 'settled' }
-  /** Another member with the same ID was started first. This member must shut down and report the reason. */
+  /**
+   * This member must shut down and report the reason: either another member with the same ID was started first, or this
+   * member's cluster keys are outdated.
+   */
   | { readonly kind: 'stay-out'; readonly reason: string }
   | { readonly kind: 'observe'; readonly observation: ClusterObservation };

@@ -13,7 +13,10 @@ export interface ClusterKey {
   readonly secret: string;
 }
 
-/** The ID that all members give to a key created by an earlier version, which had only one key and no key IDs. */
+/**
+ * Earlier versions had a single key without an ID. Every member gives such a key this fixed ID, so that they all agree
+ * on it.
+ */
 export const originalKeyId = 'original';
 
 /**

@@ -118,7 +118,8 @@ export class Cluster implements Core<ClusterEvent, ClusterOutput> {
     this.#take(event);
     // Outputs for gossip events that arrive before startup are deferred, because the state may be only partly loaded.
     if (!this.#isStarted) return [];
-    // A member that runs on a copy of another member's data must not act under that member's ID.
+    // Wait until it is clear that no other running member has this ID. This process may have been started on a copy of
+    // another member's data folder.
     if (this.#namesake.isSettled) this.#progress();
     return context.takeOutputs();
   }
@@ -399,7 +400,8 @@ export class Cluster implements Core<ClusterEvent, ClusterOutput> {
     if (event.kind === 'forgotten') return this.#forgotten(event.name);
     if (event.kind !== 'status' || !isUuid(event.member.name)) return;
     const id = memberId(event.member.name);
-    // Gossip may report a member before its membership record arrives. `statuses` then keeps the status for later.
+    // Gossip may report a member's status before that member's record has arrived. In that case `statuses` only stores
+    // the status for later.
     if (!context.statuses.heard(id, event.member, context.wallMs) || context.membership.get(id) === undefined) return;
     const { status } = event.member;
     if (status === 'alive') this.#contacts.hurry(id);

@@ -105,7 +105,7 @@ export class Contacts {
     return deadline;
   }
 
-  /** Call this after every input. */
+  /** Starts any syncs and connection attempts that are due. Call this after every input to the cluster module. */
   progress(): void {
     this.#follow();
     for (const peer of this.#context.peers()) {

@@ -8,8 +8,8 @@ import type { ClusterContext } from './cluster-context.ts';
 import type { DrainReply } from './messages.ts';
 
 /**
- * Draining ends if no request arrives for this long. This must be longer than the pause between two requests plus the
- * timeout of one request.
+ * Draining ends if the member that runs `member remove` has not polled for this long. This must be longer than the
+ * pause between two polls plus the timeout of one poll.
  */
 const leaseMs = 5_000;
 

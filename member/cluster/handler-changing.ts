@@ -143,7 +143,10 @@ export class HandlerChanger {
     this.#replication.changeHere(this.#entries(changing.change), changing);
   }
 
-  /** Gossip may still list an unresponsive member as alive. In that case the error message says `suspect`. */
+  /**
+   * The status to show in the error message for a member that did not respond. If gossip still lists it as alive,
+   * `suspect` is shown instead.
+   */
   #statusOf(member: MemberId): string {
     const { status } = this.#context.statuses.of(member);
     return status === 'alive' ? 'suspect' : status;

@@ -1,6 +1,9 @@
 import type { JsonValue } from '../base/store.ts';
 
-/** A standalone handler as defined by a user. Has the same shape as `HandlerSpec` in the alerts core. */
+/**
+ * A handler that a user defined on a topic, rather than inline in a task's script. Has the same shape as `HandlerSpec`
+ * in the alerts core.
+ */
 export interface HandlerDefinition {
   /** Unique within its topic. */
   readonly id: string;

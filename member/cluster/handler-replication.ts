@@ -19,8 +19,8 @@ export class HandlerReplication {
   readonly #context: ClusterContext;
   readonly #keeper: MembershipKeeper;
   /**
-   * The number of consecutive comparisons with each peer. Once the limit is reached, further comparisons wait for the
-   * regular sync.
+   * How many times in a row this member has compared handlers with each peer. If a reply is incomplete, the next
+   * comparison starts immediately. After 1,000 rounds, it waits for the next regular sync instead.
    */
   readonly #rounds = new Map<MemberId, number>();
 
@@ -63,8 +63,9 @@ export class HandlerReplication {
     const own = this.#ownMembership();
     const collected = summary
       .filter((item) => item.isDeleted && item.acks.includes(own) && handlers.get(item.key) === undefined)
-      // A missing tombstone normally means that this member dropped it, but after a restore from backup it may simply
-      // be lost. In that case all newer tombstones are lost too, so `droppable` filters it out.
+      // The peer still has a tombstone that this member acknowledged but no longer has. Normally this member dropped
+      // it. After a restore from backup, though, it may have been lost, along with all newer tombstones. `droppable`
+      // excludes that case, because it accepts only tombstones older than the ones that are always kept.
       .filter(handlers.droppable())
       .map(({ key }) => key);
     for (const item of summary) if (item.isDeleted) this.#acknowledgeSame(item.key, item);
@@ -180,7 +181,8 @@ export class HandlerReplication {
   }
 
   /**
-   * Drops a tombstone that the peer has already dropped. This is safe, because every member must have acknowledged it.
+   * Drops a tombstone that the peer has already dropped. This is safe, because the peer drops a tombstone only after
+   * every member has acknowledged it.
    */
   #dropCollected(key: string): void {
     const held = this.#context.handlers.get(key);

@@ -45,7 +45,7 @@ export class HandlerTable {
     return this.entries().flatMap(({ definition }) => (definition === null ? [] : [definition]));
   }
 
-  /** Members with the same entries have the same digest. It does not include acknowledgements. */
+  /** A hash that is equal on members with the same entries. It ignores which members have acknowledged a tombstone. */
   digest(): string {
     this.#digest ??= digest(
       this.entries().map(

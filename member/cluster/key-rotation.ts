@@ -14,7 +14,7 @@ import type { Identity } from './stored-state.ts';
 export interface KeyState {
   /** IDs of all keys that the member accepts. */
   readonly heldKeys: readonly string[];
-  /** ID of the key that the member uses. */
+  /** ID of the key that the member uses for outgoing messages. */
   readonly sendingKey: string;
 }
 
@@ -24,8 +24,8 @@ interface Request {
 }
 
 /**
- * How many proofs of replaced keys are kept. If the key has been rotated more times than this since a backup was made,
- * members no longer recognize the key in that backup.
+ * For each retired key, a member keeps a proof that lets it recognize that key later. Only this many are kept. After
+ * more rotations than this, members no longer recognize the key in an old backup.
  */
 const proofLimit = 64;
 /** If the rotation takes longer than this, the response to the user lists the members that are not done yet. */
@@ -45,7 +45,9 @@ export class KeyRotation {
     this.#requests.add({ request, deadlineMs: this.#context.nowMs + answerWithinMs });
   }
 
-  /** Accepts only keys newer than the current one. Older ones were dropped and must not be reinstated. */
+  /**
+   * Stores the offered keys that are newer than the key we send with. Older keys are retired and must not come back.
+   */
   take(offered: readonly ClusterKey[]): void {
     const { identity } = this.#context;
     const fresh = offered.filter(
@@ -62,7 +64,9 @@ export class KeyRotation {
     return earliest(never, ...[...this.#requests].map(({ deadlineMs }) => deadlineMs));
   }
 
-  /** Call this after every input. */
+  /**
+   * Takes the next step in the key rotation, if possible. Call this after every input that the cluster core handles.
+   */
   progress(): void {
     for (const id of this.#peers.keys()) if (this.#context.membership.get(id) === undefined) this.#peers.delete(id);
     this.#replaceOriginal();
@@ -88,8 +92,8 @@ export class KeyRotation {
   }
 
   /**
-   * Earlier versions sent the original key unencrypted, so one member replaces that key once all members support key
-   * rotation.
+   * Earlier versions sent the cluster's original key unencrypted, so it can't be trusted. Once all members support key
+   * rotation, the first member in the list starts a rotation to replace it.
    */
   #replaceOriginal(): void {
     const { identity, isInitialized, self, membership } = this.#context;

@@ -46,8 +46,8 @@ export class MembershipKeeper {
     }
     for (const removal of change.removed) this.#removed(removal, before.get(removal.id));
     for (const record of change.added) this.#added(record);
-    // The peer has a newer copy of this member's profile than the local store does, so this member creates a new
-    // revision to supersede it.
+    // The peer sent a later revision of this member's own record than the one stored here. Check whether another member
+    // uses the same ID, and publish an even later revision with the current details.
     if (context.selfRecord().revision !== revision) {
       this.#namesake.ask(context.selfRecord().rpc);
       context.reviseSelf(context.profile(context.selfRecord().mayOwn));
@@ -143,8 +143,8 @@ export class MembershipKeeper {
 
   /**
    * Takes this member out of the cluster (rules D10, D11). The member is then alone in a cluster with a new ID, and its
-   * copies of the replicated handlers are saved for the operator. The alerts core saves its own data before the
-   * departure is stored.
+   * copies of the replicated handlers are saved for the operator. The alerts module saves its own data separately,
+   * before the departure is stored.
    */
   leave(removal: RemovedRecord, record: MemberRecord | undefined): void {
     const context = this.#context;

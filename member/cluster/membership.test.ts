@@ -14,7 +14,8 @@ function record(index: number, epoch: number, revision: number): MemberRecord {
     id,
     epoch,
     revision,
-    // Records with the same epoch and revision must be equal, so the port is calculated from both.
+    // Two records of a member that have the same epoch and revision must be identical, so the port is derived from
+    // these two numbers.
     gossip: `h:${9000 + epoch * 10 + revision}`,
     rpc: 'h:9091',
     api: 'h:9092',

@@ -18,7 +18,10 @@ export interface MembershipChange {
   readonly told: readonly RemovedRecord[];
 }
 
-/** How much each epoch adds to `ownersVersion`. All revisions within an epoch together add less than this. */
+/**
+ * How much each epoch of a member's record adds to `ownersVersion`. A revision adds only 1, and the revision count is
+ * capped below this weight, so a higher epoch always gives a higher version.
+ */
 const epochWeight = 65_536;
 
 export class Membership {

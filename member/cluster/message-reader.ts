@@ -46,7 +46,7 @@ const uuid = matching(isUuid, 'a UUID in lower case');
 const address = matching(isHostPort, 'host:port');
 const text = (limit: number): Check =>
   matching((value) => value.length <= limit, `text of at most ${limit} characters`);
-/** Members running earlier versions send an empty address. */
+/** The caller's own RPC address. May be empty, because members running earlier versions don't fill it in. */
 const callerAddress = text(512);
 const epoch = integer(0, maxEpoch);
 const range = message<VersionRange>({ min: [1, integer(0, 255)], max: [2, integer(0, 255)] });
@@ -126,7 +126,7 @@ const clusterKeys = list(
 /** The request's kind is not part of the message, because each kind has its own RPC method. */
 export const clusterRequests = messages<ClusterRequest>({
   hello: { member: [1, uuid], clusterId: [2, uuid], versions: [3, versions], rpc: [4, callerAddress] },
-  // Version 1 sent a single key in field 3, and the join secret in field 5.
+  // Don't reuse field numbers 3 and 5: protocol version 1 used them for a single key and for the join secret.
   invite: {
     adder: [1, uuid],
     clusterId: [2, uuid],
@@ -195,7 +195,7 @@ export const clusterResponses = messages<ClusterResponse>({
     collected: [4, list(key, handlerLimit)],
     acks: [5, list(message<TombstoneAcks>({ key: [1, key], stamp: [2, stamp], acks: [3, acks] }), handlerLimit)],
   },
-  // An earlier version used field 1.
+  // Don't reuse field number 1 in this message: an earlier version used it.
   'push-handlers': {},
   'tell-removed': { isKnown: [1, flag] },
   drain: { undelivered: [1, integer(0, 2 ** 32 - 1)], isDone: [2, flag] },

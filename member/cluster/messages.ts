@@ -25,14 +25,20 @@ export interface HelloReply {
   readonly upMs: number;
   readonly clusterId: ClusterId;
   readonly state: ClusterState;
-  /** The member's epoch in its current cluster. */
+  /**
+   * The member's epoch in its current cluster. The epoch numbers its memberships: it goes up each time the member is
+   * added to a cluster.
+   */
   readonly epoch: number;
   /** The highest epoch that the member has ever had. The epoch in an invitation must be higher. */
   readonly lastEpoch: number;
-  /** The epoch of the membership that ended when the member left the caller's cluster. 0 if there is none. */
+  /** If the responding member has left the caller's cluster, this is the epoch it had there. Otherwise 0. */
   readonly departedEpoch: number;
   readonly departedProof: string;
-  /** Proofs that the member's cluster keys were replaced, newest last. */
+  /**
+   * One proof for each old key that a key rotation dropped, newest last. They let the caller see if its own keys are
+   * outdated.
+   */
   readonly replacedKeys: readonly string[];
   /** Set if the caller was removed from the cluster whose ID it sent. */
   readonly removal: RemovedRecord | null;
@@ -76,7 +82,10 @@ export interface InviteReply {
     | InviteRefusal;
 }
 
-/** Checks whether an invitation was accepted. If it was not, the invited member must never accept it. */
+/**
+ * Asks an invited member whether it accepted the invitation. If it answers no, it must never accept that invitation
+ * later.
+ */
 export interface SettleRequest {
   readonly kind: 'settle-invitation';
   /** The member that was invited. Its address may now belong to another member. */
@@ -87,17 +96,21 @@ export interface SettleRequest {
 
 export interface SettleReply {
   readonly kind: 'settle-invitation';
-  /** The membership that resulted from the invitation. Null if there is none and never will be. */
+  /** The invited member's record if it accepted the invitation. Null if it did not, in which case it never will. */
   readonly record: MemberRecord | null;
 }
 
 export interface SyncMembersRequest {
   readonly kind: 'sync-members';
   readonly membership: MembershipState;
-  /** Digest of the member's handlers. If it differs from the caller's, the caller continues with `sync-handlers`. */
+  /**
+   * Digest of the sender's handlers. If the digests in the request and the reply differ, the caller continues with
+   * `sync-handlers`.
+   */
   readonly handlersDigest: string;
   /**
-   * Keys are sent in requests, never in responses, so they only go to an address that is known to belong to a member.
+   * Keys are sent only in requests: a caller knows that it is calling a member's address, whereas a response goes to
+   * whoever called.
    */
   readonly keys: readonly ClusterKey[];
   readonly sendingKey: string;
@@ -121,7 +134,7 @@ export interface SyncHandlersReply {
   readonly hasMore: boolean;
   /** Keys of the entries that the caller should send. */
   readonly wanted: readonly string[];
-  /** Keys of tombstones that every member has acknowledged. */
+  /** Keys of tombstones (records of deleted handlers) that every member has acknowledged. */
   readonly collected: readonly string[];
   readonly acks: readonly TombstoneAcks[];
 }

@@ -1,7 +1,7 @@
 /**
  * The metadata that a member announces in gossip. memberlist limits it to 512 bytes, so the format is binary: magic
- * bytes, cluster ID, epoch, revision, then the profile. Numbers use LEB128, and strings are length-prefixed. An RPC or
- * API host that equals the gossip host is omitted.
+ * bytes, cluster ID, epoch, revision, then the `MemberProfile`. Numbers use LEB128, and strings are length-prefixed.
+ * The RPC and API addresses omit their host if it is the same as the gossip host.
  */
 import { clusterId, uuidBytes, type ClusterId } from '../base/ids.ts';
 import { err, ok, type Result } from '../base/result.ts';
@@ -21,7 +21,10 @@ export const metadataLimitBytes = 512;
 /** The letters "KL" and the version of this format. */
 const magic = Uint8Array.of(0x4b, 0x4c, 0x01);
 
-/** If the metadata exceeds the limit, the error says what is too long, and the member does not start (rule D29). */
+/**
+ * If the encoded metadata exceeds gossip's 512-byte limit, the error says what is too long, and the member does not
+ * start (rule D29).
+ */
 export function encodeMetadata({ clusterId, epoch, revision, profile }: Metadata): Result<Uint8Array, string> {
   const writer = new MetadataWriter();
   writer.bytes(magic);

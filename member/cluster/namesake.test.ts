@@ -11,7 +11,7 @@ function withCopy(isHidden = false): { world: CoreWorld; a: CoreBox; b: CoreBox;
   return { world, a, b, a2: world.startCopy(a, 'a2') };
 }
 
-/** Copies can't reach the original members until the test allows it. */
+/** Drops all requests to and from the copies (members whose names end in 2), until the test changes `world.fate`. */
 function hideOriginals(world: CoreWorld): void {
   world.fate = (from, to) => (from.name.endsWith('2') || to?.name.endsWith('2') ? 'lose-request' : 'deliver');
 }

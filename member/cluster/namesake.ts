@@ -19,8 +19,8 @@ const askTimeoutMs = 5_000;
  */
 const rememberedMs = 120_000;
 /**
- * The startup window in which a member that finds a duplicate of its ID stays out of the cluster. If the duplicate is
- * found later, both members keep running.
+ * If a member finds another member with its ID within this time after starting, it stays out of the cluster. If it
+ * finds the duplicate later, both members keep running.
  */
 const startingMs = 60_000;
 
@@ -44,8 +44,8 @@ export class Namesake {
   }
 
   /**
-   * Checks which member responds at `rpc`, an address from this member's own record. If `rpc` is not the current
-   * address, either this member has moved or another member has the same ID.
+   * Checks which member responds at `rpc`, an address that is recorded under this member's ID. If that is not this
+   * member's current address, either this member has moved or another member has the same ID.
    */
   ask(rpc: string): void {
     if (rpc === this.#context.options.addresses.rpc) return;

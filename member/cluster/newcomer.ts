@@ -73,7 +73,10 @@ export class Newcomer {
     this.#context.answer(token, reply);
   }
 
-  /** Reports whether the invitation with the given epoch was accepted. If not, it can't be accepted later either. */
+  /**
+   * Tells the inviting member whether this member accepted its invitation with the given epoch. If not, the epoch is
+   * recorded as used, so that the invitation is rejected if it still arrives later.
+   */
   settle(token: number, request: SettleRequest): void {
     const context = this.#context;
     const record = context.selfRecord();
@@ -111,8 +114,9 @@ export class Newcomer {
   }
 
   /**
-   * What an outsider would gain access to by adding this member to another cluster, or null if there is nothing to
-   * protect. Outsiders may add a member that has no join secret only if the result is null (rule D28).
+   * Why this member needs a join secret before it can be added to a cluster, such as `it has topic handlers`. Without
+   * one, any outsider could add it to their own cluster. Null if it has a secret, is unreachable from outside, or has
+   * nothing to protect (rule D28).
    */
   #belongings(): string | null {
     const { options, handlers, upMs } = this.#context;
@@ -122,7 +126,10 @@ export class Newcomer {
     return options.belongings();
   }
 
-  /** Returns a refusal if one of this member's own invitations conflicts with joining another cluster. */
+  /**
+   * Refuses an incoming invitation while this member has an open invitation of its own. If two members invite each
+   * other, the one with the higher cluster ID gives way and is not refused here.
+   */
   #rival(request: InviteRequest): InviteRefusal | null {
     for (const { member } of this.#context.invitations.values()) {
       if (member !== request.adder) return { kind: 'busy', reason: `it is adding member ${member}` };
@@ -144,8 +151,8 @@ export class Newcomer {
       revision: 1,
       addedBy: request.adder,
     };
-    // Records that this member is leaving its old cluster, because a member it previously invited to that cluster may
-    // not know about the departure.
+    // Record the departure from the old cluster. A member that this one invited to that cluster earlier may still call,
+    // and must then be told that this member has left.
     context.depart(context.selfRecord().epoch);
     context.setIdentity({
       memberId: context.self,

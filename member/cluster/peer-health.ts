@@ -49,7 +49,10 @@ export class PeerHealth {
     );
   }
 
-  /** Handles the result of a data comparison with a member, which happens about every 30 s. */
+  /**
+   * Handles the result of the periodic call that syncs the member list with a peer (about every 30 s). It shows whether
+   * the peer can be reached.
+   */
   called(member: MemberId, result: Ended): void {
     const record = this.#context.membership.get(member);
     if (record === undefined) {
@@ -68,7 +71,8 @@ export class PeerHealth {
       this.#context.call(comparing, record.rpc, { kind: 'probe' }, checkTimeoutMs);
       return;
     }
-    // A member's death is reported separately.
+    // Neither case is a connection problem: a refusal is still a response, and a member that is down is reported
+    // separately.
     if (result.error.kind === 'refused' || statuses.of(member).status !== 'alive') {
       peer.silentSinceMs = null;
       this.#tell(peer, 'calls', null);
@@ -79,8 +83,8 @@ export class PeerHealth {
   }
 
   /**
-   * Uses a new connection if the address previously reached the wrong member. An existing connection would still go to
-   * the wrong host even after the host name has been corrected.
+   * Checks that the member's address really leads to that member. If it led to another one last time (`wasWrong`),
+   * opens a new connection. The old one would still go to the wrong host even after the host name has been corrected.
    */
   #checkAddress(member: MemberId, rpc: string, wasWrong: boolean): void {
     const hello = this.#context.hello();

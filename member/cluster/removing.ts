@@ -18,7 +18,7 @@ import type { RpcFailure } from './rpc-port.ts';
 export interface Removing {
   readonly request: number;
   readonly member: MemberId;
-  /** The epoch of the membership being ended. */
+  /** The member's current epoch. The removal overrides all of its records with this epoch or a lower one. */
   readonly epoch: number;
   readonly rpc: string;
   phase: 'draining' | 'spreading';
@@ -97,7 +97,10 @@ export class Remover {
     if (member !== context.self && (status === 'dead' || status === 'left')) this.#remove(removing);
   }
 
-  /** Handles the drain response from the member being removed. `reply` is null if it did not respond. */
+  /**
+   * Handles the reply of the member being removed, which was asked to send its queued alerts. `reply` is null if it did
+   * not respond.
+   */
   drained(removing: Removing, reply: DrainReply | null): void {
     if (!this.#removings.has(removing)) return;
     const { nowMs } = this.#context;
@@ -146,13 +149,17 @@ export class Remover {
     else if (telling !== undefined) this.#backOff(telling, result);
     if (!result.ok && result.error.kind === 'refused') this.#keeper.refused(member, result.error.refusal);
     const removal = this.#context.membership.removal(member);
-    // The removed member may have learned of its removal from another member, and deleted the key.
+    // The call may be untrusted because the removed member has already learned of its removal from another member and
+    // deleted the cluster key. Ask it whether that is the case.
     if (!result.ok && result.error.kind === 'untrusted' && removal !== undefined)
       return this.#keeper.askWhetherOver(member, removal.rpc);
     this.askedWhetherTold(member);
   }
 
-  /** Stops waiting for the removed member to acknowledge its removal. */
+  /**
+   * Called when an attempt to notify the removed member has ended. Records whether it confirmed its removal. Either
+   * way, the command stops waiting for it.
+   */
   askedWhetherTold(member: MemberId): void {
     const isTold = this.#context.membership.removal(member)?.isTold === true;
     for (const removing of this.#removings) {

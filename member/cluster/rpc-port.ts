@@ -13,8 +13,8 @@ export interface RpcCall<Request> {
   /** Null if the caller does not identify itself, because it is not yet a member. */
   readonly credentials: Credentials | null;
   /**
-   * The `[rpc] join-secret` that both sides must know, for calls without credentials. If undefined, any member may
-   * respond.
+   * The `[rpc] join-secret` that both sides must know, for calls without credentials. If undefined, the called member
+   * does not have to prove anything.
    */
   readonly joinSecret?: string | undefined;
   /**
@@ -26,8 +26,8 @@ export interface RpcCall<Request> {
 }
 
 /**
- * The secrets that a called member knows. A call is accepted only if both sides have proved that they know the same
- * secret.
+ * The secrets that a member checks incoming calls against. A call is accepted only if both sides have proved that they
+ * know the same secret.
  */
 export interface KnownSecrets {
   /** The cluster's current keys. */

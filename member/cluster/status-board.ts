@@ -19,8 +19,8 @@ export class StatusBoard {
   readonly #seen = new Map<MemberId, StatusSeen>();
 
   /**
-   * Restores a member from the store. Its status is suspect until it is heard from, unless it was stored as dead or
-   * left.
+   * Restores a member from the store. A stored status of `dead` or `left` is kept. Otherwise the member is `suspect`
+   * until it is heard from.
    */
   restore(id: MemberId, stored: 'alive' | 'dead' | 'left' | undefined, wallMs: number): void {
     if (this.#seen.has(id)) return;
@@ -48,7 +48,10 @@ export class StatusBoard {
     if (before !== undefined) this.#seen.set(id, { ...before, isInGossip: false });
   }
 
-  /** Call this after a failed call to a member that gossip does not know. Returns true if the status has changed. */
+  /**
+   * Marks a member as dead after a call to it has failed, unless gossip is tracking that member. Returns true if the
+   * status has changed.
+   */
   unreachable(id: MemberId, wallMs: number): boolean {
     const before = this.#seen.get(id);
     if (before === undefined || before.isInGossip || before.status === 'dead' || before.status === 'left') return false;

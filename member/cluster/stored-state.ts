@@ -19,10 +19,16 @@ export interface Identity {
   readonly key: string;
   /** All keys that this member accepts, including the one in use, oldest first (rule D28). */
   readonly keys: readonly ClusterKey[];
-  /** Proofs that earlier keys were replaced, newest last (rule D28). */
+  /**
+   * One proof for each replaced key, newest last. A member that missed the key rotation can verify such a proof with
+   * its old key, and so learns that the key is outdated (rule D28).
+   */
   readonly replacedKeys: readonly string[];
   readonly state: ClusterState;
-  /** The highest epoch that this member has ever held or refused in an invitation. */
+  /**
+   * The highest membership epoch that this member has ever had, or has reported as not accepted (see `settle` in
+   * newcomer.ts). Invitations with this epoch or a lower one are rejected as stale.
+   */
   readonly lastEpoch: number;
 }
 

@@ -1,7 +1,8 @@
 /**
  * Validation rules that involve several options. Each returns null, or a one-line error that names the options and says
- * what is allowed. As in Kapacitor 1.5.4, there are three groups: checks that run on every change to an element, on
- * every change to a list, and only when the file is read.
+ * what is allowed. As in Kapacitor 1.5.4, there are three groups. The first checks a single element, such as one
+ * `[[influxdb]]` block. The second checks all elements of a section together. Both run on every change. The third runs
+ * only when the file is read.
  */
 import { formatGoDuration } from '../base/duration.ts';
 import { isEmpty } from '../base/config-fields.ts';
@@ -63,7 +64,7 @@ function workspaces(config: MemberConfig): string | null {
   return workspaceProblem(config, () => true);
 }
 
-/** The API checks only the unnamed workspace, as 1.5.4 does. */
+/** For changes made through the API, only the element whose `workspace` option is empty is checked, as 1.5.4 does. */
 function unnamedWorkspace(config: MemberConfig): string | null {
   return workspaceProblem(config, (name) => name === '');
 }

@@ -28,7 +28,8 @@ export function applyEnvironment(raw: RawConfig, environment: Environment): stri
         if (isTable(element)) applyFields(element, section.fields, `${prefix}_${index}`, environment, problems);
       }
       const sole: unknown = value.length === 1 ? value[0] : undefined;
-      // If there is only one `[[kubernetes]]` element, its variables may omit the index, as in Kapacitor 1.5.4.
+      // If there is only one `[[kubernetes]]` element, its environment variables may omit the index, as in Kapacitor
+      // 1.5.4: `KAPACITOR_KUBERNETES_ID` works like `KAPACITOR_KUBERNETES_0_ID`.
       if (name === 'kubernetes' && isTable(sole)) applyFields(sole, section.fields, prefix, environment, problems);
     }
   }
@@ -95,8 +96,9 @@ function applyList(
 }
 
 /**
- * Sets string entries in a table from variables such as `KAPACITOR_HTTPPOST_0_HEADERS_x`. User-defined keys are spelled
- * as in the file. Fixed keys are in upper case.
+ * Sets string entries in a table from environment variables such as `KAPACITOR_HTTPPOST_0_HEADERS_x`. The last part of
+ * the name is the entry's key. A key that the user chose, like `x`, must be in the file already and is spelled exactly
+ * as it is there. A predefined key (`field.keys`) is written in upper case.
  */
 function applyMap(
   table: RawConfig,

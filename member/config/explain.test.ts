@@ -106,8 +106,7 @@ describe('a message is placed at the line that it is about', () => {
       Object.entries<Field<unknown>>(fields).flatMap(([key, field]) => {
         const text = `data_dir = "/data"\n\n${repeats ? `[[${name}]]` : `[${name}]`}\n\n${key} = ${wrong(field)}\n`;
         const [line, message] = problem(text);
-        // In some repeatable sections, the error is about another required option, because that option is checked
-        // first.
+        // Some `[[list]]` sections first report that another, required option is missing. Skip those cases.
         const isChecked = !repeats || String(message).includes(` ${key} = `);
         return isChecked && line !== 5 ? [`${name}.${key}: ${line}`] : [];
       }),

@@ -42,7 +42,7 @@ export function explainConfig(file: string, environment: Environment): Explained
   const variables = Object.keys(environment).filter((name) => !isEmpty(environment[name]));
   const sourceOf = (path: string): ExplainedValue['source'] => {
     const variable = variableOf(path);
-    // Each list item has its own environment variable.
+    // A list can also be set item by item, with variables such as `…_URLS_0`, so match those too.
     if (variables.some((name) => name === variable || name.startsWith(`${variable}_`))) return 'environment';
     return written.has(path) ? 'file' : 'default';
   };

@@ -109,8 +109,9 @@ function withKnownKeys(table: RawConfig, known: readonly string[]): RawConfig {
 }
 
 /**
- * Adds the default elements of Kapacitor 1.5.4. If the file has exactly one element in such a section, that element may
- * inherit unset options from the default element (`soleIsBuiltIn`).
+ * Some repeatable sections (`[[name]]`) have a built-in element in Kapacitor 1.5.4. Adds that element if the file omits
+ * the section. If the file has exactly one element and the section has `soleIsBuiltIn`, the built-in element supplies
+ * the options that the file leaves unset.
  */
 function withBuiltInElements(file: RawConfig): RawConfig {
   const raw: RawConfig = { ...file };
@@ -222,8 +223,8 @@ function readFields(
 }
 
 /**
- * Reads a value as 1.5.4 does. A duration may be the number 0, or empty to keep the default. Tables are merged with the
- * default.
+ * Reads a value as 1.5.4 does. A duration may be written as the number 0, or as an empty string, which keeps the
+ * default. A TOML table is merged with the default table.
  */
 function readField(field: Field<unknown>, raw: unknown, start: unknown): Result<unknown, string> {
   const isDuration = field.kind === 'duration';

@@ -22,7 +22,8 @@ export const udfFunctionKeys: readonly string[] = ['prog', 'args', 'env', 'timeo
 const leastTimeoutNs = 1_000_000n;
 
 /**
- * The configured UDFs, keyed by name. On failure, returns a one-line error with the key, the value and what is allowed.
+ * The configured UDFs, keyed by name. If a setting is invalid, returns a one-line error that names the setting, its
+ * value and the allowed values.
  */
 export function udfFunctions({ udf }: Pick<MemberConfig, 'udf'>): Result<ReadonlyMap<string, UdfFunction>, string> {
   const functions = new Map<string, UdfFunction>();

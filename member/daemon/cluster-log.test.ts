@@ -16,7 +16,10 @@ afterEach(() => void vi.useRealTimers());
 const event = { topic: 'cpu', event: 'host=a', level: 'CRITICAL', eventTime: '2026-01-01T00:00:00Z', key: 'k' };
 const takeover: Observation = { kind: 'owner-took-over', ...event, rank: 1, waitedMs: 10_000, silent: ['b'] };
 
-/** The log lines for member a's observations, without timestamps. */
+/**
+ * Sets up the cluster log of member `a`. Pass observations to `tell`; the resulting log lines appear in `lines`,
+ * without timestamps.
+ */
 function told(other: { status: MemberStatus } = { status: 'dead' }): {
   readonly tell: (observation: Observation) => void;
   readonly lines: string[];

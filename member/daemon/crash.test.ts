@@ -8,8 +8,8 @@ const writes = 200;
 const script = "stream\n    |from()\n        .measurement('m')\n    |httpOut('out')\n";
 
 /**
- * Builds the nth write, alternating between tasks and handlers. If the write is acknowledged, the resource at `proves`
- * must exist afterwards.
+ * Builds the nth write, alternating between tasks and handlers. `proves` is the API path of what the write creates. If
+ * the write is acknowledged, that path must exist afterwards.
  */
 function write(n: number): { readonly path: string; readonly body: object; readonly proves: string } {
   if (n % 2 === 0) {

@@ -1,6 +1,6 @@
 /**
- * Emulates SIGSTOP on systems that lack it. Blocks the main thread, and with it all the member's sockets and timers,
- * until a helper thread finds the thaw file.
+ * Emulates SIGSTOP on systems that lack it. Blocks the main thread, and with it all the member's sockets and timers. To
+ * resume the member, the lab creates a "thaw file", which a helper thread polls for.
  */
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,8 +8,8 @@ import { Worker } from 'node:worker_threads';
 import { thawFileName } from '../api/private-channel.ts';
 
 /**
- * The helper thread's source code. The thaw command arrives as a file because the blocked main thread can't read the
- * lab's channel.
+ * The helper thread's source code. The lab signals "resume" by creating a file, because the blocked main thread can't
+ * read messages from the lab.
  */
 const helper = `
 const { workerData } = require('node:worker_threads');

@@ -16,8 +16,8 @@ test.each(services)('$kind is added to every task if its section says so', ({ ki
     if (!loaded.ok) throw new Error(loaded.error);
     return globalHandlers(loaded.value.config);
   };
-  // As in Kapacitor 1.5.4, the handler for a repeatable section (such as `[[slack]]`, one per workspace) receives only
-  // state changes, regardless of the section's options.
+  // As in Kapacitor 1.5.4, the global handler for a repeatable section (such as `[[slack]]`, one per workspace)
+  // receives only state changes, regardless of the section's options.
   expect(given(settings)).toEqual([{ kind, isStateChangesOnly: section.repeats }]);
   expect(given(settings.filter((line) => line !== 'global = true'))).toEqual([]);
   expect(given(settings.filter((line) => line !== 'enabled = true'))).toEqual([]);

@@ -78,8 +78,8 @@ describe.skipIf(!hasInfluxd)('with a real influxd (skipped when none is on PATH)
 
   test('a dropped subscription is created again', async () => {
     const name = `kapacitor-${member.listening.memberId}`;
-    // The member checks every second and might recreate the subscription before the test sees that it is gone. So the
-    // member is frozen during this check.
+    // The member checks its subscription every second, and might recreate it before the test sees that it is gone. So
+    // freeze the member until the test has looked.
     member.process.kill('SIGSTOP');
     await influxd.query(`DROP SUBSCRIPTION "${name}" ON "telegraf"."autogen"`);
     expect(await subscriptions()).not.toContain(name);
@@ -113,8 +113,8 @@ describe.skipIf(!hasInfluxd)('with a real influxd (skipped when none is on PATH)
     expect(await subscriptions()).toContain(name);
     await founder.api.post('/cluster/members', { rpc: next.listening.rpc });
     const steps = [`DROP SUBSCRIPTION \\"${name}`, 'msg="this member joined'];
-    // The subscription must be dropped before the join. Until it is, every point arrives twice, so a clustered member
-    // would send duplicate alerts.
+    // The replaced member's subscription sends to the same address, so the new member gets every point twice. It must
+    // drop that subscription before it joins, or the cluster would send duplicate alerts.
     const [droppedAt = 0, joinedAt = 0] = await until(
       () => steps.map((step) => next.log().indexOf(step)),
       (places) => !places.includes(-1),

@@ -31,7 +31,10 @@ bad line here now
 odd,name=x 2 1700000001
 `;
 
-/** The measurement, tags, field and value that Kapacitor 1.5.4 produces for each line with these settings. */
+/**
+ * The points that Kapacitor 1.5.4 produces from the lines above with the same settings, sorted. Each lists its
+ * measurement, tags and field. Invalid lines produce no point.
+ */
 const recorded = [
   '_lead dc=0 env=x value=1',
   'a__b dc=0 env=x value=1',

@@ -31,7 +31,8 @@ export interface DaemonOptions {
 
 const stopLimitMs = 30_000;
 /**
- * This status is listed in `RestartPreventExitStatus` in `kapacitor.service`, so systemd does not restart the member.
+ * The exit status of a member that must stay out of its cluster. It is listed in `RestartPreventExitStatus` in
+ * `kapacitor.service`, so systemd does not restart the member.
  */
 const stayOutStatus = 3;
 

@@ -2,7 +2,10 @@ import type { GossipSockets } from '../shell/gossip/gossip-sockets.ts';
 import { systemClock } from '../shell/time/system-clock.ts';
 import type { ClockPort } from './compose/ports.ts';
 
-/** The system's clock and timers. Pending gossip packets must be read before the member checks a deadline. */
+/**
+ * The system's clock and timers. `afterPendingIo` waits until the gossip packets that have already arrived are read, so
+ * that a reply still sitting in the socket doesn't count as a missed deadline.
+ */
 export function memberClock(gossip: GossipSockets): ClockPort {
   return {
     nowMs: systemClock.nowMs,

@@ -87,7 +87,10 @@ import { systemClock } from '../shell/time/system-clock.ts';
 import { TaskService } from '../shell/tasks/task-service.ts';
 import { createWakeTimer, type WakeTimer } from '../shell/tasks/wake-timer.ts';
 
-/** How long a member waits for InfluxDB when joining a cluster. `member add` gives up after 9 s. */
+/**
+ * How long a member waits for its InfluxDB subscriptions to be updated before it joins a cluster. This must be well
+ * below 9 s, when `member add` gives up.
+ */
 const subscriptionsLimitMs = 3_000;
 /** How long shutdown waits for tasks to process the points that have already arrived. */
 const lastPointsLimitMs = 1_000;
@@ -181,8 +184,8 @@ export async function startServices(options: ServicesOptions): Promise<Result<Se
   const member = started.value;
   memberId = member.memberId;
   const clusterLog = new ClusterLog(member, log.with(['service', 'cluster']));
-  // Wait until the member knows whether it is a copy of another member. A copy must not take over the other member's
-  // data or subscription.
+  // This member may have been started from a copy of another member's data folder. Wait until it has confirmed that no
+  // member with the same ID is running, so that it can't take over that member's incoming data or subscription.
   await member.settled;
   const outward = { sender, clusters, scaling, handlers, udfs: udfs.value };
   const base: Base = { options, live, ...outward, member, enduring, clusterLog };
@@ -484,7 +487,10 @@ function servicesOf(parts: Parts): Services {
   };
 }
 
-/** The `[load]` folder is reloaded first. Any task that restarts as a result rereads its sideload values anyway. */
+/**
+ * Reloads the `[load]` folder and then the sideload files. If reloading the folder restarts a task, that task rereads
+ * its sideload files as it starts.
+ */
 async function reload({ options, load, sideloads }: Parts): Promise<void> {
   const loaded = (await load?.load()) ?? ok(undefined);
   if (!loaded.ok) options.log.error('failed to reload tasks/templates/handlers', ['err', loaded.error]);

@@ -1,4 +1,4 @@
-/** Runs the application's commands. */
+/** Runs the commands that the rest of the member gives to gossip, such as leaving the cluster. */
 import { assert } from '../base/assert.ts';
 import type { BroadcastToken } from './broadcast-queue.ts';
 import type { GossipCommand } from './input.ts';

@@ -406,8 +406,8 @@ describe('the state machine', () => {
       }
     }
     expect(gossip.members().map((member) => member.name)).toEqual(['me']);
-    // Some random packets are valid: one that starts with the byte 08 is an application message, and one that starts
-    // with 00 80 is a ping. Only the first few rejections each second are recorded.
+    // Some random packets happen to be valid. One that starts with the byte 08 is a `user-message`, and one that starts
+    // with 00 80 is a ping, which gets a reply. Only the first few rejected packets each second cause an `observation`.
     expect([...kinds.keys()].sort()).toEqual(['observation', 'send-packet', 'user-message']);
     expect(kinds.get('observation')).toBeLessThanOrEqual(20);
     expect(kinds.get('send-packet')).toBeLessThanOrEqual(20);

@@ -62,9 +62,9 @@ export class MemberTable {
   }
 
   /**
-   * Returns the next record for which `isProbed` is true. At the end of a round, `onRoundEnd` may remove records, and
-   * then the order is shuffled. Gives up and returns null after as many steps as there are records. The end of a round
-   * counts as a step.
+   * Returns the next record in the probe order for which `isProbed` is true. At the end of the list, calls `onRoundEnd`
+   * (which may remove records), shuffles the list and starts over. Returns null after as many attempts as there are
+   * records; starting over uses up one attempt.
    */
   nextToProbe(isProbed: (record: MemberRecord) => boolean, onRoundEnd: () => void): MemberRecord | null {
     for (let skips = 0; skips < this.#probeOrder.length; skips++) {

@@ -3,7 +3,7 @@ import type { GossipMember } from './output.ts';
 import type { GossipSettings } from './settings.ts';
 import type { AesGcm } from './wire/aes-gcm.ts';
 
-/** A record as received from the network, before any processing. */
+/** A member's record as received from the network, before any processing. */
 export type OfferedMember = Pick<
   GossipMember,
   'name' | 'host' | 'port' | 'meta' | 'versions' | 'incarnation' | 'status'
@@ -22,7 +22,10 @@ export interface GossipOptions {
   readonly meta: Uint8Array;
   readonly settings: GossipSettings;
   readonly random: Random;
-  /** At most 255 bytes in UTF-8. Empty (the default) means no label. memberlist 0.2.2 does not support labels. */
+  /**
+   * A prefix on every message that separates clusters on the same network. At most 255 bytes in UTF-8. Empty (the
+   * default) means no label. memberlist 0.2.2 does not support labels.
+   */
   readonly label?: string;
   /**
    * Each key is 16, 24 or 32 bytes long. The first one encrypts outgoing messages. Incoming messages may use any of the
@@ -30,8 +33,9 @@ export interface GossipOptions {
    */
   readonly encryption?: { readonly keys: readonly Uint8Array[]; readonly aesGcm: AesGcm };
   /**
-   * A filter for alive records, applied regardless of the sender. Returns a reason to reject the record, or null to
-   * accept it. Must be pure. It is not called for our own record at startup or on an update.
+   * A filter for messages that announce a member as alive, whoever sent them. Returns a reason to reject the member's
+   * record, or null to accept it. Must be pure. It is not called when this member announces itself, at startup or after
+   * updating its record.
    */
   readonly aliveVeto?: (offered: OfferedMember) => string | null;
 }

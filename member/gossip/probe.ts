@@ -1,6 +1,6 @@
 /**
- * Checks whether members are alive. One member is probed per interval: first directly, then through other members and
- * over a stream. If it does not respond, it becomes suspect.
+ * Checks whether members are alive. One member is probed per interval: first directly over UDP, then through other
+ * members and over TCP. If it does not respond, it becomes suspect.
  */
 import type { Millis } from '../base/deadline.ts';
 import { scaleByAwareness } from './awareness.ts';
@@ -91,8 +91,8 @@ export function handleProbeNack(state: GossipState, seqNo: number): void {
 }
 
 /**
- * Records an ack that arrived over the stream. The probe still waits until its deadline, because a UDP ack may yet
- * arrive.
+ * Records an ack to the fallback ping that was sent over TCP. The probe still waits until its deadline, because a UDP
+ * ack may yet arrive.
  */
 export function handleStreamAck(state: GossipState, seqNo: number): void {
   if (state.probe?.ping.seqNo === seqNo) state.probe.hasStreamAnswered = true;
@@ -159,6 +159,6 @@ function succeed(state: GossipState, current: Probe, via: 'direct' | 'relay' | '
   state.probe = null;
   const roundTripMs = state.nowMs - current.sentMs;
   observe(state, { kind: 'probe-acked', member: current.member, seqNo: current.ping.seqNo, via, roundTripMs });
-  // If the ping could not even be sent, the probe's success says nothing about our own health.
+  // A successful probe improves this member's own health score, unless it failed to send the direct ping.
   if (!current.hasPacketFailed) changeHealth(state, -1);
 }

@@ -47,7 +47,7 @@ export const lanSettings: GossipSettings = {
   protocolVersion: 2,
 };
 
-/** Hard limits on what an instance stores or reads, regardless of what other members send. */
+/** Hard limits on what this member stores or reads, regardless of what other members send. */
 export const limits = {
   metaBytes: 512,
   labelBytes: 255,

@@ -20,7 +20,7 @@ import { createEncryption } from './wire/encryption.ts';
 import type { Envelope } from './wire/envelope.ts';
 import type { MessageSource } from './wire/message.ts';
 
-/** A command waiting for our broadcast to finish. */
+/** A command that completes once this member has finished gossiping its own announcement. */
 interface BroadcastWait {
   readonly request: number;
   readonly deadlineMs: Millis;
@@ -152,8 +152,8 @@ function reply(state: GossipState, request: number, result: Result<GossipReply, 
 const rejectionsPerSecond = 10;
 
 /**
- * Reports that incoming data was dropped. Only the first few reports each second are kept, because observations are
- * stored and could otherwise exhaust memory.
+ * Reports that incoming data was dropped. Only the first few drops each second are reported, because the reports are
+ * stored and a flood could otherwise exhaust memory.
  */
 export function observeRejection(state: GossipState, from: Endpoint, reason: string): void {
   const window = state.rejectionWindow;
@@ -168,7 +168,7 @@ export function changeHealth(state: GossipState, delta: number): void {
   if (state.awareness.score !== before) observe(state, { kind: 'health', score: state.awareness.score });
 }
 
-/** Replies to the commands whose broadcasts have finished. */
+/** Completes the commands that were waiting for these broadcasts to finish. */
 export function finishBroadcasts(state: GossipState, tokens: readonly BroadcastToken[]): void {
   for (const token of tokens) {
     const wait = state.broadcastWaits.get(token);

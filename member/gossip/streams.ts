@@ -170,7 +170,7 @@ function dropStream(state: GossipState, stream: StreamId): void {
   state.outputs.push({ kind: 'abort-stream', stream });
 }
 
-/** Whether the incomplete messages in accepted streams are within the count and size limits. */
+/** Whether incoming streams are within their limits: total buffered bytes, and the number of full syncs in progress. */
 function isAffordable(state: GossipState): boolean {
   let bytes = 0;
   let fullSyncs = 0;

@@ -41,13 +41,13 @@ interface ServiceDefinition<Name extends string, S extends Section<Fields>, O ex
   /** True if the service does not accept INFO events. */
   readonly ignoresInfo?: boolean;
   /**
-   * Returns the options for a service test, with their defaults. They are mapped to handler options and event fields to
-   * build a test event, which is sent like any other event.
+   * Returns the options that a service test accepts, with their defaults. Each becomes either a handler option or a
+   * field of the test event. That event is then sent like any other.
    */
   readonly testOptions: (service: Service<S>) => TestOptions;
   /** Maps test options to handler options or event fields, where the names differ. */
   readonly testNames?: { readonly [option: string]: (keyof O & string) | keyof AlertEvent };
-  /** Returns additional event fields that have to be converted from the test's options. */
+  /** Returns the test event's fields that can't simply be copied from the test's options, but need converting. */
   readonly testEvent?: (options: TestOptions) => Partial<AlertEvent>;
   /** The error to report while the service is disabled, if Kapacitor 1.5.4 has a specific message for that case. */
   readonly notEnabled?: string;
@@ -55,11 +55,16 @@ interface ServiceDefinition<Name extends string, S extends Section<Fields>, O ex
   readonly accepted?: readonly number[];
   /** Checks the response of a service that has its own error format. Returns the error, or null on success. */
   readonly judge?: (answer: Answer) => string | null;
-  /** If the section has several elements, returns the element whose `global` option applies. */
+  /**
+   * For a repeatable section, such as `[[slack]]`, picks the element whose `global` option counts. Default: the first.
+   */
   readonly global?: (service: Service<S>) => Element | undefined;
 }
 
-/** Builds a request to the service. For a single-element section, it is called only while the service is enabled. */
+/**
+ * Builds a request to the service. If the service has a single configuration table, such as `[smtp]`, this is called
+ * only while the service is enabled.
+ */
 type RequestOf<S extends Section<Fields>> = (
   event: AlertEvent,
   service: Service<S>,
@@ -109,8 +114,8 @@ export function alertService<const Name extends string, S extends Section<Fields
       const configured = serviceOf(config);
       const element = definition.global === undefined ? elementsOf(configured)[0] : definition.global(configured);
       if (element?.['enabled'] !== true || element['global'] !== true) return null;
-      // As in Kapacitor 1.5.4, if a section can have several elements, only state changes are sent, regardless of
-      // `state-changes-only`.
+      // As in Kapacitor 1.5.4, a global handler from a repeatable section, such as `[[slack]]`, sends only state
+      // changes, regardless of `state-changes-only`.
       return { isStateChangesOnly: section.repeats || element['state-changes-only'] === true };
     },
   };

@@ -22,8 +22,8 @@ export interface HandlerEnvironment {
 export interface Inbox {
   readonly url: string;
   /**
-   * Checks whether a host is the local machine. Requests to local programs bypass the inbox. If this field is null,
-   * every request goes to the inbox, regardless of its kind or target.
+   * Checks whether a host is the local machine. Requests to such hosts go to their real target instead of the inbox. If
+   * `isHere` is null, every request goes to the inbox, regardless of its kind or target.
    */
   readonly isHere: ((host: string) => boolean) | null;
 }
@@ -33,7 +33,7 @@ export interface HttpPostEndpoint {
   readonly endpoint: string;
   readonly url: string;
   readonly headers: Readonly<Record<string, string>>;
-  /** Used only when both the username and the password are set. */
+  /** Credentials for basic authentication. They are used only if both are set. */
   readonly username: string;
   readonly password: string;
   /** The value of `alert-template`, or the contents of the template file. Empty if there is no template. */

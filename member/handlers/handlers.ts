@@ -36,8 +36,8 @@ export function checkHandlerSpec(spec: HandlerSpec): Result<null, string> {
 const handlerWork = 100_000_000;
 
 /**
- * Catches anything thrown by the user-written parts of a handler, so that only that handler fails. Ports report their
- * own errors.
+ * Catches anything thrown by the user-written parts of a handler, such as templates, so that only that handler fails.
+ * Sending is not covered here, because the ports return their errors instead of throwing.
  */
 function contained<T>(run: () => Result<T, string>): Result<T, string> {
   try {
@@ -58,8 +58,8 @@ export function prepareHandler(spec: HandlerSpec, environment: HandlerEnvironmen
 }
 
 /**
- * Combines `prepareHandler` with the compiled `match`, in the format that the core needs. Also used to fully validate a
- * definition.
+ * Returns the function that the alerts core uses to prepare a handler: it runs `prepareHandler` and compiles the
+ * handler's `match` expression. Also used to fully validate a definition.
  */
 export function prepareForCore(environment: () => HandlerEnvironment, compileMatch: CompileMatch): PrepareHandler {
   return (spec) => {
@@ -71,11 +71,14 @@ export function prepareForCore(environment: () => HandlerEnvironment, compileMat
   };
 }
 
-/** Runs handlers. Each definition is prepared once per environment. */
+/** Runs handlers. Each handler definition is validated and made runnable only once per `HandlerEnvironment`. */
 export class HandlerRunner {
   readonly #ports: HandlerPorts;
   #usual: Preparation;
-  /** A preparation that uses example values for unconfigured services. Used only for requests to the inbox. */
+  /**
+   * Like `#usual`, but fills in example settings for services that are not configured. Used only for alerts that are
+   * redirected to the lab's inbox.
+   */
   #trial: Preparation;
 
   constructor(ports: HandlerPorts, environment: HandlerEnvironment) {
@@ -123,8 +126,8 @@ export class HandlerRunner {
       if (delivery === null) return ok([]);
       const way = wayOf(delivery.request, inbox);
       if (way === 'target') return ok([delivery]);
-      // Post to the inbox first. If the inbox is unreachable, the log file is left untouched, so a retry does not write
-      // the line twice.
+      // A `log` handler both posts to the inbox and appends to its file. Post first: if the inbox is unreachable, the
+      // file is left untouched, so a retry does not write the line twice.
       return ok([caught(delivery, false), ...(way === 'both' ? [delivery] : [])]);
     }
     const trial = this.#trial.deliveryOf(spec, event);

@@ -70,7 +70,7 @@ export function toInbox(
 }
 
 interface InboxSender {
-  /** The base URL. */
+  /** The inbox's base URL. */
   readonly inbox: string;
   readonly memberId: string | null;
   readonly isExample: boolean;

@@ -1,4 +1,4 @@
-/** Reads values from already validated JSON, such as service test options. */
+/** Reads values from JSON that has already been validated, such as the options of a service test. */
 import type { JsonValue } from '../base/store.ts';
 
 export type JsonObject = Readonly<Record<string, JsonValue>>;

@@ -19,7 +19,10 @@ export interface Option<Value> {
   readonly isSecret?: boolean;
 }
 
-/** A `list` or `map` contains strings. Anything more complex is `json`. */
+/**
+ * The kind of form field for an option. `list` and `map` are for collections of strings; anything more complex is
+ * edited as `json`.
+ */
 export type OptionShape = 'text' | 'flag' | 'duration' | 'number' | 'quality' | 'list' | 'map' | 'json';
 
 export type Options = Readonly<Record<string, Option<unknown>>>;

@@ -23,7 +23,7 @@ type Sections = {
   readonly [Kind in Configured as Kind['service']['name']]: Kind['service']['section'];
 };
 
-/** The sections of all handlers in alphabetical order, as in the standard file. */
+/** The configuration sections of all handlers, in alphabetical order, as in the standard kapacitor.conf. */
 export const handlerSections = Object.fromEntries(
   [...alertServices.values()]
     .toSorted((a, b) => (a.name < b.name ? -1 : 1))

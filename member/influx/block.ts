@@ -1,6 +1,6 @@
 /**
  * The member's internal representation of points. A block holds rows of one measurement, stored in columns. It is never
- * modified once it has been passed on, so windows can safely keep it.
+ * modified once it has been passed on, so `window` nodes can safely keep it.
  *
  * Arrays may be longer than the block: only rows 0 to `length - 1` are valid. A timestamp consists of whole seconds
  * since 1970 (rounded down) and nanoseconds from 0 to 999,999,999, because a single double would lose precision.

@@ -40,7 +40,7 @@ export class TagTable {
   /** Keys and values, indexed by tag set ID. Sets with the same keys share one key list. */
   readonly #keysOf: (readonly string[])[] = [];
   readonly #valuesOf: (readonly string[])[] = [];
-  /** Created lazily, because most series need only the ID. */
+  /** The `TagSet` objects by ID. They are created lazily, because for most series only the ID is ever used. */
   readonly #sets: (TagSet | undefined)[] = [];
   /** All distinct key lists. Sets with the same keys share one list. */
   readonly #shapes: (readonly string[])[] = [];
@@ -164,8 +164,8 @@ export class TagTable {
 }
 
 /**
- * The maximum number of key lists to search linearly. Most tables stay below it, because series in the same measurement
- * tend to have the same keys.
+ * How many distinct lists of tag keys are searched one by one. Further lists are looked up in a `Map`. Most tables
+ * never need that, because series in the same measurement tend to have the same keys.
  */
 const fewShapes = 16;
 

@@ -19,7 +19,10 @@ export interface PipelineEnvironment {
   readonly taskMaster: string;
   /** For templates, such as `{{ .ServerInfo.Hostname }}`. */
   readonly server: ServerInfo;
-  /** The replay's ID, or null outside replays. Copied into publications (rule D22). */
+  /**
+   * The replay's ID, or null outside replays. Published events carry it, so that they are not mistaken for live alerts
+   * (rule D22).
+   */
   readonly replay: string | null;
   readonly clock: Clock;
   readonly alerts: AlertPort;
@@ -91,7 +94,7 @@ export interface AlertPort {
   eventState(topic: string, event: string): EventState | undefined;
   /** Changes an event's state without calling handlers. */
   updateEvent(topic: string, event: string, state: EventState): void;
-  /** The member's inhibitors, shared by all its tasks. */
+  /** Tracks which alerts currently suppress other alerts through `.inhibit()`. Shared by all of the member's tasks. */
   readonly inhibitors: Inhibitors;
 }
 
@@ -149,8 +152,8 @@ export interface AnswerReceiver {
 
 export interface InfluxPort {
   /**
-   * Checks whether the cluster is configured. An error prevents the task from starting. An empty name means the default
-   * cluster.
+   * Checks whether the named InfluxDB cluster is configured. An error prevents the task from starting. An empty name
+   * means the default cluster.
    */
   check(cluster: string): Result<void, string>;
   write(request: InfluxWrite, done: (failure: InfluxFailure | null) => void): void;
@@ -176,7 +179,7 @@ export type LogValue =
   | { readonly durationNs: bigint }
   | readonly string[];
 
-/** A line for the member's log. The receiver adds `service=kapacitor`, the task master and the task. */
+/** A line for the member's log. The logger adds `service=kapacitor`, the task master's name and the task's ID. */
 export interface LogEntry {
   readonly level: LogLevel;
   readonly message: string;

@@ -28,8 +28,8 @@ const rowFunctions: Readonly<Record<string, readonly [type: ValueType, read: (co
 const compileWork = 50_000_000;
 const matchWork = 5_000_000;
 /**
- * How long an expression is suspended after exceeding its work limit. Without this pause, one request could trigger
- * thousands of events that each use up the limit again.
+ * After an expression exceeds its work limit, it fails at once for this long, without being evaluated. Otherwise one
+ * request could trigger thousands of events that each use up the limit again.
  */
 const pauseMs = 100;
 

@@ -15,7 +15,10 @@ export interface LoopbackPort {
 /** A value from a file. Lists and maps can't be loaded, so only their type is stored. */
 export type SideloadValue = string | number | boolean | null | { readonly kind: 'list' | 'map' };
 
-/** Keyed by path relative to the source's folder, then by key. */
+/**
+ * The files that a `sideload` node reads. Maps each file's path, relative to the source's folder, to its keys and
+ * values.
+ */
 export type SideloadFiles = ReadonlyMap<string, ReadonlyMap<string, SideloadValue>>;
 
 export interface SideloadSource {

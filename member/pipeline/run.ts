@@ -11,12 +11,12 @@ import type { PipelineEnvironment } from './environment.ts';
 
 export interface PipelineRun {
   /**
-   * Processes a request body completely, unless a node must wait for a response. The body may be for any database. The
-   * run selects the points that its dbrps and `from` nodes need.
+   * Runs the points of one write request through the pipeline before returning, unless a node must wait for a response.
+   * The points may be for any database: the run picks those that match its dbrps and `from` nodes.
    */
   write(body: WriteBody): void;
   /**
-   * Passes a batch to one of a batch task's queries. `query` is the index of the query's plan in the result of
+   * Feeds a query result into a batch task. `query` says which `query` node receives it, as an index into the result of
    * `planQueries`.
    */
   collectBatch(query: number, batch: QueriedBatch): void;
@@ -49,7 +49,10 @@ export interface PipelineRun {
   dot(view: DotView): string;
   httpOutputNames(): readonly string[];
   httpOutput(name: string): QueryResult | undefined;
-  /** Collects the data for `snapshot` and then calls `done`, always before the run ends. */
+  /**
+   * Collects the data that `snapshot` returns, then calls `done`. `done` is always called, at the latest when the run
+   * ends.
+   */
   prepareSnapshot(done: () => void): void;
   /** The node state that persists across a restart. Null if no node has any. */
   snapshot(): JsonValue | null;

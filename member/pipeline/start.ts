@@ -47,8 +47,8 @@ class Run implements PipelineRun {
   private readonly timer: ExecutionTimer;
   private readonly machines: Machine[] = [];
   /**
-   * The `timed` list contains the machines that may need to be woken, and the `holding` list contains those that may
-   * hold rows back. Most machines are in neither list. Both lists are checked for every delivery.
+   * `timed` lists the machines that can have a deadline, and `holding` those that can have a backlog of rows. Both are
+   * checked whenever data arrives, so it saves time to skip the other machines, which are the majority.
    */
   private timed: readonly Machine[] = [];
   private holding: readonly Machine[] = [];
@@ -97,8 +97,8 @@ class Run implements PipelineRun {
   }
 
   /**
-   * Starts one machine and catches any exception, so that the machines already started can still release their topics
-   * and processes.
+   * Starts one pipeline node. An exception becomes an error result, so that the nodes already started can still release
+   * their topics and processes.
    */
   private startOne(machine: Machine): Result<void, string> {
     try {
@@ -368,7 +368,7 @@ class Run implements PipelineRun {
     }
   }
 
-  /** Flushes the rows that machines have buffered into blocks. Parents are flushed before their children. */
+  /** Makes each machine pass on the rows that it has buffered. Parents are flushed before their children. */
   private settle(): void {
     while (this.waiting.length > 0) {
       this.waiting = [];
@@ -386,8 +386,8 @@ class Run implements PipelineRun {
     if (times === 0 || this.failure !== null) return;
     const rows = ungrouped(block);
     const selected = start === 0 ? allRows(end) : rowRange(start, end);
-    // A task may read a measurement both by name and through a `from` that reads all measurements. It then receives the
-    // points twice in a row, as in 1.5.4.
+    // If one `from` node names this measurement and another reads all measurements, the task receives each point twice
+    // in a row, as in 1.5.4.
     if (times === 1) this.collect(source, rows, selected, end - start);
     else
       for (let row = start; row < end; row++) {

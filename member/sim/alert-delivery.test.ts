@@ -137,7 +137,7 @@ describe('alerts are delivered exactly once', { timeout: 120_000 }, () => {
     const [first, second, third] = lab.members();
     if (first === undefined || second === undefined || third === undefined) throw new Error('no members');
     lab.world.hangRpc(third);
-    // A restarted owner checks each event with the other owners until it has synced.
+    // Until a restarted owner has synced, it asks the other owners whether each event was already handled.
     lab.world.crash(first);
     lab.world.start(first);
     await lab.world.run(15_000);
@@ -159,7 +159,8 @@ describe('alerts are delivered exactly once', { timeout: 120_000 }, () => {
     await lab.world.run(1_000);
     publisher.process.jumpWallClock(2 * hourMs);
     await lab.world.run(120_000);
-    // The event's age must also be correct right after a restart.
+    // Restart the publisher too. It must not count the clock jump towards the queued event's age when it reloads the
+    // event.
     lab.world.crash(publisher);
     lab.world.start(publisher);
     await lab.world.run(120_000);

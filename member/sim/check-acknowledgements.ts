@@ -1,6 +1,6 @@
 /**
- * Checks invariant 5 at the moment a member sends a response. All data that the response acknowledges must already be
- * on the member's disk, so that no crash can lose it.
+ * Checks that acknowledged data survives a crash (invariant 5 in resources/docs/cluster.md). At the moment a member
+ * sends a response, all data that the response acknowledges must already be on its disk.
  */
 import type { JsonValue } from '../base/store.ts';
 import { compareStamps } from '../cluster/hybrid-clock.ts';
@@ -21,9 +21,9 @@ export function checkAcknowledgement(
   if (call.request.service === 'cluster' && answer.value.service === 'cluster') {
     return checkCluster(store, call.request.message, answer.value.message);
   }
-  // A member that is leaving the cluster has already moved its data out of the store.
+  // Skip the check for a member that is leaving the cluster, because it has already moved its data out of the store.
   const isLeaving = member?.clusterView().state !== 'initialized';
-  // A busy owner accepts no events, so the publisher keeps its own copies.
+  // A `busy` response acknowledges nothing, so there is nothing to check. The publisher keeps the events.
   const isBusy = answer.value.message.kind === 'busy';
   const isAlerts = call.request.service === 'alerts' && !isLeaving && !isBusy;
   return isAlerts ? checkAlerts(store, id, call.request.message, hasBegun) : null;
@@ -80,7 +80,8 @@ function checkAlerts(
       return null;
     case 'completions':
       for (const { key, topic, timeNs, owners } of request.completions) {
-        // A member that has already started to handle an event finishes it, and then stores its own completion.
+        // A member that has already started to handle the event need not store the peer's completion. It finishes the
+        // event and then stores its own.
         const isOwner = owners.some((owner) => owner === self) && !hasBegun(topic, timeNs);
         if (isOwner && !store.rows('alert-completed').has(key)) return `completion ${key}`;
       }

@@ -37,9 +37,9 @@ export function checkNothingLost(ledger: Ledger, handlersOf: (topic: string) => 
 }
 
 /**
- * Invariant 7: every duplicate delivery has one of the causes in rule D25. The cause is normally recorded with the
- * event. If it can't be recorded, the membership must have changed or an owner must have restarted between the
- * deliveries.
+ * Invariant 7: every duplicate delivery has one of the causes in rule D25. Members normally record the cause with the
+ * event. A duplicate without a recorded cause is accepted only if the membership changed or an owner restarted between
+ * the deliveries.
  */
 export function checkSecondDeliveries(
   ledger: Ledger,
@@ -235,8 +235,8 @@ export function watchDeaths(world: SimWorld, ledger: Ledger, isQuiet: () => bool
     const isTroubled = (name: string): boolean =>
       ledger.faults.some((fault) => (fault.member === null || fault.member === name) && fault.toMs > atMs - troubleMs);
     if (isTroubled(target.name) || target.process.state !== 'running') return;
-    // This is a violation even if the observer was frozen. Missing messages while frozen is no reason to declare
-    // another member dead.
+    // This is a violation even if the observer was frozen. The messages that it missed during the freeze are no reason
+    // to declare another member dead.
     ledger.violate(6, `${observer.name} declared ${target.name} dead, which was well`);
   };
 }

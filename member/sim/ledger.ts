@@ -123,7 +123,8 @@ export class Ledger implements Witness {
           cause: observation.cause ?? 'first-owner',
         });
         return;
-      // A takeover is recorded before the delivery, because the member may crash before it reports `handled`.
+      // Record a takeover as soon as it begins, because the member may deliver and then crash before it reports
+      // `handled`.
       case 'owner-took-over':
       case 'owner-asking':
       case 'delivered-twice': {
@@ -177,7 +178,7 @@ export class Ledger implements Witness {
   }
 
   #eventOf(eventTime: string): LoggedEvent | undefined {
-    // Event timestamps in the workload consist of whole seconds plus a unique number of nanoseconds.
+    // The simulation gives each event a unique nanosecond part in its timestamp, so the timestamp identifies the event.
     const match = /^(\d{4})-(\d{2})-(\d{2})T(\d{2}):(\d{2}):(\d{2})(?:\.(\d+))?Z$/.exec(eventTime);
     if (match === null) return undefined;
     return this.events.get(timeOf(match));

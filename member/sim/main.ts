@@ -50,7 +50,7 @@ function parse(args: readonly string[]): Asked | undefined {
   return asked.to < asked.from ? undefined : asked;
 }
 
-/** The seed after the last completed one, if the state file belongs to the same range. */
+/** The seed to start at. If the state file is for the same range of seeds, resumes after the last completed one. */
 function resumeAt({ from, to, stateFile }: Asked): number {
   if (stateFile === undefined) return from;
   try {

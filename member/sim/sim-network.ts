@@ -55,7 +55,7 @@ export class SimNetwork {
     return this.breakRate > 0 && randomFloat(this.#random) < this.breakRate;
   }
 
-  /** Sends a packet, which may arrive once, twice or never. */
+  /** Sends a packet, which may arrive once, twice or not at all. */
   packet(from: string, to: string, arrive: () => void): void {
     const { lossRate, duplicateRate } = this.quality;
     if (this.isCut(from, to) || randomFloat(this.#random) < lossRate) return;

@@ -20,7 +20,7 @@ export class SimStore {
   readonly #onDurable: (write: StoreWrite) => void;
   readonly #tables = new Map<string, Map<string, JsonValue>>();
   #waiting: Waiting[] = [];
-  /** The maximum duration of a synced write. */
+  /** A synced write takes 0.2 ms plus a random time of up to this long. */
   slownessMs = 4;
 
   constructor(random: Random, onDurable: (write: StoreWrite) => void = () => undefined) {

@@ -1,4 +1,4 @@
-/** Simulated members on a simulated network. They run the product's own code with simulated ports. */
+/** Simulated members on a simulated network. They run the real member code, and only their I/O is simulated. */
 import type { AlertEvent, HandlerSpec } from '../alerts/event.ts';
 import type { Publication } from '../alerts/publication.ts';
 import type { StampedObservation } from '../base/observation.ts';

@@ -63,7 +63,10 @@ export class Workload {
     this.#world.scheduler.after(everyMs, tick);
   }
 
-  /** Publishes one event. It simulates a task that runs on all members and sees the same data at different times. */
+  /**
+   * Publishes the same event on every running member, each after a random delay. This simulates a task that runs on all
+   * members and sees the same data at slightly different times.
+   */
   #publishOne(details: string): void {
     const world = this.#world;
     this.#count++;
@@ -122,7 +125,10 @@ export class Workload {
   }
 }
 
-/** Whether the member is in a cluster that has the handlers. A removed member may create a new cluster without them. */
+/**
+ * Whether the member is in a cluster and has all of the topic's handlers. A member that was removed may have started a
+ * new cluster that has none.
+ */
 function isReady({ member }: SimMember, topic: string): boolean {
   return (
     member?.clusterView().state === 'initialized' && member.handlers.list(topic).length === handlersOf(topic).length

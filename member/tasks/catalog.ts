@@ -40,14 +40,17 @@ export interface ChangeContext {
 }
 
 export interface CatalogChange {
-  /** The ID that the request's task or template has after the change. */
+  /** The ID of the task or template that the request was about. After a rename, this is the new ID. */
   readonly subject: string;
   /** The changed tasks, by ID. A null value deletes the task. */
   readonly tasks: ReadonlyMap<string, Task | null>;
   readonly templates: ReadonlyMap<string, Template | null>;
   /** The tasks to stop and start, in this order, once the change is stored durably. */
   readonly runs: readonly RunOrder[];
-  /** An error to return for the request even though the change is stored. */
+  /**
+   * An error to return for the request even though the change is stored. For example, a template was saved but its
+   * tasks could not be updated.
+   */
   readonly failure?: ApiError;
 }
 

@@ -208,8 +208,8 @@ function taskChange(
 }
 
 /**
- * The task's dbrps after its script has changed. They come from the new script's dbrp statements. If neither the old
- * nor the new script has such statements, the dbrps in the `explicit` argument are kept.
+ * The task's dbrps after its script has changed. `before` and `after` are the dbrps that the old and the new script
+ * declare. If neither declares any, the task keeps `explicit`, the dbrps that were set through the API.
  */
 export function dbrpsAfter(
   before: readonly Dbrp[],

@@ -1,4 +1,7 @@
-/** Converts variables from the API's JSON to script values, for runs that do not belong to a task. */
+/**
+ * Converts variables from the API's JSON format to script values. Used when a script is checked or run without being
+ * defined as a task.
+ */
 import type { Result } from '../base/result.ts';
 import type { WireValue } from '../base/wire-value.ts';
 import type { Var } from '../tick/evaluate/vars.ts';

@@ -202,8 +202,8 @@ export class TaskRunner {
   }
 
   /**
-   * Calls `question` on a task's run. Returns undefined if the task is not running, or if an exception has terminated
-   * it.
+   * Calls `question` with the task's running pipeline. Returns undefined if the task is not running, or if an exception
+   * has terminated it.
    */
   private ask<T>(id: string, question: (run: PipelineRun) => T, points = 0): T | undefined {
     const entry = this.running.get(id);
@@ -213,7 +213,7 @@ export class TaskRunner {
     return answer;
   }
 
-  /** Handles a response for a run that has already ended. */
+  /** Runs a node's response callback after its task has stopped. An exception is still reported as a task failure. */
   private actLate(id: string, work: () => void): void {
     try {
       work();

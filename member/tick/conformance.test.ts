@@ -13,7 +13,10 @@ interface Case {
   readonly name: string;
   readonly script: string;
   readonly recorded: Recorded;
-  /** True if the script was replaced by a second one while this test case was being recorded. */
+  /**
+   * True if the case replaces its script with `template2.tick` partway through. The recorded formatter output then
+   * can't be compared with `script`.
+   */
   readonly isReplaced: boolean;
 }
 

@@ -24,7 +24,7 @@ function pageSocket(token: string): SocketLike {
   const like: SocketLike = { send: (text) => socket?.send(text), onopen: null, onclose: null, onmessage: null };
   const connect = (session: OpenedSession): void => {
     if ('refusal' in session) {
-      // Without a session, the page can only explain how to get one.
+      // The host refused to open a session. Replace the page with the refusal text, which explains how to get one.
       document.body.textContent = session.refusal;
       return;
     }

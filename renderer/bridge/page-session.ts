@@ -1,8 +1,8 @@
 /**
- * The storage key for the secret that opens the browser host's WebSocket. To get this secret, the page sends the token
- * from the printed URL, or the secret from the last visit. It needs neither if the operating system confirms that the
- * request comes from the lab's owner. The secret is kept in local storage, which only this origin can read. A cookie
- * would be sent to every port on this computer.
+ * The local storage key for the session secret, which the page needs to open a WebSocket to the host. The page gets the
+ * secret by sending either the token from the URL that the lab printed, or the secret from its last visit. It needs
+ * neither if the operating system confirms that the request comes from the lab's owner. Local storage is used because
+ * only this origin can read it. A cookie would be sent to every port on this computer.
  */
 const key = 'kapacitor-lab-session';
 

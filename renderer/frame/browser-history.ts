@@ -19,7 +19,7 @@ export function shownBefore(history: Pick<History, 'state'>): string | null {
   return (history.state as Partial<Place> | null)?.cluster ?? null;
 }
 
-/** Returns a function that stops tracking the history. */
+/** Keeps the browser history in sync with the current screen. Returns a function that stops the syncing. */
 export function followHistory(
   page: Pick<Window, 'history' | 'addEventListener' | 'removeEventListener'>,
   tabs: Pick<ClusterTabs, 'open'>,

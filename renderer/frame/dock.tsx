@@ -24,7 +24,7 @@ export function Dock(): ReactElement {
   const dockTabs = dockTabsFor(useIsLab());
   const pane = dockTabs.find((each) => each.id === active) ?? dockTabs[0];
   const isPast = useIsPast();
-  // Shells are only available in the live view.
+  // The terminals are hidden while the user is viewing the past.
   const isHidden = isPast && active === 'terminals';
   const style = !isOpen
     ? { height: dockLimits.closed }

@@ -28,7 +28,7 @@ export function LabFrame(): ReactElement {
   const isPast = useIsPast();
   const isLab = useIsLab();
   const isShown = !isPast || withPast.includes(shown);
-  // Lab-only screens, such as the inbox, can't show history.
+  // While history is shown, leave out the lab-only screens, such as the inbox, because they can't show it.
   const places = screensFor(isLab && !(isPast && isShown));
   // If the previously open screen is not available for this cluster, fall back to the first screen.
   const screen = places.find(({ id }) => id === shown) ?? places[0];

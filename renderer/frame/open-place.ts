@@ -58,7 +58,10 @@ function showMoment(replay: Replay, cluster: string, at: number): void {
   check();
 }
 
-/** The tab to open for a link. If the link is to a colleague's lab, this is the tab with a film of that lab. */
+/**
+ * The tab to open for a link. If the linked lab is not on this computer (a colleague's, say), looks for an open tab
+ * that plays its saved history (a film). Null if there is none.
+ */
 function tabFor(tabs: ClusterTabs, cluster: string): string | null {
   const { list, tabs: open } = tabs.store.getState();
   if (list?.clusters.some(({ name }) => name === cluster) === true) return cluster;

@@ -208,7 +208,10 @@ function outOfReach(member: MemberFacts): MemberFacts {
   return { ...member, status: 'unknown', process: 'running', badge: null, deadAt: null };
 }
 
-/** Extra detail beyond the status: `alone`, `crashed`, `took over` or `holds 1`. */
+/**
+ * A short note beside the status, such as `alone`, `crashed`, `took over`, or `holds 1` (an owner is holding an alert
+ * while it waits for its turn).
+ */
 function noteOf(host: HostState, member: MemberFacts, owner: Owner | undefined): string | null {
   if (member.badge !== null) return member.badge;
   const { sides } = clusterSides(host);

@@ -54,7 +54,7 @@ export function followAppearance(root: HTMLElement): () => void {
   };
 }
 
-/** While Alt is held down, lists show the alternate time format. */
+/** While Alt is held down, lists show relative times instead of absolute ones, or vice versa. */
 function followAlt(): () => void {
   const set = (isAltHeld: boolean): void => {
     if (session.getState().isAltHeld !== isAltHeld) session.setState({ isAltHeld });

@@ -76,7 +76,10 @@ export class ClusterTabs {
     });
   }
 
-  /** The tabs to save, excluding films. Null if only the default tab is open, because the app always opens that one. */
+  /**
+   * The tabs to save, except those that play a film (a recorded lab session). Null if only the default tab is open,
+   * because the app always opens that one.
+   */
   get saved(): SavedTabs | null {
     const { list, tabs } = this.store.getState();
     if (list === null) return this.waiting?.saved ?? null;
@@ -98,7 +101,8 @@ export class ClusterTabs {
     );
     if (this.isReloaded || isJustStarted || session.getState().cluster !== list.first || !known.has(saved.front))
       return;
-    // The session already has this tab's saved screen, which `open` would reset.
+    // Switch tabs without calling `open`, which would reset the screen that the session has already restored for this
+    // tab.
     session.setState({ cluster: saved.front });
     this.links.show(saved.front);
   }
@@ -158,8 +162,8 @@ export class ClusterTabs {
   }
 
   /**
-   * Provides a handle for a cluster, even if it has no tab. Call `enter` when showing the cluster. It returns a cleanup
-   * function that closes the connection, unless a tab has been opened in the meantime.
+   * Provides a handle for a cluster, even if it has no tab. Call `enter` when showing the cluster, and the function
+   * that `enter` returns when done. That function closes the connection, unless a tab has been opened in the meantime.
    */
   look(name: string): { readonly handle: LabHandle; readonly enter: () => () => void } {
     const tab = this.store.getState().tabs.find((each) => each.name === name);

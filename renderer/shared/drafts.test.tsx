@@ -28,7 +28,7 @@ test('typing the saved script again ends the draft', () => {
 test('a draft ends once it has been accepted, and survives a file that is taken back', () => {
   const { result, rerender } = renderHook(({ saved }) => useDraft('net', saved), { initialProps: { saved: 'one' } });
   act(() => result.current.edit('two'));
-  // The host writes the file before it knows whether the member can start with it.
+  // The host saves the draft, finds that the member can't start with it, and restores the old file.
   rerender({ saved: 'two' });
   rerender({ saved: 'one' });
   expect(result.current).toMatchObject({ text: 'two', isOutdated: false });

@@ -1,4 +1,7 @@
-/** Gives components the bridge and the state. A component re-renders only when the part that it selects changes. */
+/**
+ * Gives components the lab's state and the bridge for calling the host. A component re-renders only when the part of
+ * the state that it selects changes.
+ */
 import { createContext, useContext, type ReactElement, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';

@@ -10,7 +10,7 @@ export function presentOnly(bridge: LabBridge, isPast: () => boolean): LabBridge
     subscribe: (stream, parameter, listener) => bridge.subscribe(stream, parameter, listener),
     request: async (name, input) => {
       // Two kinds of change are allowed in history view: terminal requests, because terminals stay open, and adding a
-      // mark.
+      // mark to the timeline.
       const isAllowed = !requests[name].changes || name.startsWith('terminal.') || name === 'lab.mark';
       if (!isPast() || isAllowed) return bridge.request(name, input);
       const message = 'History is read-only. Return to the live view first.';

@@ -1,6 +1,6 @@
 /**
- * The header above every screen: title, two or three facts, and actions. While a fault is active, it also has the fault
- * button.
+ * The header above every screen: the title, two or three facts (a label with a value), and actions. While an injected
+ * fault is active, it also has an Undo button and a menu that lists the faults.
  */
 import { Undo2, Zap } from 'lucide-react';
 import {
@@ -78,7 +78,8 @@ export function ScreenHeader({
         className={classes(
           'flex h-7 min-w-0 flex-1 flex-wrap content-start items-center gap-x-2 gap-y-3 overflow-hidden',
           'pl-1.5 text-xs whitespace-nowrap text-ink-3 [&>*]:h-7 [&>*]:leading-7',
-          // An empty pseudo-element comes first, so that even the first header item can wrap to the next line.
+          // A fact that doesn't fit wraps onto a second, hidden line. The first item of a flex row never wraps, so an
+          // empty pseudo-element takes that place.
           "before:-mr-2 before:h-7 before:w-0 before:content-['']",
         )}
       >

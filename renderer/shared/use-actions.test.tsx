@@ -22,7 +22,7 @@ test('a double click adds one member, and the button waits until it has joined',
   });
   const button = within(screen.getByRole('main')).getByRole('button', { name: 'Add member' });
   await user.dblClick(button);
-  // Triggering the same action another way still counts as a repeated click.
+  // Running the same action from the command palette while it is in progress is ignored too, like the second click.
   await user.keyboard('{Control>}k{/Control}add member{Enter}');
   await pass(100);
   expect(asked().filter((name) => name === 'member.add')).toHaveLength(1);

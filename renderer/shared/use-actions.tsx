@@ -281,7 +281,8 @@ async function saveProfile({ host, ask }: Tools): Promise<void> {
   const { text, notes } = done.value;
   const file = `${host().lab.plan.name}.kaplab`;
   download(file, text);
-  // If the saved profile differs from the lab, the toast stays until the user dismisses it.
+  // `notes` explains where the saved profile differs from the lab. If there are any, the toast stays until the user
+  // dismisses it.
   const rest =
     notes.length === 0
       ? { text: 'Open it on any computer to recreate this lab.' }
@@ -384,7 +385,7 @@ function scenarioActions({ ask }: Tools): ScenarioActions {
   return {
     startScenario: async (name) => {
       if ((await ask('scenario.start', { name }, 'Could not start the scenario.')) === null) return;
-      // The player's card needs the space that the inspector takes up.
+      // Close the inspector to make room for the scenario player.
       const { panes, isInspectorAside } = session.getState();
       session.setState({
         panes: { ...panes, topology: { ...panes.topology, isInspectorOpen: false } },

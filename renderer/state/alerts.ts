@@ -67,7 +67,7 @@ export function filterAlerts(alerts: readonly AlertRecord[], filter: AlertFilter
   );
 }
 
-/** The second line of a row: who handled the event, and how long after it happened. */
+/** The second line of a row in the alert list: who handled the event, and how long after it happened. */
 export function handledBy(
   host: HostState,
   alert: AlertRecord,
@@ -211,7 +211,7 @@ export function silentOwnersOf(
   const tookOver = alert.steps.findLast((step) => step.did === 'took-over');
   const held = alert.outcome === 'pending' ? alert.steps.findLast((step) => step.did === 'waiting') : undefined;
   const acting = tookOver ?? held;
-  // If there was no takeover, no owner counts as unresponsive, no matter how late it reported.
+  // Unless an owner has taken over or is still waiting to, no owner counts as unresponsive, however late it reported.
   if (alert.inline || acting === undefined) return [];
   const limit = acting.rank ?? alert.owners.indexOf(nameOf(host.members, acting.member));
   // An owner that learned of the event only after the takeover still counts as unresponsive.
@@ -270,7 +270,7 @@ function mergedSteps(steps: readonly AlertStep[]): readonly { readonly step: Ale
           other.member === step.member &&
           step.at - other.at < 50,
       );
-    // The task's own step already says that its inline handler ran.
+    // Omit the `attempted` step of an inline handler, because the same member's `inline` step already says that it ran.
     const isInlineAttempt =
       step.did === 'attempted' && steps.some((other) => other.did === 'inline' && other.member === step.member);
     const isReceiptOfOwn =

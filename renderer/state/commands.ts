@@ -18,7 +18,10 @@ export function removeCommand(member: LabMember, through: LabMember | undefined)
   return `kapacitorctl member remove ${member.id ?? member.name}${through === undefined ? '' : ` -url ${withoutSecret(through.api)}`}`;
 }
 
-/** Removes the lab's secret from an address for display. Copied addresses still include the secret. */
+/**
+ * Removes the lab's secret (`//user:secret@`) from an address that is displayed. The copy button beside an address
+ * still copies it with the secret.
+ */
 export function withoutSecret(address: string): string {
   return address.replace(/\/\/[^/]*@/, '//');
 }

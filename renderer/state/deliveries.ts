@@ -53,7 +53,7 @@ export interface TopicScene {
   readonly doubled: Arrival | null;
 }
 
-/** Waits that are long enough to mention. */
+/** The cases in which an owner has been waiting for a higher-ranked owner for long enough to show it. */
 export function notableWaits(host: HostState, now: number): readonly Waiting[] {
   return allWaits(host)
     .filter((wait) => now - wait.from >= quietWaitMs && wait.before.length > 0)
@@ -86,8 +86,8 @@ function sceneOf(host: HostState, topic: string | null, now: number): TopicScene
     if (found?.handlers === 0) return { name, rank: ranks[name] ?? 0, role: 'idle', wait: null, tookOver: null };
     const wait = waits.find((each) => each.member === name) ?? null;
     const isSilent = !isAsked(host, name);
-    // During a split, the other owner is unreachable rather than silent. Both owners deliver, so neither counts as
-    // taking over.
+    // If a split separates the owners, each side delivers on its own. That is not shown as a takeover, because no owner
+    // has failed.
     const hasTaken = !mayDouble && arrival?.takenOverBy.includes(name) === true;
     const tookOver = hasTaken ? shortEvent(arrival.event) : null;
     const role = isSilent ? 'silent' : wait !== null ? 'waits' : senders.has(name) ? 'delivers' : 'standby';
@@ -102,8 +102,8 @@ function isAsked(host: HostState, name: string): boolean {
 }
 
 /**
- * The owners that deliver, at most one per side. If an owner is unresponsive, the owners ranked after it wait, and
- * don't deliver until it is declared dead (rule D18).
+ * The owners that currently deliver the topic's alerts, at most one per side of a split. If an owner is unresponsive,
+ * the owners ranked after it wait, and don't deliver until it is declared dead (rule D18).
  */
 function sendersOf(host: HostState, owners: readonly MemberFacts[], arrival: Arrival | null): ReadonlySet<string> {
   const senders = clusterSides(host).sides.flatMap((side) => {
@@ -121,7 +121,10 @@ function sendersOf(host: HostState, owners: readonly MemberFacts[], arrival: Arr
 
 /** Only this many of the newest alerts are searched, because older ones are never drawn. */
 const recentAlerts = 100;
-/** After a cut, both sides deliver independently for several seconds before they declare each other dead. */
+/**
+ * Duplicates from this long before a split was detected are attributed to it. After links are cut, both sides deliver
+ * independently for several seconds before they declare each other dead.
+ */
 const beforeSplitMs = 15_000;
 
 function newestDouble(host: HostState, topic: string | null): Arrival | null {
@@ -144,7 +147,10 @@ function newestArrival(host: HostState, topic: string | null, now: number): Arri
   return newest;
 }
 
-/** A takeover counts from the moment the owner decides to take over. The delivery follows within milliseconds. */
+/**
+ * Summarizes when an alert was last sent, and by whom. An owner counts as a sender as soon as it decides to take over,
+ * because its delivery follows within milliseconds.
+ */
 function arrivalOf(host: HostState, alert: AlertRecord): Arrival | null {
   const sent = [
     ...alert.steps.filter((step) => step.did === 'took-over' || step.did === 'handled'),

@@ -13,11 +13,14 @@ export interface DeliveryRoute {
   readonly role: OwnerRole;
   readonly isTakeover: boolean;
   /**
-   * Whether the line has an arrowhead. Lines that end at the inbox have one, but spokes, which end at the topic, do
-   * not.
+   * Whether the line has an arrowhead. Lines that end at the inbox have one. Lines from an owner to the topic in the
+   * centre of the map do not.
    */
   readonly hasHead: boolean;
-  /** Whether the line crosses links. If so, it is drawn with a gap around it, so that it stands out from them. */
+  /**
+   * Whether this delivery line crosses links between members. If so, it is drawn with a blank margin on both sides, so
+   * that it stands out from them.
+   */
   readonly clearsWay: boolean;
   readonly word: { readonly text: string; readonly at: Point } | null;
 }
@@ -191,8 +194,8 @@ function distance(point: Point, from: Point, to: Point): number {
 }
 
 /**
- * The segments that `signPlace` must avoid in the circle layout: from each owner to the topic in the centre, and from
- * there to the inbox.
+ * The line segments that a link's fault icon must not cover in the circle layout (see `signPlace`): from each owner to
+ * the topic in the centre, and from there to the inbox.
  */
 export function topicLines(
   { spots, center, inbox }: MapPlaces,

@@ -54,7 +54,10 @@ function whatOf(group: readonly FaultSpan[], members: readonly string[]): string
   return names.length === members.length ? `all ${inWords(names.length)}` : listed(names.map(numberOf));
 }
 
-/** Text such as `1–3`, `off kapacitor-2`, `1, 3 from 2, 4` or `three links`. */
+/**
+ * Describes a set of links, to follow a verb such as "cut": `1–3` for one link, `off kapacitor-2` for all of a member's
+ * links, `1, 3 from 2, 4` for a split, and otherwise a count such as `three links`.
+ */
 function linksInWords(pairs: readonly (readonly [string, string])[], count: number): string {
   const others = new Map<string, Set<string>>();
   for (const [a, b] of pairs) {

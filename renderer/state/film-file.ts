@@ -19,7 +19,10 @@ export interface OpenedFilm {
   readonly film: Film;
 }
 
-/** What to omit if a busy cluster's film is too large. The options are tried in this order. */
+/**
+ * What to leave out of a film (a lab's recorded history) if the file would be too large. The entries are tried in
+ * order, starting with leaving out nothing.
+ */
 const savings: readonly (readonly [without: string | null, line: RegExp | null])[] = [
   [null, null],
   ['probes', /"kind":"probe-(?:started|acked)"/],

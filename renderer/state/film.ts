@@ -22,7 +22,10 @@ const nothing: Kept = { count: 0, world: emptyWorld };
  * The number of entries between state snapshots. Seeking is fast because it starts from the nearest earlier snapshot.
  */
 const keepEvery = 400;
-/** A running lab records something every two seconds. During a gap this long, the lab's state is unknown. */
+/**
+ * A running lab records something every two seconds. If nothing was recorded for this long, the lab's state at that
+ * time counts as unknown.
+ */
 const silenceMs = 10_000;
 
 export class Film {
@@ -120,8 +123,8 @@ function entryOf(line: string): FilmEntry | null {
 }
 
 /**
- * Converts a journal entry to a notice. Members report observations with a short delay, so only their own timestamps
- * give the true order.
+ * Converts a journal entry to a notice. Observations reach the journal with a short delay, so the member's own
+ * timestamp is preferred to the journal's: only it gives the true order.
  */
 function noticeOf({ at, member, observation }: Extract<Recorded, { kind: 'observation' }>): ObservationNotice {
   const stated = observation['at'];

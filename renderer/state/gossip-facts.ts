@@ -8,7 +8,7 @@ import type { ObservationNotice } from '../../electron/contract/notices.ts';
 import { nameOf } from './names.ts';
 import { readNumber, readText, readTexts } from './observation-fields.ts';
 
-/** One direction of a link: the results of probes sent by the `from` member to the `to` member. */
+/** One direction of a link: the results of the probes that one member sends to another. */
 interface LaneFacts {
   readonly roundTripMs: number | null;
   readonly answeredAt: number;
@@ -30,7 +30,9 @@ export interface GossipFacts {
   readonly why: Readonly<Record<string, readonly WhyLine[]>>;
   /** Number of probes started in each second of the last two minutes. Keys are whole seconds since 1970. */
   readonly probes: Readonly<Record<number, number>>;
-  /** The incarnation with which a member last refuted a suspicion, and when. */
+  /**
+   * When each member last refuted a suspicion that it was dead, and the incarnation number that it announced to do so.
+   */
   readonly refuted: Readonly<Record<string, { readonly incarnation: number; readonly at: number }>>;
 }
 
@@ -159,7 +161,8 @@ function addWhy(draft: Draft, target: string, line: WhyLine, isProbe = false): b
   const lines = draft.why[target] ?? [];
   // Once the member is suspected, further unanswered probes add nothing new.
   if (isProbe && lines.some((known) => known.text.endsWith(suspects)) && !lines.some(isEnd)) return false;
-  // A probe that begins after a refutation or a death starts a new explanation.
+  // The previous suspicion ended when it was refuted or the member was declared dead. A later probe starts a new list
+  // of reasons.
   const isOver = lines.some(isEnd);
   draft.why[target] = [...(isOver && !line.strong ? [] : lines), line].slice(-whyLimit);
   return true;

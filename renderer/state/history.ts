@@ -64,9 +64,9 @@ function recordStatuses(history: History, host: HostState, at: number): History[
 function withStatus(spans: readonly StatusSpan[], status: MapStatus, since: number, at: number): readonly StatusSpan[] {
   const last = spans.at(-1);
   if (last !== undefined && last.to === null && last.status === status) return spans;
-  // A status normally starts at `since`, when the members first held that view, shortly before the notice arrives. If
-  // `since` predates the previous status, the view has only just become the prevailing one, so the new status starts
-  // now.
+  // A status normally starts at `since`, when members first saw it, which is shortly before the page hears of it
+  // (`at`). If `since` is older than the previous status, then some members saw it long ago but it has only now become
+  // the prevailing view. In that case it starts at `at`.
   const from = last !== undefined && since <= last.from ? at : Math.min(at, Math.max(since, last?.to ?? 0));
   return [...closed(spans, from), { status, from, to: null }].slice(-spanLimit);
 }
@@ -103,8 +103,8 @@ function replayed(host: HostState, changes: readonly PastChange[]): History {
 }
 
 /**
- * Merges the journal into the live history. The journal covers the time up to `seenSince`, when the page received a
- * full state. The live history covers everything after that.
+ * Extends the live history backwards with `changes` from the lab's journal. `seenSince` is when the page received a
+ * full state. The journal is used before that time, and the live history after it.
  */
 export function withPast(live: History, host: HostState, changes: readonly PastChange[], seenSince: number): History {
   const past = replayed(
@@ -129,7 +129,10 @@ export function withPast(live: History, host: HostState, changes: readonly PastC
   };
 }
 
-/** Joins the two parts of the history. A status that continues from one part into the next becomes a single span. */
+/**
+ * Joins a member's spans from the journal (`before`) to its live ones. A status that continues across the boundary
+ * becomes a single span.
+ */
 function joined(before: readonly StatusSpan[], live: readonly StatusSpan[], seenSince: number): readonly StatusSpan[] {
   const seen = live.filter((span) => span.to === null || span.to > seenSince);
   const [last, first] = [before.at(-1), seen[0]];

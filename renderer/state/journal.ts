@@ -18,7 +18,7 @@ export interface JournalLine {
   /** The source of the line: the member that made the observation, a fault set by the user, the inbox, or a mark. */
   readonly by: { readonly member: string } | { readonly fault: ActiveFault['kind'] | 'healed' } | 'inbox' | 'mark';
   readonly text: string;
-  /** Whether the line is emphasised because it reports a change in a belief or a delivery. */
+  /** Whether the line is emphasised. Used for important news, such as a member's status change or a delivery. */
   readonly isStrong: boolean;
 }
 
@@ -38,7 +38,7 @@ type Teller = (fields: {
   readonly names: (field: string) => string;
   readonly number: (field: string) => number;
   readonly text: (field: string) => string;
-  /** For example `CRITICAL web-03`. */
+  /** The alert event's level and short name, such as `CRITICAL web-03`. */
   readonly event: string;
 }) => Words | null;
 
@@ -164,7 +164,9 @@ export function journalAround(sources: JournalSources, at: number, hasRoutine: b
     .filter(isNear(at));
 }
 
-/** Limits the number of lines before and after the given time, regardless of their kind. */
+/**
+ * Returns a filter that keeps only the `linesBefore` lines before the time `at` and the `linesAfter` lines after it.
+ */
 function isNear(at: number): (line: JournalLine, index: number, all: readonly JournalLine[]) => boolean {
   return (_line, index, all) => {
     const place = countUntil(all, at);

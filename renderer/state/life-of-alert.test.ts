@@ -92,7 +92,9 @@ test('nothing is drawn outside the picture', () => {
 });
 
 describe('labels cover neither each other nor a line', () => {
-  /** Recorded from a real lab: a single member published, and also had to wait. */
+  /**
+   * Recorded from a real lab: only one member published the event. As the second owner, it also waited for the first.
+   */
   const alone = anAlert({
     at: event,
     owners: [three, memberName(1)],

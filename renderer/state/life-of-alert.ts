@@ -146,7 +146,7 @@ type Bar = Extract<LifeMark, { kind: 'bar' }>;
 function withFreeLabel(bar: Bar, marks: readonly LifeMark[]): Bar {
   if (bar.label === null || !(bar.look === 'wait' || bar.look === 'suspect')) return bar;
   const covered = marks.flatMap((mark): readonly (readonly [number, number])[] => {
-    // An arrow runs along its sender's line before it turns.
+    // An arrow from this member first runs horizontally along this row, so it covers the bar up to the arrow's bend.
     if (mark.kind === 'arrow' && mark.y1 === bar.y) return [[bar.x1, mark.x + 3]];
     const [first] = mark.kind === 'text' || mark.kind === 'bar' ? [] : boxesOf(mark);
     return first !== undefined && first.top < bar.y && first.bottom > bar.y ? [[first.left - 3, first.right + 3]] : [];
@@ -291,7 +291,10 @@ function memberBars({ history, scale, now, lineOf }: Layout, row: LifeRow): read
   return marks;
 }
 
-/** Members publish within milliseconds of the event, so their dots are spread out in row order. */
+/**
+ * The x position of each member's "published" dot. Members usually publish within milliseconds of the event, so the
+ * dots would all have the same x. They are shifted slightly apart instead, from left to right in row order.
+ */
 function publishedX({ alert, scale, lineOf }: Layout): ReadonlyMap<string, number> {
   const eventX = scale.x(startOf(alert));
   const steps = alert.steps.filter((step) => step.did === 'published' || step.did === 'inline');
@@ -340,7 +343,10 @@ const waitEnds: ReadonlySet<AlertStep['did']> = new Set(['took-over', 'handled',
 /** How far a label's baseline sits above a member's line, so that the label clears the bars. */
 const above = 12;
 
-/** Picks the publication to label. Avoids waiting owners if possible, because their rows have no room for a label. */
+/**
+ * Several members may publish the event, but only one `published` step gets a label. Prefers a member that is not a
+ * waiting owner, because a waiting owner's row has no room for the label.
+ */
 function toldPublication({ alert }: Layout): AlertStep | undefined {
   const waiting = new Set(alert.steps.filter((step) => step.did === 'waiting').map((step) => step.member));
   const published = alert.steps.filter((step) => step.did === 'published');
@@ -371,7 +377,8 @@ function stepMarks(layout: Layout): readonly LifeMark[] {
       case 'handled':
         return tookOver.has(step.member) ? [] : [{ kind: 'handled', x, y }];
       case 'told': {
-        // This step gets a label only if the owner learned of the event much later.
+        // Label this step only if the owner was notified so late that the step is drawn after the break in the time
+        // axis.
         if (scale.late === null || step.at < scale.late.from) return [];
         const text = `was notified, ${offset(step.at - startOf(alert))}`;
         const isEnd = x - 8 + text.length * 6 > scale.late.right;

@@ -32,7 +32,7 @@ export interface LinkFacts {
   /** The fault icon, drawn in the middle of the link instead of the label when both lanes have the same fault. */
   readonly sign: LinkFaultKind | null;
   readonly label: string | null;
-  /** The end of the accessible name: `healthy`, `slow 200 ms`, `cut towards kapacitor-3` … */
+  /** The link's state for screen readers, such as `healthy`, `slow 200 ms` or `cut towards kapacitor-3`. */
   readonly words: string;
   readonly hasFault: boolean;
 }
@@ -84,7 +84,7 @@ function gossipState(from: LabMember, view: string | null, failedAt: number | nu
 
 function signOf(there: Lane, back: Lane): LinkFaultKind | null {
   if (there.state !== back.state) {
-    // A one-way cut is already visible in the link's lanes, so it needs no fault icon.
+    // A one-way cut needs no fault icon, because the line for that direction is already drawn as cut.
     return [linkFaultKind(there.fault), linkFaultKind(back.fault)].find((kind) => kind !== 'cut') ?? null;
   }
   return linkFaultKind(there.fault);
@@ -112,7 +112,7 @@ function wordsOf(there: Lane, back: Lane): string {
   return kinds.includes('not-yet') ? 'not yet' : 'unanswered';
 }
 
-/** A short label for a link fault, such as `Cut 1–3` or `slow 1–3`. */
+/** A link's short name, made of its members' numbers, such as `1–3`. */
 export function shortLink(a: string, b: string): string {
   return `${numberOf(a)}–${numberOf(b)}`;
 }

@@ -28,7 +28,7 @@ export interface LabelLook {
   readonly lines: 0 | 1 | 2;
   /** Whether names are bold, which they are only when there are few members. */
   readonly isStrong: boolean;
-  /** True if a sentence below the member's name would touch the next ring. */
+  /** True if a line of text below a member's name would touch the next member's ring. */
   readonly isCrowded?: boolean;
 }
 
@@ -37,7 +37,7 @@ export interface Area extends Point {
   readonly width: number;
   readonly height: number;
   readonly side: readonly string[];
-  /** Height of the strip with the two lines of text. 0 if there is no room for it. */
+  /** Height of the area's two-line caption. 0 if there is no room for a caption. */
   readonly caption: number;
   /** True if the caption only has room for short lines of text. */
   readonly isShort: boolean;
@@ -56,12 +56,12 @@ export interface Layout {
   readonly areas: readonly Area[];
 }
 
-/** Half the distance between the two lanes of a link. */
+/** Half the distance between a link's two lanes: the parallel lines drawn for its two directions. */
 const laneOffset = 3.5;
-/** The gap between the edge of a ring and the end of a lane. */
+/** The gap between a member's ring and the end of a lane. */
 const laneGap = 9;
 
-/** The ends of the lane from `a` to `b`, next to the opposite lane. */
+/** A link is drawn as two parallel lines (lanes), one per direction. Returns the ends of the lane from `a` to `b`. */
 export function laneBetween(a: Point, b: Point, radius: number): { readonly from: Point; readonly to: Point } {
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
   const [ux, uy] = [(b.x - a.x) / length, (b.y - a.y) / length];

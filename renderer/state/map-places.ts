@@ -33,7 +33,8 @@ const below: Point = { x: 0, y: 1 };
 const spot = (x: number, y: number, out: Point): Spot => ({ x, y, out, text: out });
 
 /**
- * `groups` contains the sides of a split, each with the members drawn in it. Without a split, there is a single group.
+ * Lays out the map. If the network is split, `groups` has one entry per side, listing the members on that side.
+ * Otherwise it has a single entry.
  */
 export function placeMap(groups: readonly Group[], room: MapRoom): MapPlaces {
   const names = groups.flatMap((group) => group.members);
@@ -95,7 +96,10 @@ function placeStageTriangle(names: readonly string[], { right, height }: Frame, 
   };
 }
 
-/** How far the map shifts to clear the player's card at the lower left. It shifts only if there is enough space. */
+/**
+ * How far the map shifts right to make room for the card that covers its lower left corner (`leftInset`). It shifts
+ * only if there is enough space.
+ */
 function insetShift(count: number, { width, leftInset = 0 }: MapRoom): number {
   const shift = Math.max(0, leftInset - edge.left - mapCard.width);
   return width - shift >= (count <= 3 ? 590 : 730) ? shift : 0;
@@ -127,10 +131,16 @@ function placeTriangle(names: readonly string[], { left, right, width, height }:
   };
 }
 
-/** The width of the widest name, `kapacitor-20`, at each font size, including the gap to the cards. */
+/**
+ * The width of the widest name, `kapacitor-20`, at each font size. It includes the gap between the name and the data or
+ * inbox card beside it.
+ */
 const nameRoom: Readonly<Record<LabelLook['size'], number>> = { 15: 108, 12: 88, 11: 82 };
 
-/** Lays out members in a circle. Returns null if rings would touch each other, or names would touch the cards. */
+/**
+ * Lays out members in a circle. Returns null if the members' rings would touch each other, or their names would touch
+ * the data or inbox card.
+ */
 function placeCircle(names: readonly string[], { left, right, height }: Frame): Layout | null {
   const count = names.length;
   const isFew = count < 8;
@@ -145,14 +155,15 @@ function placeCircle(names: readonly string[], { left, right, height }: Frame): 
   const pitch = 2 * around * half;
   if (pitch < 2 * radius + 8) return null;
   const hasRoomBelow = pitch > 2 * radius + 12 + (isFew ? 38 : 16);
-  // Member 1 is at the top or just left of it. No member is ever at 0°, so the path to the inbox stays clear.
+  // Member 1 is at the top or just left of it. No member is ever at 3 o'clock (angle 0), so the path to the inbox on
+  // the right stays clear.
   const first = Math.ceil(count / 4 + 0.5);
   const spots = names.map((_, index): Spot => {
     const angle = (Math.PI / count) * (2 * (index - first) + 1);
     const [ux, uy] = [Math.cos(angle), Math.sin(angle)];
     const out = { x: ux, y: uy };
-    // The data arrow ends on the left of the ring. A name that would go there moves below the ring, or above the arrow
-    // if the next ring is too close.
+    // Each member's name normally sits on the outer side of its ring. For the leftmost member, the arrow for incoming
+    // data ends there. So its name goes below the ring, or above the arrow if the next ring is too close.
     const text = ux > -0.99 ? out : hasRoomBelow ? below : { x: -1, y: -0.4 };
     return { x: center.x + around * ux, y: center.y + around * uy, out, text };
   });

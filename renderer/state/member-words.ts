@@ -54,7 +54,9 @@ export function ownerLabel(facts: MemberFacts, owner: Owner | undefined, topic: 
 /** Views that have not been refreshed for this long are marked as stale. */
 const staleAfterMs = 10_000;
 
-/** The age of a member's view of the other members. Null unless the view is stale enough to mention. */
+/**
+ * How long ago a member last reported what it knows about the other members. Null if that was too recent to mention.
+ */
 export function staleness(
   seenAt: number | null,
   process: string,

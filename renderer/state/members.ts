@@ -39,7 +39,10 @@ export interface MemberFacts {
   readonly process: ProcessState;
   readonly badge: Badge | null;
   readonly byFault: boolean;
-  /** The members that report this status. Only witnesses are included (see `witnessesOf`). */
+  /**
+   * The members that report this status. During a split, only members on this member's side count, or those on the
+   * largest side if it has no side (see `witnessesOf`).
+   */
   readonly believedBy: readonly string[];
   /**
    * When the status began, in wall-clock milliseconds. `suspect` and `dead` begin as soon as one member reports that
@@ -48,7 +51,7 @@ export interface MemberFacts {
   readonly since: number;
   /** For a suspect: the earliest time at which another member will declare it dead. */
   readonly deadAt: number | null;
-  /** The start time of the suspicion that ends at `deadAt`. */
+  /** When the member that sets `deadAt` began to suspect this one. */
   readonly suspectSince: number | null;
 }
 
@@ -131,7 +134,10 @@ export type Cell =
 
 interface MatrixRow {
   readonly observer: string;
-  /** True for the first member of a side. A line is drawn before its row and its column. */
+  /**
+   * True for the first member of each side of a split, except the first side. A dividing line is drawn before its row
+   * and its column.
+   */
   readonly startsSide: boolean;
   readonly cells: readonly Cell[];
 }
@@ -150,8 +156,8 @@ export interface Matrix {
 }
 
 /**
- * Builds the matrix of each member's view of the rest. Only responding members can disagree, and that includes members
- * that are cut off.
+ * Builds the matrix of what each member believes about the others. A status counts as disputed only if responding
+ * members disagree about it. A member that is cut off from the others still counts as responding.
  */
 export function beliefMatrix(host: HostState): Matrix {
   const { sides } = clusterSides(host);
@@ -184,7 +190,9 @@ function matrixSince(host: HostState, disputed: readonly string[], stamps: reado
   return Math.min(...disputed.map((name) => disputeSince(viewsAbout(host, name))));
 }
 
-/** A dispute begins when an observer first disagrees with the oldest view. */
+/**
+ * When the members began to disagree: the start of the earliest view whose status differs from the longest-held view.
+ */
 function disputeSince(views: readonly ViewOf[]): number {
   const oldest = views.toSorted((a, b) => a.view.since - b.view.since)[0];
   const others = views.filter(({ view }) => view.status !== oldest?.view.status).map(({ view }) => view.since);

@@ -1,4 +1,4 @@
-/** The story line for a connection. It says which members are responding and what is known about the rest. */
+/** The one-line status of a remote cluster. It says which members are responding and what is known about the rest. */
 import type { HostState } from '../../electron/contract/state.ts';
 import { age, clock, counted, listed } from './words.ts';
 

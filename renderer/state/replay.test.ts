@@ -95,7 +95,7 @@ test('plays what members noticed in its true order, up to a hundred times slower
   const { replay } = feed;
   replay.goTo(start + 2_000);
   sendPast();
-  // The second member made the earliest observation, but reported it late.
+  // The observations arrive out of order: the earliest one (`probe-started`) is sent second.
   send(
     noticed(start + 2_030, 'probe-acked') + noticed(start + 2_010, 'probe-started') + noticed(start + 2_020, 'status'),
   );

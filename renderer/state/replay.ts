@@ -32,7 +32,7 @@ export interface ReplayOptions {
   readonly onWorld: (world: World | null) => void;
   /** Called with the members' observations during playback. */
   readonly onNotices: (notices: readonly ObservationNotice[]) => void;
-  /** A saved film to show instead of a lab. */
+  /** A history loaded from a saved file, to show instead of a running lab. */
   readonly film?: Film;
 }
 
@@ -69,7 +69,10 @@ export class Replay {
     return this.moment.getState().at !== null;
   }
 
-  /** Whether a saved film is being shown. A film has no live view to return to. */
+  /**
+   * Whether the history comes from a saved file (a film) rather than a running lab. If so, there is no live view to
+   * return to.
+   */
   get isFilm(): boolean {
     return this.options.film !== undefined;
   }
@@ -86,7 +89,7 @@ export class Replay {
     // A remote cluster has no journal, and therefore no history to show.
     if ((this.options.live.getState().host?.connection ?? null) !== null) return;
     if (this.read === null) this.open();
-    // The history's time range is unknown until it has loaded.
+    // While the history is loading, its time range is unknown, so `at` can't be clamped to it yet.
     this.moment.setState(({ isReading }) => ({ at: isReading ? at : this.recorded(at) }));
     this.show();
   }
@@ -112,7 +115,7 @@ export class Replay {
     this.goTo((this.moment.getState().at ?? this.options.now()) + ms);
   }
 
-  /** Returns to the live view. A film jumps to its end instead. */
+  /** Returns to the live view. A saved film has none, so it jumps to its end instead. */
   leave(): void {
     this.pause();
     if (this.isFilm) return this.goTo(this.range().to);
@@ -169,7 +172,7 @@ export class Replay {
     this.stopReading?.();
   }
 
-  /** The recorded time closest to the given one. */
+  /** Clamps a time to the range that the history covers. */
   private recorded(at: number): number {
     const { from, to } = this.range();
     return Math.min(to, Math.max(from, at));

@@ -1,7 +1,7 @@
 /**
- * Determines which members are alive. The map, sidebar, status bar, timeline and story line all use this result. A ring
- * shows a member's status as seen from its own side of the cluster, so a member that is cut off but still running stays
- * green. The other side's view appears in that side's caption.
+ * Determines which members are alive. The map, sidebar, status bar, timeline and story line all use this result. When
+ * the cluster is split into sides, a member's status ring shows what its own side believes, so a member that is cut off
+ * but still running stays green. What the other side believes appears in that side's caption.
  */
 import type { HostState, LabMember, MemberStatusName, MemberView } from '../../electron/contract/state.ts';
 import { ranksOf, shownTopic, type Ranks } from './topics.ts';
@@ -59,7 +59,10 @@ export function witnessesOf(member: string, sides: Sides['sides']): readonly str
   return side.filter((other) => other !== member);
 }
 
-/** The median of the witnesses' beliefs. If there are two middle values, the healthier one wins. */
+/**
+ * A member's status is the median of what the other members on its side believe (see `witnessesOf`). If there are two
+ * middle values, the healthier one wins.
+ */
 function ringOf(member: string, sides: Sides['sides'], beliefs: Beliefs): RingStatus {
   const said = witnessesOf(member, sides)
     .flatMap((witness) => beliefs.get(witness)?.get(member) ?? [])
@@ -69,15 +72,16 @@ function ringOf(member: string, sides: Sides['sides'], beliefs: Beliefs): RingSt
 }
 
 /**
- * Whether the member's API responds to the window. Crashed and frozen members are not queried, so they are not on any
- * side.
+ * Whether the member responds to the app's API requests. Crashed and frozen members are not queried, so they belong to
+ * no side of a split.
  */
 export function answers(member: LabMember): boolean {
   return member.process === 'running';
 }
 
 /**
- * Whether the member has responded since its process last started. Until it has, its views date from an earlier run.
+ * Whether the member has responded since its process last started. Until it has, our copy of its member list dates from
+ * before the restart.
  */
 export function hasAnswered(member: LabMember): boolean {
   return answers(member) && (member.seenAt === null || member.seenAt >= member.processSince);

@@ -1,14 +1,18 @@
 /**
- * The layout for a split, with an area for each side, largest first. A caption above the rings says which members keep
- * running and which members they consider dead. If there are only three members, they move as little as possible.
+ * The map's layout when the cluster has split. Each side gets its own area, largest first. A caption above the members'
+ * rings says which members keep running and which members they consider dead. In a cluster of three, the rings stay as
+ * close as possible to their usual positions.
  */
 import { present } from '../../member/base/assert.ts';
 import type { Area, Frame, Layout, Point, Spot } from './map-geometry.ts';
 
 export interface Group {
-  /** The members on this side. They are responding and can see each other. */
+  /** The members on this side of the split. They are responding and can see each other. */
   readonly side: readonly string[];
-  /** The members drawn in this area: those on this side plus, in the first area, any that have no side. */
+  /**
+   * The members drawn in this side's area of the map. The first area also gets the unresponsive members, which belong
+   * to no side.
+   */
   readonly members: readonly string[];
 }
 
@@ -99,8 +103,8 @@ const tight = { gap: 36, hasNames: true, least: 116, caption } as const;
 const bare = { gap: 28, hasNames: false, least: 116, caption } as const;
 
 /**
- * The layouts to try, in order of preference: full text, then shorter captions, then no names. One row is preferred if
- * the map is short, and two rows otherwise.
+ * The layouts to try, in order of preference: full text, then shorter captions, then no names, then no captions either.
+ * One row of rings is preferred if the map has little height (`isLow`), and two rows otherwise.
  */
 function fitsFor(isLow: boolean): readonly Fit[] {
   const rows = isLow ? [1, 2, 3, 4, 5] : [2, 3, 1, 4, 5];
@@ -138,10 +142,7 @@ function boxesOf(groups: readonly Group[], fit: Fit): readonly Box[] {
 const widthOf = (boxes: readonly Box[], gap: number): number =>
   boxes.reduce((sum, box) => sum + box.width, gap * (boxes.length - 1));
 
-/**
- * The space between an area and the cards. Space is also left above the area, for delivery lines from sides that are
- * not next to the inbox.
- */
+/** The horizontal gap between the sides' areas and the cards to their left and right, such as the inbox. */
 const margin = 44;
 
 function placeBlocks(groups: readonly Group[], frame: Frame): Layout {

@@ -54,7 +54,7 @@ export function feedWorld(bridge: LabBridge, now: () => number): Feed {
    */
   async function readPast(seenSince: number): Promise<void> {
     const answer = await bridge.request('lab.past', null);
-    // Another lab may have been opened in the meantime.
+    // Ignore the response if another lab was opened while the request was pending.
     if (answer.ok && live.getState().seenSince === seenSince)
       live.setState(takePast(live.getState(), answer.value), true);
   }

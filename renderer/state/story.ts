@@ -214,7 +214,9 @@ function sidesInWords(sides: readonly (readonly string[])[]): readonly StoryPart
 }
 
 interface Consequence {
-  /** Whether `parts` continue the sentence that begins with "Both carry on, so". */
+  /**
+   * True if `parts` complete the sentence about a split, "Both carry on, so …". False if they form a separate sentence.
+   */
   readonly follows: boolean;
   readonly parts: readonly StoryPart[];
   readonly short: string;
@@ -334,7 +336,8 @@ function befallen(members: readonly MemberFacts[], badge: Badge): readonly Story
 }
 
 /**
- * Each of these rules mentions only members in one particular state, so it may omit other members that are also down.
+ * The story rules that name only the members in one state, such as suspect. Other members may be down too, so
+ * `withOthersGone` adds those.
  */
 const namesOnlySome: ReadonlySet<(scene: Scene) => Story | null> = new Set([suspicion, unnoticed, gone]);
 

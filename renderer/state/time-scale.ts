@@ -12,21 +12,24 @@ interface Piece {
 export interface TimeScale {
   readonly main: Piece;
   readonly late: Piece | null;
-  /** The middle of the break, or null. */
+  /** The x coordinate of the middle of the break in the time axis. Null if the axis has no break. */
   readonly breakAt: number | null;
   readonly x: (at: number) => number;
 }
 
 /** The minimum lifetime to draw. Shorter-lived alerts are drawn as if they had lasted this long. */
 const shortestMs = 12;
-/** The time from the last delivery to the axis break, as a multiple of the alert's lifetime. */
+/**
+ * Anything that happens more than this many alert lifetimes after the last delivery is drawn beyond a break in the
+ * axis.
+ */
 const lateLives = 1.5;
 const breakPx = 34;
 const latePart = 0.16;
 
 /**
- * The `life` list holds timestamps up to the last delivery or the current wait. Timestamps in the `after` list may be
- * drawn beyond a break in the axis.
+ * An alert's timestamps. `life` holds those up to its last delivery, or up to now if it is still pending. `after` holds
+ * those of follow-up steps, which may be drawn beyond a break in the time axis.
  */
 export interface LifeTimes {
   readonly event: number;
@@ -59,7 +62,9 @@ function place({ from, to, left, right }: Piece, at: number): number {
   return Math.min(right, Math.max(left, x));
 }
 
-/** Where the first segment ends: after the alert's lifetime and anything that closely follows it. */
+/**
+ * The last timestamp drawn before the break in the axis: the end of the alert's lifetime, or a time shortly after it.
+ */
 function coreEnd(event: number, lifeEnd: number, sorted: readonly number[]): number {
   const reach = Math.max(shortestMs * 4, lifeEnd - event) * lateLives;
   return Math.max(lifeEnd, ...sorted.filter((at) => at <= lifeEnd + reach));
@@ -81,7 +86,7 @@ export function ticksOf(event: number, { main, x }: TimeScale): readonly Tick[] 
   return ticks;
 }
 
-/** Returns 1, 2 or 5 times a power of ten. Above half a minute, returns whole minutes. */
+/** Rounds a tick interval (in ms) up to 1, 2 or 5 times a power of ten or, above 30 s, to whole minutes. */
 export function roundStep(least: number): number {
   if (least > 30_000) return Math.ceil(least / 60_000) * 60_000;
   const power = 10 ** Math.floor(Math.log10(Math.max(least, 0.001)));

@@ -32,9 +32,9 @@ export type TimelineMark =
       readonly x2: number;
       readonly y: number;
       readonly label: string | null;
-      /** Set only if the kind of mark does not determine the height. */
+      /** Overrides the default height for this `look`. */
       readonly height?: number;
-      /** For an ongoing span: the current time, which determines where its label goes. */
+      /** For an ongoing span: the x position of the current time. The label is placed as if the span ended there. */
       readonly seenTo?: number;
     }
   | {
@@ -55,9 +55,9 @@ export type TimelineMark =
 export interface TimelineScene {
   readonly lanes: readonly Lane[];
   readonly height: number;
-  /** The marks for past activity. Any that lie after the current time are hidden. */
+  /** The marks for what has already happened. Anything to the right of the current time is hidden. */
   readonly past: readonly TimelineMark[];
-  /** The marks for expected activity. Any that lie before the current time are hidden. */
+  /** The marks for what is expected next, such as a takeover. Anything to the left of the current time is hidden. */
   readonly ahead: readonly TimelineMark[];
   readonly isEmpty: boolean;
 }
@@ -246,15 +246,16 @@ function faultMarks(
     const slot = slots.get(fault.key) ?? 1;
     const y = middle + (slot - 1.5) * pitch;
     const open = fault.to === null ? { seenTo: x(now) } : {};
-    // A label uses the free part of its row: it ends before the next bar, and never covers a fault that has not ended.
+    // A fault's label must fit into the free space in its row. It ends before the next fault's bar, and never covers a
+    // fault that is still active.
     const inRow = faults.filter((other) => slots.get(other.key) === slot);
     const place = inRow.indexOf(fault);
     const [before, next] = [inRow[place - 1], inRow[place + 1]];
     const words = label.length * 6.3 + 12;
     const length = x(fault.to ?? now) - x(fault.from);
     const room = next === undefined ? Infinity : x(next.from) - x(fault.from);
-    // A narrow bar has its label beside it. The label goes before the bar while the fault is active, and after it
-    // otherwise.
+    // If a bar is too narrow for its label, the label goes beside it: on the left while the fault is active, and on the
+    // right once it has ended.
     const roomBefore = before === undefined ? Infinity : x(fault.from) - x(before.to ?? now);
     const isNextBefore = next?.to === null && x(now) - x(next.from) <= words + 14;
     const roomAfter = roomBefore < 0 ? 0 : room - Math.max(0, length) - (isNextBefore ? words : 0);
@@ -265,7 +266,7 @@ function faultMarks(
   });
 }
 
-/** In a split, marks the smaller sides to show which members are alone and which are together. */
+/** During a network split, labels each member outside the largest side, for example "alone" or "with 2 and 3". */
 function sideMarks({ host, shown, x, frame, now, laneY }: Draw): readonly TimelineMark[] {
   const since = splitSince(host);
   if (since === null) return [];
@@ -289,7 +290,7 @@ function isYetToRun(status: StatusSpan['status']): boolean {
 }
 
 function memberMarks({ host, history, shown, x, isSeen, frame, laneY, from, now }: Draw): readonly TimelineMark[] {
-  // The remaining members share one lane, which shows the history of the first of them.
+  // Members that are not in `shown` share one lane, which shows only the first one's history.
   const other = host.members.find((member) => !shown.includes(member.name))?.name;
   return [...shown, ...(other === undefined ? [] : [other])].flatMap((name): TimelineMark[] => {
     const y = laneY(`member:${name}`);
@@ -297,7 +298,7 @@ function memberMarks({ host, history, shown, x, isSeen, frame, laneY, from, now 
     const spans = history.statuses[name] ?? [];
     const recorded = Math.max(history.since ?? frame.anchor, 0);
     const begun = Math.min(spans[0]?.from ?? recorded, recorded);
-    // If the member's startup was recorded, there is no unrecorded period before it.
+    // Mark the time before the history began as "unrecorded", but only if the member was already running by then.
     const ranBefore = spans[0] !== undefined && spans[0].from <= recorded && !isYetToRun(spans[0].status);
     const marks: TimelineMark[] =
       begun > from && host.lab.status === 'running' && ranBefore

@@ -32,7 +32,10 @@ export interface Waiting {
   readonly before: readonly string[];
 }
 
-/** All current waits. A wait lasts until the member takes another step or any owner handles the event. */
+/**
+ * All owners that are currently waiting for their turn to handle an event. An owner's wait ends when it reports one of
+ * the steps in `ends`, or when any owner handles the event.
+ */
 export function allWaits(host: HostState): readonly Waiting[] {
   const known = knownWaits.get(host);
   if (known !== undefined) return known;
@@ -44,10 +47,13 @@ export function allWaits(host: HostState): readonly Waiting[] {
   return waits;
 }
 
-/** A cache of the waits per state. Several parts of the window need them, and a backlog can contain a thousand. */
+/** Caches `allWaits` per host state. Several parts of the window call it, and a backlog can mean a thousand waits. */
 const knownWaits = new WeakMap<HostState, readonly Waiting[]>();
 
-/** A dropped copy does not end a wait: it may be the same event from another publisher. */
+/**
+ * The steps that end an owner's wait. `dropped` is not one of them: the owner may have dropped only a duplicate from
+ * another publisher, and still be waiting with the original.
+ */
 const ends = new Set(['took-over', 'handled', 'attempted', 'told']);
 
 function waitsOf(host: HostState, alert: AlertRecord, ranks: Ranks): readonly Waiting[] {
@@ -98,8 +104,8 @@ export function shortEvent(event: string): string {
 }
 
 /**
- * How many times the latest alert has arrived through any task or handler, such as `web-03, twice`. Written for an
- * audience.
+ * Says how many times the latest alert has been delivered, counting all tasks and handlers: `web-03, twice`. The text
+ * is meant for the audience of a presentation.
  */
 export function newestArrivals(alerts: readonly AlertRecord[]): string {
   const [newest] = alerts;

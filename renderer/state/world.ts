@@ -18,15 +18,15 @@ export interface World {
   readonly connectionSince: number;
   readonly host: HostState | null;
   /**
-   * The latest state reported by the host. It differs from `host` only when the lab on screen has stopped (see
-   * `hasEnded`).
+   * The latest state reported by the host. Normally the same as `host`. If the lab stopped along with an earlier host,
+   * `host` keeps the old state on screen and this holds the new host's state (see `hasEnded`).
    */
   readonly latest: HostState | null;
   /** Sequence number of the last notice applied. */
   readonly seq: number;
   /**
-   * When the last snapshot arrived or another lab was opened. Since then, the page has received everything about this
-   * lab.
+   * The page has received every change to this lab since this time. It is reset when a snapshot arrives or another lab
+   * is opened.
    */
   readonly seenSince: number;
   readonly facts: GossipFacts;
@@ -64,7 +64,7 @@ export function takeObservations(world: World, notices: readonly ObservationNoti
   return facts === world.facts ? world : { ...world, facts };
 }
 
-/** Applies the response to `lab.past`. */
+/** Adds earlier changes from the lab's journal to the history. They come from the `lab.past` request. */
 export function takePast(world: World, changes: readonly PastChange[]): World {
   const { host, history, seenSince } = world;
   return host === null ? world : { ...world, history: withPast(history, host, changes, seenSince) };
@@ -77,8 +77,8 @@ export function takeLoss(world: World, at: number): World {
 }
 
 /**
- * True if a new host is responding, and the lab on screen stopped along with the previous host. The lab can be
- * restarted.
+ * True if the host process was replaced, and the lab on screen stopped when the old host exited. The user can restart
+ * the lab.
  */
 export function hasEnded(world: World): boolean {
   return world.latest !== world.host;

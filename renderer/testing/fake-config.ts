@@ -57,7 +57,10 @@ const locked = [
   'http.owner-secret',
 ];
 
-/** A measurement of a cluster that behaves as predicted. It uses the settings from the files above, plus `changes`. */
+/**
+ * A fake measurement of a cluster's traffic and failover times, with the values that its settings predict. The settings
+ * are those in the files above, plus `changes`.
+ */
 export function aMeasurement(at: number, members: number, changes: readonly TomlChange[]): Measurement {
   const settings: Record<string, string> = {
     'alert.redundancy': '2',

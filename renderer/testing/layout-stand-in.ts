@@ -30,6 +30,6 @@ export function giveLayout(windowSize: WindowSize = { width: 1440, height: 900 }
   Element.prototype.setPointerCapture = (): void => {};
 }
 
-// This runs on import, because the page's modules request a canvas while they load. Without a canvas, pulses are not
-// drawn.
+// This runs on import, because the page's modules ask for a canvas context while they load. They get null, so the
+// animated pulses are not drawn in tests.
 HTMLCanvasElement.prototype.getContext = (): null => null;

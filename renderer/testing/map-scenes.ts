@@ -74,8 +74,8 @@ function deliveredTwice(at: number, [first, second]: readonly [number, number]):
 }
 
 /**
- * kapacitor-1 is the first owner of cpu-alerts and has crashed. kapacitor-2 is beside the inbox, which is the hardest
- * case to draw.
+ * kapacitor-1, the first owner of cpu-alerts, has crashed, and kapacitor-2 takes over. On the map, kapacitor-2 is right
+ * beside the inbox, which makes this the hardest takeover to draw.
  */
 export const takeover =
   (moment: 'waiting' | 'done'): Part =>

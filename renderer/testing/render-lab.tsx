@@ -18,7 +18,7 @@ import { FakeLinks } from './fake-links.ts';
 import { openScene } from './scenes.ts';
 import { WorkerStandIn } from './worker-stand-in.ts';
 
-// By default the error would include the whole document. The message and the list of names are enough.
+// By default, a failed query's error includes the whole DOM. The message, with its list of accessible names, is enough.
 configure({ getElementError: (message) => new Error((message ?? '').slice(0, 2_000)) });
 
 const stepMs = 50;
@@ -47,11 +47,12 @@ export async function renderLab(scene: string, part: Partial<Session> = {}, size
   const feed = present(tabs.store.getState().tabs[0], 'the window has no tab').handle.feed;
   const pass = async (ms: number): Promise<void> => {
     for (let left = ms; left > 0; left -= stepMs) {
-      // Each step runs in a separate turn of the event loop, so that whatever it starts has begun before the next step.
+      // Advance the clock in small steps, each in its own turn of the event loop, so that work triggered by one step
+      // starts before the next.
       await act(async () => {
         await vi.advanceTimersByTimeAsync(Math.min(stepMs, left));
-        // A timed-out test keeps running in the background. On the real clock, its lab would simulate weeks of
-        // activity.
+        // A timed-out test keeps running after the fake timers are removed. Stop it, or its lab would jump to the real
+        // date and simulate weeks of activity.
         if (!vi.isFakeTimers()) throw new Error('the test has ended');
         links.advanceTo(wallNow());
       });

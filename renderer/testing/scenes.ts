@@ -78,7 +78,7 @@ function sampleAlerts(now: number): AlertRecord[] {
   ].map((alert) => (alert.event === 'cpu_high:web' ? { ...alert, event: 'deploy:web' } : alert));
 }
 
-/** The rank 0 owner crashed two seconds earlier. The second owner waited and took over. */
+/** An alert whose first owner had crashed two seconds earlier. The second owner waited and then took over. */
 export function takenOver(at: number): AlertRecord {
   return anAlert({
     key: 'taken',
@@ -364,7 +364,10 @@ const scenes: Readonly<Record<string, Scene>> = {
   },
 };
 
-/** The cluster first gossips for `leadMs`, so that round-trip times and the reasons for suspicions are available. */
+/**
+ * Opens a scene. The fake cluster starts `leadMs` before `now`, which gives it time to gossip, so that round-trip times
+ * and the reasons for suspicions are available.
+ */
 export function openScene(name: string, now: number, leadMs = 0): FakeHost {
   const api = { ...fakeTasks(), ...fakeRecordings() };
   return new FakeHost({ now: now - leadMs, api, ...(scenes[name] ?? scenes['topology'])?.make(now) });

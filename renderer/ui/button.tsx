@@ -21,7 +21,9 @@ const looks: Readonly<Record<ButtonLook, string>> = {
 const off =
   'aria-disabled:bg-transparent aria-disabled:text-ink-3 aria-disabled:hover:bg-transparent aria-disabled:[&_svg]:text-ink-3';
 
-/** The busy style appears only if the call takes a noticeable amount of time. */
+/**
+ * The style while the promise from `onClick` is pending. It is delayed by 200 ms, so that quick actions don't flicker.
+ */
 const busy = 'aria-busy:cursor-progress aria-busy:opacity-80 aria-busy:delay-200';
 
 export interface ButtonProps extends Omit<ButtonHTMLAttributes<HTMLButtonElement>, 'onClick'> {

@@ -14,7 +14,7 @@ export function holdClock(replacement: () => number): () => void {
   };
 }
 
-/** Hours, minutes and seconds, for chart axes. */
+/** Splits a timestamp into hours, minutes and seconds, for chart axes. */
 let face = (at: number): readonly number[] => {
   const date = new Date(at);
   return [date.getHours(), date.getMinutes(), date.getSeconds()];

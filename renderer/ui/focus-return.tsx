@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react';
 
 /**
- * Inside a dialog: returns the focus to the control that had it before the dialog opened. Radix does this only for
- * dialogs that have a trigger.
+ * Render this inside a dialog. When the dialog closes, the focus returns to the control that had it before. Radix does
+ * this only for dialogs opened by a `Dialog.Trigger`.
  */
 export function FocusReturn(): null {
   // Read while the dialog is first rendered, because a field with `autoFocus` takes the focus before any effect runs.

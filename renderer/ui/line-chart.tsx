@@ -54,7 +54,7 @@ interface LineChartProps {
 export interface ChartScale {
   readonly x: (at: number) => number;
   readonly y: (value: number) => number;
-  /** The value at this y position. */
+  /** Converts a y position in the chart to the data value that it represents. */
   readonly valueAt: (y: number) => number;
   readonly left: number;
   readonly right: number;
@@ -264,7 +264,7 @@ export function valueTicks(series: readonly ChartSeries[], limits: readonly Char
   for (const { points } of series) for (const { value } of points) if (value !== null) see(value);
   for (const { value } of limits) see(value);
   if (low > high) return [0, 1];
-  // If all values are positive and fairly close to 0, the axis starts at 0.
+  // If all values are positive and the lowest is under 60% of the highest, the axis starts at 0.
   if (low > 0 && low < high * 0.6) low = 0;
   if (low === high) [low, high] = low === 0 ? [0, 1] : [Math.min(0, low), Math.max(0, high)];
   const rough = (high - low) / 3;

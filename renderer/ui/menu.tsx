@@ -1,6 +1,6 @@
 /**
- * Menus: a list of actions with icons and shortcut letters, opened by a control or at a point. Radix handles focus and
- * keys.
+ * Menus: lists of actions with icons and shortcut letters. A menu opens from a button or at given coordinates, as a
+ * context menu does. Radix handles focus and keyboard input.
  */
 import { Check, Copy, type LucideIcon } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
@@ -218,9 +218,9 @@ function Item({
 const commandPlace = 'col-start-1 row-start-1 min-w-0 line-clamp-4 break-words';
 
 /**
- * The equivalent command. Selecting this item copies the command and leaves the menu open. The item is tall enough for
- * the longest of `lines`. Otherwise a menu that opens upwards would shift under the pointer, and a click would hit the
- * wrong item.
+ * Shows the command line that does the same as the highlighted menu item. Selecting it copies the command and leaves
+ * the menu open. It is always tall enough for the menu's longest command (`lines`). Otherwise a menu that opens upwards
+ * would shift under the pointer, and a click would hit the wrong item.
  */
 function CommandItem({ line, lines }: { readonly line: string; readonly lines: readonly string[] }): ReactElement {
   const [isCopied, setCopied] = useState(false);

@@ -3,8 +3,8 @@ import type { ReactElement } from 'react';
 const id = 'overlays';
 
 /**
- * Where menus and tooltips are rendered: inside the main landmark but outside the text-size zoom. They are positioned
- * in window pixels and zoom their own content.
+ * The container for menus and tooltips. It is inside the page's `main` landmark, but is not zoomed with the user's text
+ * size. Menus and tooltips can therefore be positioned in window pixels, and they zoom their own content.
  */
 export function Overlays(): ReactElement {
   return <div id={id} className="unzoomed" />;

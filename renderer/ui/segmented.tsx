@@ -7,7 +7,7 @@ interface Segment<V extends string> {
   readonly label: ReactNode;
   /** Accessible name, if the label is not plain text. */
   readonly name?: string;
-  /** The tooltip for a label that has no text. */
+  /** The tooltip for a segment that shows only an icon. */
   readonly title?: string;
 }
 

@@ -3,8 +3,9 @@ import type { ReactElement, ReactNode } from 'react';
 interface SpokenProps {
   readonly name: string;
   /**
-   * The layout of the visible content. `row` wraps it in a row that uses the control's gap. `through` lays out its
-   * child elements directly in the control, so all text must be inside an element.
+   * How the visible children are laid out. `row` puts them in a flex row that inherits the control's gap. `through`
+   * uses `display: contents`, so they behave like direct children of the control; all text must then be inside an
+   * element.
    */
   readonly layout?: 'row' | 'through';
   readonly children: ReactNode;

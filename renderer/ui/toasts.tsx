@@ -33,8 +33,8 @@ const inks = { plain: 'text-ink-2', fault: 'text-fault', bad: 'text-dead' } as c
 let passing: string | number | null = null;
 
 /**
- * A new toast replaces the previous one, so they never pile up. Only errors and toasts that ask the user to act stay
- * open. A repeated error is shown only once.
+ * A temporary toast replaces the previous one, so they never pile up. Errors and toasts that ask the user to act are
+ * not replaced. A repeated error is shown only once.
  */
 export function showNote(note: Note): void {
   const stays = note.tone === 'bad' || note.durationMs === Infinity;

@@ -5,7 +5,7 @@ export interface Size {
   readonly height: number;
 }
 
-/** Tracks an element's size in its own CSS pixels. Null before the first layout. */
+/** Tracks an element's size in CSS pixels, ignoring any zoom or transform. Null before the first layout. */
 export function useSize(ref: RefObject<HTMLElement | null>): Size | null {
   const [size, setSize] = useState<Size | null>(null);
   useLayoutEffect(() => {

@@ -1,4 +1,7 @@
-/** Builds an expectation from two server responses. Values that differ between the two become placeholders. */
+/**
+ * Builds the expected response for a recording from two runs of the same request. Values that differ between the runs
+ * become placeholders.
+ */
 import { isObject } from '../../../member/base/shape.ts';
 import type { ApiStep, Expectation, Seen } from './api-recording.ts';
 import { anyUuid, onlyTime, shown } from './difference.ts';

@@ -16,12 +16,18 @@ export interface ApiStep extends Partial<Call> {
   /** The server to send the request to, instead of the default member. */
   readonly target?: 'influx' | 'auth';
   readonly sleep?: number;
-  /** Polls for up to `pollMs` until the response contains these values. `status:` is the HTTP status. */
+  /**
+   * Repeats the request for up to `pollMs`, until the response contains these values. The special key `status:` refers
+   * to the HTTP status.
+   */
   readonly poll?: Readonly<Record<string, string>>;
   readonly pollMs?: number;
   /** Values to save from the response. Use `header:<name>` for a header. Later steps refer to them as `@name@`. */
   readonly save?: Readonly<Record<string, string>>;
-  /** Collects the requests that handlers posted to `@OUT@/<label>`. */
+  /**
+   * Collects the requests that handlers posted to `@OUT@/<label>`. `@OUT@` stands for the URL of the test's own HTTP
+   * server.
+   */
   readonly collect?: { readonly label: string; readonly count: number; readonly ms?: number };
   readonly stream?: LogSession;
 
@@ -52,13 +58,16 @@ export interface LogSession {
   /** Compares only lines that match the `where` filter, and only the fields listed in `keys`. The order matters. */
   readonly where?: Readonly<Record<string, string>>;
   readonly keys: readonly string[];
-  /** Every log line must have these values. */
+  /** For each key, a regular expression that its value must match in every log line. */
   readonly every?: Readonly<Record<string, string>>;
 }
 
 export interface Expectation {
   readonly status?: number;
-  /** Headers that differ from the usual ones. Null means that the header is not checked. */
+  /**
+   * Expected headers that differ from the defaults (`usualHeaders` in api.ts). Null means that the header is not
+   * checked.
+   */
   readonly headers?: Readonly<Record<string, string | null>>;
   readonly json?: unknown;
   readonly text?: string;
@@ -76,7 +85,7 @@ export interface Seen {
   readonly text?: string;
   readonly bytes?: boolean;
   readonly posts?: readonly unknown[];
-  /** For a log session: the lines to compare, and all lines. */
+  /** For a log session: `lines` holds the log lines selected for comparison, and `all` holds every line received. */
   readonly lines?: readonly LogLine[];
   readonly all?: readonly LogLine[];
   readonly during?: readonly Seen[];

@@ -54,7 +54,7 @@ interface Played {
 interface Stage {
   readonly servers: Servers;
   readonly posts: Arrivals<{ readonly label: string; readonly body: unknown }>;
-  /** Placeholder names and their values. Each step appends the values that it saves. */
+  /** Placeholders, such as `@INFLUX@`, and their values. A step can save a value here for later steps to use. */
   readonly names: (readonly [string, string])[];
 }
 
@@ -221,7 +221,7 @@ function at(value: unknown, path: string): unknown {
     .reduce<unknown>((inner, key) => (inner as Record<string, unknown> | null | undefined)?.[key], value);
 }
 
-/** If the path contains `*`, returns all distinct values that match, in order. */
+/** The value at a dotted path. If the path contains `*`, returns all distinct matching values, sorted by their JSON. */
 function picked(value: unknown, path: string): unknown {
   const [parent = '', rest] = path.split(/\.?\*\.?/);
   if (rest === undefined) return at(value, path);

@@ -5,7 +5,7 @@ import { comesTrue } from './comes-true.ts';
 const briefMs = 100;
 /** How long to wait for missing items, allowing for a busy machine. */
 export const patienceMs = 3000;
-/** Some tasks never stop posting. */
+/** The maximum total wait. It is needed because some tasks never stop posting. */
 const limitMs = 20_000;
 
 export class Arrivals<T> {

@@ -6,9 +6,9 @@ export interface CaseRecording {
   /** Empty if the script itself names its databases. */
   readonly dbrps?: readonly Dbrp[];
   readonly vars?: unknown;
-  /** `task.tick` and other scripts, line protocol, and files used by the script. */
+  /** The input files by name: `task.tick`, any other scripts, line protocol data, and files that the script uses. */
   readonly given: Readonly<Record<string, string>>;
-  /** The files to write, in order. By default, `input.lp` is written to the first database. */
+  /** Line protocol files to send to Kapacitor, in order. By default, `input.lp` goes to the task's first database. */
   readonly writes?: readonly (Dbrp & { readonly file: string })[];
   /** Plays `influx.lp` as a batch recording for this time range. */
   readonly replay?: { readonly start: string; readonly stop: string };
@@ -28,7 +28,7 @@ export interface CaseRecording {
   readonly readback?: readonly string[];
   /** The names of the request headers to record for each post. */
   readonly headers?: readonly string[];
-  /** Whether to record the data that arrives at `@TCP@`. */
+  /** Whether to record the data sent to `@TCP@`, the placeholder for the address of the test's own TCP server. */
   readonly tcp?: boolean;
 
   /** True if posts and series may arrive in any order. */
@@ -51,21 +51,21 @@ export interface Dbrp {
 }
 
 export interface FurtherTask {
-  /** The task is called `@CASE@-<id>`. */
+  /** The task's ID is `@CASE@-<id>`, where `@CASE@` stands for the ID of this test case. */
   readonly id: string;
   readonly script: string;
   readonly type?: string;
   readonly dbrps?: readonly Dbrp[];
 }
 
-/** Exactly one of these properties is set. */
+/** One step: a `request`, a `write`, a `wait` or a `mark`. With `statusOnly`, a response's body is not recorded. */
 export interface CaseStep {
   /** Relative to `/kapacitor/v1`. */
   readonly request?: { readonly method?: string; readonly path: string; readonly body?: unknown };
   readonly statusOnly?: boolean;
   readonly write?: string;
   readonly wait?: number;
-  /** Posts that arrive after this step are stored under `<mark>/<label>`. */
+  /** A prefix for later posts: after this step, posts to `@OUT@/<label>` are recorded under `<mark>/<label>`. */
   readonly mark?: string;
 }
 
@@ -100,7 +100,7 @@ export interface Outcome extends TaskOutcome {
   /** Keyed by node. */
   errors?: Record<string, number>;
   tasks?: Record<string, TaskOutcome>;
-  /** Keyed by the label in `@OUT@/<label>`. */
+  /** The HTTP posts to `@OUT@/<label>`, keyed by label. `@OUT@` stands for the URL of the test's own server. */
   posts?: Record<string, unknown[]>;
   influx?: Record<string, unknown>;
   tcp?: unknown[][];

@@ -69,7 +69,7 @@ function missingWord({ starts = false, stderrHas = '' }: Partial<Expectation> = 
   return isNamed ? null : `standard error does not name ${stderrHas}: ${stderr.slice(-300)}`;
 }
 
-/** Selects the keys present in `wanted`. Missing and empty values become null. */
+/** Reduces `got` to the keys that `wanted` has, recursively. Missing and empty values become null. */
 function chosen(wanted: unknown, got: unknown): unknown {
   if (isObject(wanted) && Object.keys(wanted).length > 0) {
     const valueOf = (key: string): unknown => (isObject(got) ? got[key] : undefined);

@@ -13,7 +13,7 @@ export interface HandlerRecording {
   readonly via: 'topic' | 'inline' | 'test';
   readonly options?: unknown;
   readonly properties?: readonly string[];
-  /** Overrides the default beginning of the script that raises the alerts. */
+  /** Replaces `usualTask`, the TICKscript that raises the alerts. The test appends `.topic(…)` and `properties`. */
   readonly task?: string;
   readonly points?: readonly string[];
   /** How the service responds. */

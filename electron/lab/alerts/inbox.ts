@@ -34,7 +34,10 @@ export interface InboxOptions {
   readonly onDelivery: (delivery: EventDelivery) => void;
   /** Stores each request as it arrived. If null, requests are not stored. */
   readonly store: DeliveryStore | null;
-  /** The lab's secret, which authenticates readers that the operating system can't identify. */
+  /**
+   * The lab's secret. A client that reads the inbox needs it as its password, unless the operating system confirms that
+   * the client runs as the same user.
+   */
   readonly secret: string;
 }
 
@@ -132,8 +135,8 @@ export class Inbox {
   }
 
   /**
-   * Deletes thousands of entries at a time, because iterating over a Map is slow to start after its first keys have
-   * been deleted.
+   * Deletes the oldest entries in bulk rather than one per delivery. Each new iteration over a Map first has to skip
+   * the entries already deleted from its front, which is slow.
    */
   private forgetOldest(): void {
     for (const key of this.received.keys()) {

@@ -86,7 +86,10 @@ export class Generator {
     return this.plan(host, (spans) => withIncident(spans, incident, this.nextSecond));
   }
 
-  /** Starts a shape after `afterSeconds`. Returns false if there is no such host. */
+  /**
+   * Makes a host's sample data follow a shape, such as a spike or a gap, starting in `afterSeconds`. Returns false if
+   * there is no such host.
+   */
   setShape(host: string, shape: Shape, afterSeconds: number): boolean {
     return this.plan(host, (spans) => withShape(spans, shape, this.nextSecond + afterSeconds));
   }

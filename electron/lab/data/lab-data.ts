@@ -126,7 +126,10 @@ export class LabData {
     return (this.generator?.taken ?? []).map(({ name, taken }) => ({ name, taken: [...taken] }));
   }
 
-  /** The sample data backlog for members, in seconds, and its limit. */
+  /**
+   * How many seconds of sample data are queued for members that are not accepting writes, and the limit for that
+   * backlog.
+   */
   get waiting(): { readonly value: number; readonly limit: number } {
     return { value: this.generator?.waiting ?? 0, limit: queueLimit * this.context.plan.members.length };
   }

@@ -7,7 +7,10 @@ import { defineHandlers, readSamples } from './samples.ts';
 
 vi.mock('../../clusters/http-call.ts');
 
-/** Returns the changes that a lab sends at startup to a member that already has this version of the sample handler. */
+/**
+ * Simulates a member whose stored copy of the sample handler is `handler`. Returns the changes that the lab sends to
+ * that member at startup.
+ */
 async function changesTo(handler: object): Promise<unknown[]> {
   const client = new MemberClient('http://127.0.0.1:9');
   const request = vi.mocked(jsonCall).mockReset().mockResolvedValue(ok(handler));

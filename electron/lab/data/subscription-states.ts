@@ -10,7 +10,7 @@ export interface KnownMember {
   readonly name: string;
   /** The member ID. Null until the member first starts. */
   readonly id: string | null;
-  /** The member's API address, without a secret: `http://127.0.0.1:19092`. */
+  /** The member's API address, without credentials: `http://127.0.0.1:19092`. */
   readonly api: string;
   readonly isRunning: boolean;
 }
@@ -19,7 +19,7 @@ export interface Surroundings {
   readonly members: readonly KnownMember[];
   /** Members that were removed from this lab. */
   readonly removed: readonly Pick<KnownMember, 'name' | 'api'>[];
-  /** For each address that does not belong to a member: why it did not respond, or null if it did. */
+  /** The result of probing each subscription destination that is not a member: the error, or null if it responded. */
   readonly probes: ReadonlyMap<string, string | null>;
 }
 

@@ -28,7 +28,7 @@ export class FaultBook {
     this.done.push({ kind: 'links', links });
   }
 
-  /** Restores links. This can't itself be undone. */
+  /** Records that an undo has given these links their previous settings back. Adds nothing to the undo history. */
   restoreLinks(links: readonly { from: string; to: string; previous: LinkSettings | null }[], at: number): void {
     for (const { from, to, previous } of links) {
       if (previous === null) this.links.delete(linkKey(from, to));
@@ -114,8 +114,8 @@ export function linkCommands(links: readonly Direction[], settings: LinkSettings
 }
 
 /**
- * Describes the fault injected into one of the alert's owners, if that fault permits a second delivery (rule D25).
- * Otherwise null.
+ * Explains why an alert may have been delivered twice (rule D25): a fault on a member, or else a takeover caused by
+ * load. Members that handled the alert are checked first. Null if there is no explanation.
  */
 export function causeOf(
   record: AlertRecord,
@@ -129,7 +129,9 @@ export function causeOf(
   return record.steps.some(({ did }) => did === 'took-over') ? 'the delay expired under load' : null;
 }
 
-/** Describes the member's fault as the reason for a second delivery. Null if the member has no fault. */
+/**
+ * Describes the member's fault, worded to explain why an alert was delivered twice. Null if the member has no fault.
+ */
 function faultWords(name: string, faults: readonly ActiveFault[], members: readonly LabMember[]): string | null {
   const fault = faults.find(({ members }) => members.includes(name));
   if (fault === undefined) {

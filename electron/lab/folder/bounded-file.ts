@@ -23,7 +23,7 @@ export class BoundedFile {
     this.trying(() => this.open());
   }
 
-  /** `onFull` is called after a new file has been started. */
+  /** If this write fills the file, the file is rotated and then `onFull` is called. */
   append(text: string, onFull?: () => void): void {
     this.trying(() => {
       const descriptor = this.descriptor ?? this.open();

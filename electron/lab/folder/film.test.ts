@@ -63,7 +63,7 @@ test('the world at a moment, read from the journal, equals the live world that w
   const covered = seen.filter(({ at }) => at >= (film.from ?? Infinity));
   expect(covered.length).toBeGreaterThan(50);
   expect(covered.length).toBeLessThan(seen.length);
-  // Go backwards, so that no result can be derived from the previous one.
+  // Check the moments newest first, so that the film can't simply continue from the state it computed last.
   for (const { at, state } of covered.toReversed()) expect(film.worldAt(at).host).toEqual({ ...state, commands: [] });
 
   // A film that starts partway through begins with the state at that time.

@@ -72,8 +72,8 @@ function filmPart(journalLine: string): string | null {
 }
 
 /**
- * Passes the film recorded so far to `onText`. To avoid missing later lines, the caller must start following the
- * journal at the same time as it calls this function.
+ * Passes the history recorded so far (the film) to `onText`. To avoid missing later lines, the caller must start
+ * following the journal at the same time as it calls this function.
  */
 export async function readFilm(sources: FilmSources, since: number, onText: (text: string) => void): Promise<void> {
   // Open all files before the first `await`, so that no line is read twice or missed.
@@ -142,7 +142,7 @@ class JournalReader {
     if (!stateful.test(line)) return;
     const entry = entryOf(line);
     if (entry?.kind === 'state') this.state = entry.state;
-    // Journal changes are diffs between host states, so applying one yields a valid `HostState`.
+    // The cast is safe: a `change` entry is a diff between two host states, so applying it yields a `HostState`.
     if (entry?.kind === 'change' && this.state !== null)
       this.state = withDifference(this.state, entry.change) as unknown as HostState;
   }

@@ -19,8 +19,8 @@ export async function defaultFolder(home: string, members: number | undefined): 
 }
 
 /**
- * Chooses the folder for a lab of the given size. A lab keeps its size once it has been started, so requesting a
- * different size creates a new lab.
+ * Returns the current folder (`present`) if its lab can have this many members, otherwise a new folder. A lab keeps its
+ * size once it has been started, so requesting a different size creates a new lab.
  */
 export async function folderFor(home: string, members: number, present: string): Promise<LabFolder> {
   return (await fits(present, members)) ? { dir: present, name: basename(present) } : freshFolder(home, members);

@@ -28,7 +28,7 @@ type Dated = JournalEntry & { readonly at: number };
 const keptChanges = 2_000;
 /** If a member changes several times within this period, only the last change is kept. */
 const repeatMs = 100;
-/** Most lines are about probes and data. They are skipped without parsing. */
+/** Matches the journal lines worth parsing. Most lines are about probes and data, and are skipped. */
 const wanted =
   /^\{"at":\d+,"kind":"(?:lab|process|links|alert|scenario|mark)"|"kind":"(?:status|suspected|suspicion-confirmed|forgotten)"/;
 
@@ -44,7 +44,8 @@ export async function readPast(journal: string): Promise<Past> {
     if (entry.kind === 'scenario') scenarios.set(entry.name, entry.result);
     else if (entry.kind === 'mark') marks = withMark(marks, entry.mark);
     else if (entry.kind === 'alert') {
-      // Earlier versions wrote a less complete record of the same alert after a restart.
+      // Keep the record with more deliveries. After a restart, earlier versions of the app wrote the same alert again
+      // with some deliveries missing.
       const known = alerts.get(entry.alert.key)?.deliveries.length ?? 0;
       if (known > entry.alert.deliveries.length) return;
       // Delete the old entry first, so that the map stays sorted by the time of the last change.
@@ -106,7 +107,7 @@ class Replay {
   take(entry: Dated): void {
     switch (entry.kind) {
       case 'lab':
-        // Members stop together with their lab. If the host was killed, the journal shows this only at the next start.
+        // Members stop together with their lab. A killed host can't write `stopped`, so the next `starting` counts too.
         if (entry.status === 'starting' || entry.status === 'stopped') this.clear(entry.at);
         return;
       case 'process': {

@@ -72,7 +72,7 @@ export async function copyDefinitions(definitions: Definitions, options: CopyOpt
   return ok(undefined);
 }
 
-/** The topics to which the target's tasks publish. */
+/** The topics on the destination Kapacitor that have already received events. */
 async function busyTopics(api: KapacitorApi): Promise<Result<ReadonlySet<string>, string>> {
   const answer = await api.call('GET', '/alerts/topics');
   if (!answer.ok) return answer;

@@ -23,7 +23,10 @@ export interface Item {
    * response is unexpected.
    */
   readonly read: (answer: unknown) => Body | null;
-  /** `DELETE`: the old definition is deleted first, because an update could not remove its variables or databases. */
+  /**
+   * The HTTP method that replaces an existing definition. `DELETE` means delete it and create it again, because an
+   * update can't remove a task's variables or databases.
+   */
   readonly replaceWith: 'PATCH' | 'PUT' | 'DELETE';
   /** Why creating a new definition is not allowed, or null if it is allowed. */
   readonly refusal: string | null;

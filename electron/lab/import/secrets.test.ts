@@ -30,7 +30,7 @@ test.each([
   ],
 ])('removes the secret from a script: %s', (script, clean) => {
   expect(cleanScript(script)).toBe(clean);
-  // A script whose secret has been removed must also be blocked from a rollout.
+  // The cleaned script no longer has its secret, so a rollout must refuse to send it back to the cluster.
   const had = { id: 't', type: 'stream', script };
   expect(missingSecret(null, { ...had, script: clean }, hostsWithLogin([had]))).not.toBeNull();
 });

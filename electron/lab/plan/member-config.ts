@@ -102,7 +102,8 @@ function signed(title: string, body: string): string {
 }
 
 function isChanged(file: string): boolean {
-  // Earlier versions rewrote the file at each start, and said so in its first line. Such a file counts as unchanged.
+  // Earlier versions of the app rewrote the file at each start, and said so in its first line. Such a file counts as
+  // not edited by the user.
   if (/^# .* This file is rewritten whenever the lab starts\.$/m.test(file)) return false;
   const [, sum, body = ''] = /^#.*\((\w+)\)\n\n(.*)$/s.exec(file) ?? [];
   return sum !== checksum(body);
@@ -112,7 +113,7 @@ function checksum(body: string): string {
   return createHash('sha256').update(body).digest('hex').slice(0, 8);
 }
 
-/** `/` works in paths on every system Node runs on. */
+/** The member's folder. The path is joined with `/`, which Node also accepts on Windows. */
 export function memberDir(plan: { readonly dir: string }, name: string): string {
   return `${plan.dir}/${name}`;
 }

@@ -42,7 +42,10 @@ export function planOnFreePorts(options: PlanOptions, saved: Plan | null): Promi
   );
 }
 
-/** Adds a member on ports that were free when last checked. The lab's own ports are not reported as conflicts. */
+/**
+ * Adds a member to the plan, on ports that were free when last checked. Only the new member's ports are checked,
+ * because the running lab occupies the others.
+ */
 export function memberOnFreePorts(plan: Plan): Promise<Result<{ plan: Plan; member: PlannedMember }, string>> {
   return settle(
     plan.dir,

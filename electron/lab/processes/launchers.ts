@@ -48,7 +48,8 @@ function shellText(words: readonly string[]): string {
 
 /**
  * An AppImage mounts its files in a different folder on each run, so the script's path is derived from the running
- * binary's path. The last argument stands in for the script name in `process.argv`.
+ * binary's path. With `-e`, `process.argv` has no script name. The trailing `--no-sandbox` fills that position, so the
+ * user's arguments keep their usual indexes.
  */
 function imageText(image: string, script: string): string {
   const place = JSON.stringify(relative(dirname(process.execPath), script));

@@ -34,7 +34,10 @@ export async function writeLabFiles(plan: Plan, programs: Programs): Promise<Res
   return ok(undefined);
 }
 
-/** Copies file by file, because the files of a packaged app are read-only. */
+/**
+ * Copies a folder by reading and rewriting each file. A plain copy would keep the read-only permissions of a packaged
+ * app's files.
+ */
 async function copyFolder(from: string, to: string): Promise<void> {
   await mkdir(to, { recursive: true, mode: 0o700 });
   for (const entry of await readdir(from, { withFileTypes: true })) {
@@ -105,8 +108,8 @@ export function memberSpec(
 }
 
 /**
- * The `kapacitorctl` that is installed next to the user's own engine. Null if there is none, or if the lab uses the
- * bundled engine.
+ * If the lab runs a `kapacitord` supplied by the user, returns the `kapacitorctl` in the same folder. Null if there is
+ * none, or if the lab runs the bundled `kapacitord`.
  */
 export function foreignControl(plan: Plan): string | null {
   if (plan.engine.kind === 'bundled') return null;

@@ -8,7 +8,8 @@ import { readFileSync } from 'node:fs';
 export function processStart(pid: number): string {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
-    // Field 22. The second field (the program's name, in parentheses) may contain spaces.
+    // The start time is field 22. Count from the end of field 2 (the program's name, in parentheses), because that
+    // field may contain spaces.
     return stat.slice(stat.lastIndexOf(')') + 2).split(' ')[19] ?? '';
   } catch {
     return '';

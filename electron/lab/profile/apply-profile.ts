@@ -1,4 +1,7 @@
-/** Applies a profile to the lab created from it. Runs as the last step of that lab's first startup. */
+/**
+ * Applies a profile (a YAML file that describes a lab) to the lab created from it. Runs as the last step of that lab's
+ * first startup.
+ */
 import { readFile, rm } from 'node:fs/promises';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { causeFault } from '../faults/process-faults.ts';
@@ -17,7 +20,8 @@ export async function applyProfile(running: RunningLab): Promise<Result<string, 
   const file = labFiles.pendingProfile(plan.dir);
   const read = readProfile(await readFile(file, 'utf8'));
   if (!read.ok) return err(`${file}: ${read.error}`);
-  // The plan's `keepsAlerts` flag is the only thing that stops handlers in an untrusted profile from running programs.
+  // A profile is untrusted, and its handlers could run programs. Only `keepsAlerts` prevents that, by sending all
+  // alerts to the inbox instead, so refuse to continue without it.
   if (!plan.keepsAlerts) return err(`this lab was not opened from a profile; delete ${file}`);
   const profile = withReplaced(read.value, inboxPlaceholder, inboxUrl(plan));
   const refused = await define(plan, profile);
@@ -43,7 +47,7 @@ async function define(plan: Plan, { templates, tasks, handlers }: Profile): Prom
     const own = <T extends { members: string[] }>(all: readonly T[]): Omit<T, 'members'>[] =>
       all.flatMap(({ members, ...definition }) => (members.includes(name) ? [definition] : []));
     const copied = await copyDefinitions(
-      // Members share their handlers, so only the first one gets them.
+      // Handlers are shared across the cluster, so it is enough to send them to the first member.
       { templates: own(templates), tasks: own(tasks), handlers: index === 0 ? handlers : [], unreadable: [] },
       {
         targets: [{ name, api: api.value }],

@@ -84,8 +84,8 @@ export function withOptions(file: string, options: Options): Result<string, stri
 }
 
 /**
- * Returns placeholders for an alert service's secrets. An enabled service requires them, even though its alerts only go
- * to the inbox.
+ * Returns placeholders for the secrets of the alert service that `path` belongs to. An enabled service must have its
+ * secrets set, even if its alerts only go to the lab's inbox.
  */
 function placeholdersBeside(path: string): (readonly [string, string])[] {
   const section = optionAt(path)?.section ?? '';

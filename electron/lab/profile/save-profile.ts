@@ -42,7 +42,9 @@ export async function saveProfile(running: RunningLab): Promise<Result<RequestOu
   return ok({ text: profileText(withReplaced(profile, inboxUrl(plan), inboxPlaceholder)), notes: [...notes] });
 }
 
-/** Spikes and gaps end automatically, so only open-ended incidents are saved. */
+/**
+ * Describes the sample data. Only incidents without an end time are saved, because spikes and gaps end by themselves.
+ */
 function describeData({ kind, writing, hosts }: DataSource): Profile['data'] {
   return {
     source: kind === 'url' ? 'none' : kind,

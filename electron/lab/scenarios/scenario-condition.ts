@@ -147,7 +147,8 @@ function otherwiseDelivered(
   // Points may reach the members at different times, so each member's own alert may have a different timestamp. Count
   // deliveries across all these alerts.
   const counted = by === 'everyone' ? alertsOf(condition, world).flatMap((each) => each.deliveries) : deliveries;
-  // A topic may have several handlers, each with its own path. Each must deliver the expected number of times.
+  // A topic may have several handlers, each posting to its own URL path. Each must deliver the expected number of
+  // times.
   const seenBy = [...new Set(counted.map(({ path }) => path))].map((path) =>
     counted.filter((each) => each.path === path).map(({ member }) => member ?? 'an unnamed member'),
   );

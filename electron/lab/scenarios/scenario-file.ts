@@ -37,8 +37,9 @@ export const condition = z.discriminatedUnion('is', [
   /** The scenario's topic has exactly `count` owners. */
   z.strictObject({ is: z.literal('owners'), count: z.number().int().min(1) }),
   /**
-   * The event's newest alert has this level and was delivered. Having no alert counts as OK. With `by: everyone`, this
-   * must hold for each running member's alerts, because each member runs its own inline handlers.
+   * The newest alert for this event ID has this level and was delivered. If there is no alert yet, the level counts as
+   * `OK`. With `by: everyone`, this must hold separately for each running member, because each member runs its own
+   * inline handlers.
    */
   z.strictObject({ is: z.literal('level'), event: text, level, by: z.literal('everyone').optional() }),
   z.strictObject({ is: z.literal('published'), event: text, level }),
@@ -136,7 +137,7 @@ export type Condition = z.infer<typeof condition>;
 export type ScenarioAction = Exclude<ScenarioItem, { wait: unknown } | { expect: unknown }>;
 export type Scenario = z.infer<typeof scenarioFile> & { readonly name: string };
 
-/** The placeholders that can appear, in braces, in text and member names. */
+/** The placeholders that a scenario can use in its texts or instead of a member name, written in braces: `{first}`. */
 export const placeholders = ['first', 'second', 'third', 'newest', 'delay'] as const;
 const unknownPlaceholder = new RegExp(String.raw`\{(?!(?:${placeholders.join('|')})\})[a-z]+\}`);
 

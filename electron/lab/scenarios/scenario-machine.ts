@@ -19,7 +19,10 @@ type Item = ScenarioItem | SetLinks;
 export interface ScenarioMachine {
   readonly scenario: Scenario;
   readonly step: number;
-  /** Any items needed to restore the lab to its state at the start of the step, followed by the step's own items. */
+  /**
+   * The actions, waits and expectations to run for this step. If the lab must first be restored to its state at the
+   * start of the step, the items that do so come first.
+   */
   readonly items: readonly Item[];
   readonly item: number;
   readonly phase: 'acting' | 'waiting' | 'fulfilled' | 'failed';
@@ -177,7 +180,9 @@ export function scenarioRun(machine: ScenarioMachine): ScenarioRun {
   };
 }
 
-/** Describes an action while it is running. Some actions take seconds, such as starting a member. */
+/**
+ * The words that follow "waiting for" while an action runs, such as `kapacitor-1 to start`. Some actions take seconds.
+ */
 function actionWords(item: Deed): string {
   if ('crash' in item) return `${item.crash} to crash`;
   if ('freeze' in item) return `${item.freeze} to freeze`;
@@ -223,7 +228,8 @@ function enter(machine: ScenarioMachine, index: number, moment: Moment): Played 
     return still({ ...entered, phase: 'fulfilled', end });
   }
   if ('wait' in item || 'expect' in item) return look({ ...entered, phase: 'waiting' }, moment);
-  // Conditions after an incident consider only what happened since it began.
+  // An `incident` action changes a host's sample data. Remember when it began, because later conditions ignore alerts
+  // from before that time.
   const mark = 'incident' in item ? moment.now : machine.mark;
   const tasks =
     'enable' in item

@@ -1,7 +1,7 @@
 /**
- * Computes the values of the placeholders in braces. Members are identified by their role for the scenario's topic. The
- * topic's owners come first, in rank order (`{first}`, `{second}`), followed by the other members. `{newest}` is the
- * member that joined last. This module has no side effects.
+ * Computes the values of a scenario's placeholders, such as `{first}`. `{first}`, `{second}` and so on name members:
+ * first the owners of the scenario's topic, in rank order, then the other members. `{newest}` is the member that joined
+ * last. This module has no side effects.
  */
 import { spanText } from '../../clusters/instant.ts';
 import type { HostState } from '../../contract/state.ts';

@@ -15,10 +15,7 @@ export interface Scene {
   readonly down: readonly { readonly name: string; readonly process: 'crashed' | 'frozen' | 'stopped' }[];
   readonly links: readonly LinkFaultState[];
   readonly incidents: readonly { readonly host: string; readonly kind: Incident }[];
-  /**
-   * Running members that were isolated, meaning that each of them and the rest of the cluster considered each other
-   * dead.
-   */
+  /** Running members that were isolated: each considered all other members dead, and they all considered it dead. */
   readonly splitOff: readonly string[];
   /** The tasks that the scenario has enabled or disabled, with each task's status when the scene was recorded. */
   readonly tasks: Tasks;
@@ -83,7 +80,7 @@ export function isTouched(before: Scene, now: Scene): boolean {
   return touchable(before) !== touchable(now);
 }
 
-/** Whether the step can begin again without any preparation. */
+/** Whether the lab is still in the recorded state, so that the step can be repeated without restoring anything. */
 export function isSame(before: Scene, now: Scene): boolean {
   return JSON.stringify(before) === JSON.stringify(now);
 }
@@ -101,7 +98,8 @@ export function wayBack(scene: Scene, now: Scene): readonly (ScenarioItem | SetL
   });
   const isHot = (event: string): boolean =>
     scene.incidents.some(({ host, kind }) => kind === 'hot' && event.endsWith(`:${host}`));
-  // A pre-existing alert may never clear, for example because its task was deleted.
+  // Wait only for alerts that are new or that come from a hot host in the scene. Any other pre-existing alert may never
+  // clear, for example because its task was deleted.
   const isNew = ({ event, key }: Scene['alerts'][number]): boolean =>
     isHot(event) || !scene.alerts.some((before) => before.key === key);
   return [

@@ -65,8 +65,8 @@ function setStatus(member: Known, status: Known['status']): void {
 }
 
 /**
- * A crashed member refuses the connection immediately. The timeout is for members that hang, and is long enough for
- * slow members.
+ * Calls another member. The timeout is generous so that slow members can respond. It only matters if a member hangs,
+ * because a crashed one refuses the connection immediately.
  */
 async function call(address: string, path: string, body?: unknown): Promise<unknown> {
   const init = body === undefined ? {} : { method: 'POST', body: JSON.stringify(body) };

@@ -81,7 +81,8 @@ export async function probe(options: ProbeOptions): Promise<ProbeReport> {
 async function reach(ladder: Ladder, options: ProbeOptions, host: string, port: number): Promise<Socket> {
   const { detour, network } = options;
   if (detour !== null) {
-    // The far end of the tunnel resolves the host name and connects. Only the overall result is visible here.
+    // The far end of the tunnel resolves the host name and connects. We only learn whether both succeeded, so they are
+    // reported as one step.
     const socket = await ladder.step(
       'tunnel',
       (signal) => throughDetour(detour, signal),

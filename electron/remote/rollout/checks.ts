@@ -1,6 +1,6 @@
 /**
- * Checks changes before a rollout without defining anything in the cluster: whether their scripts compile, and whether
- * the cluster already reads their databases. Pure.
+ * Checks changed tasks and templates before a rollout: whether their scripts compile, and whether the cluster already
+ * uses the databases that they read. It changes nothing in the cluster and has no side effects.
  */
 import { z } from 'zod';
 import type { RolloutCheck } from '../../contract/connections.ts';
@@ -66,7 +66,7 @@ export function receivedPlaces(answer: unknown): readonly string[] | null {
   const read = statistics.safeParse(answer);
   if (!read.success) return null;
   return Object.values(read.data.kapacitor).flatMap(({ name, tags }) =>
-    // Only the `main` task master counts live data. The others replay recordings.
+    // Only statistics tagged `task_master=main` count live data. The others come from replays of recordings.
     name === 'ingress' && tags['task_master'] === 'main' ? [`${tags['database']}.${tags['retention_policy']}`] : [],
   );
 }

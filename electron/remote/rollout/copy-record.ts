@@ -35,7 +35,7 @@ export interface CopyRecord {
   readonly copied: readonly Definition[];
   /** Definitions that were not copied from the cluster, but happen to have the same name as one there. */
   readonly unrelated: readonly Definition[];
-  /** The hosts whose URLs contained `user:password@` before they were copied. */
+  /** The hosts whose URLs had a `user:password@` part in the cluster. That part is stripped from the lab's copies. */
   readonly logins: readonly string[];
 }
 
@@ -47,7 +47,9 @@ async function write(dir: string, connection: string, { copied, unrelated, login
   await writeWhole(fileOf(dir), `${JSON.stringify(record)}\n`);
 }
 
-/** Checks which of the definitions were actually copied into the lab, and records only those. */
+/**
+ * Reads the lab's definitions back to see which of those in `sent` actually arrived, and records only those as copied.
+ */
 export async function recordCopy(
   dir: string,
   connection: string,
@@ -64,8 +66,8 @@ export async function recordCopy(
   for (const one of offered) {
     const has = named(inLab, nameOf(one));
     if (has === null) continue;
-    // Copying leaves an existing task's status unchanged. A status that differs from the cluster's is therefore treated
-    // as a user edit only if it already differed before this copy.
+    // Copying doesn't enable or disable a task that is already in the lab, so its status may differ from the cluster's
+    // without the user having changed it. It counts as a user edit only if it already did before this copy.
     const isCopy = isSame(has, cleaned(isTask(has) ? { ...one, status: has.status } : one));
     const before = named(old.copied, nameOf(one));
     if (isCopy) copied.push(isTask(before) && isTask(one) && one.status === before.status ? one : has);
@@ -76,7 +78,7 @@ export async function recordCopy(
   return ok(await write(dir, connection, { copied, unrelated, logins }));
 }
 
-/** Makes the lab's versions of these changes the starting point for the next comparison. */
+/** Records the definitions that were just rolled out, so that they no longer count as changes made in the lab. */
 export async function recordRollout(
   dir: string,
   connection: string,

@@ -26,7 +26,9 @@ interface Versions {
   readonly copied: Definitions;
   readonly lab: Definitions;
   readonly members: readonly Member[];
-  /** The hosts whose URLs contained `user:password@` before they were copied. */
+  /**
+   * The hosts whose URLs contained `user:password@` in the original definitions, before these were copied to the lab.
+   */
   readonly logins: readonly string[];
 }
 
@@ -98,7 +100,7 @@ function changeOf(
     };
   const all = members.map((member) => ({ member: member.name, had: named(listOf(member.before), name) }));
   const holders = all.filter(({ had }) => had !== null);
-  // An edit does not add a definition to the members that lack it.
+  // An edited definition goes only to the members that already have it. If none has it, it goes to all of them.
   const targets = state === 'changed' && holders.length > 0 ? holders : all;
   const steps: Step[] = [];
   const checks: RolloutCheck[] = [];
@@ -121,7 +123,10 @@ function changeOf(
 /** A task with a template is sent without its script. */
 const sent = (one: Definition | null) => (isTask(one) && one['template-id'] !== '' ? { ...one, script: '' } : one);
 
-/** The ID of an unreadable handler is unknown, so any handler missing from that topic is treated as unreadable. */
+/**
+ * Whether the named definition is one that could not be read. For an unreadable handler only the topic is known, not
+ * the ID. So if a topic has one, any handler that is not listed for that topic might be it.
+ */
 function isUnreadable(all: Definitions, name: DefinitionName): boolean {
   const mayBe = (one: DefinitionName) => isSameName(one.kind === 'handler' ? { ...one, id: name.id } : one, name);
   return all.unreadable.some(mayBe) && named(listOf(all), name) === null;
@@ -171,7 +176,8 @@ function templateChecks(change: Change, member: Member, changes: readonly Change
     return [error(`Its template ${needed} would be missing on ${member.name}. Define the template first.`)];
   const isTemplate = change.kind === 'template' && step.had !== null;
   const users = isTemplate ? tasks.filter((task) => templateOf(task) === change.id) : [];
-  // A rollback takes a task's script from its template, so it can't restore a task that no longer matches its template.
+  // A task keeps a copy of its template's script, and the two can differ. A rollback would give the task the template's
+  // script, so it could not restore such a task.
   const stray = [step.had, ...users]
     .filter(isTask)
     .find(

@@ -6,8 +6,8 @@ import { placeholder } from '../../lab/import/secrets.ts';
 import type { Definition } from './definition.ts';
 
 /**
- * Matches the placeholder only in positions that can hold a secret. The placeholder is an ordinary word, so it can also
- * appear in a sentence or a comparison.
+ * Matches the word that stands in for a removed secret, but only where a secret could be. It is an ordinary word, so it
+ * may also appear harmlessly in a sentence or a comparison.
  */
 const placeholders = new RegExp(
   String.raw`^${placeholder}$|(?<![=!]=\s*)'${placeholder}'|(?:=|bearer |authorization: *\w+ +|"\s*:\s*"|https?://[^\s'"]*)\b${placeholder}\b`,
@@ -22,7 +22,10 @@ function matchesIn(value: unknown, pattern: RegExp): readonly RegExpExecArray[] 
     : [];
 }
 
-/** The hosts whose URLs contain `user:password@`. A copy drops that part without leaving a placeholder. */
+/**
+ * The hosts whose URLs contain `user:password@`. Copying definitions into a lab removes that part without leaving a
+ * placeholder.
+ */
 export function hostsWithLogin(definitions: readonly Definition[]): readonly string[] {
   return [
     ...new Set(matchesIn(definitions, urls).flatMap(([, login, host = '']) => (login === undefined ? [] : [host]))),

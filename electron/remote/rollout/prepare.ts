@@ -1,4 +1,7 @@
-/** Reads the three versions that a rollout compares, and prepares the members that it will update. */
+/**
+ * Prepares a rollout from a lab to a cluster. It compares three versions of the definitions: those originally copied
+ * from the cluster, those now in the lab, and those now on the cluster's members.
+ */
 import { isDeepStrictEqual } from 'node:util';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { readDefinitions, type Definitions } from '../../lab/import/definitions.ts';
@@ -71,8 +74,8 @@ async function labDefinitions(
 }
 
 /**
- * Leaves out definitions that were not copied from the cluster and must not be rolled out: the samples, and unchanged
- * definitions that merely have the same name as one in the cluster.
+ * Leaves out the lab's own definitions, which must not be rolled out. These are the samples, and unchanged definitions
+ * that were not copied from the cluster but happen to share a name with one there.
  */
 export function withoutLabsOwn(lab: Definitions, { copied, unrelated }: CopyRecord, samples: Samples): Definitions {
   const kept = listOf(lab).flatMap((one) => {

@@ -36,7 +36,10 @@ export function shownChange(change: Change): RolloutChange {
   return { ...shown, diffs, versions, fingerprint: fingerprintOf(change) };
 }
 
-/** Picks the reviewed `items` from a fresh comparison. The error says why the rollout must not start. */
+/**
+ * Finds the `items` that the user reviewed among the freshly computed `changes`. Returns an error if one has changed
+ * since the review, fails a check, or depends on an item that was not selected.
+ */
 export function reviewedChanges(
   changes: readonly Change[],
   items: RequestInput<'rollout.start'>['items'],

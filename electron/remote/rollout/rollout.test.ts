@@ -33,7 +33,10 @@ async function definitionsOf(member: FakeKapacitor): Promise<{ api: KapacitorApi
   return { api: api.value, before: before.value };
 }
 
-/** `atSecond` is called once per second on the rollout's own clock. The comparison is dated one minute earlier. */
+/**
+ * Runs a rollout on a fake clock, and calls `atSecond` once per simulated second. The members' health baseline is read
+ * one minute before the rollout starts.
+ */
 async function rolledOut(
   atSecond: (second: number, rollout: Rollout) => void,
   watchMs = 5_000,

@@ -125,7 +125,7 @@ export class Rollout {
     return unchanged.ok ? null : `The rollout stopped at ${name}: ${unchanged.error}.`;
   }
 
-  /** Returns the reason for a full rollback, or null if none is needed. */
+  /** Applies the changes to one member. Returns the reason why all members must be rolled back, or null on success. */
   private async changeMember(
     member: RolloutMember,
     own: readonly Step[],
@@ -169,8 +169,8 @@ export class Rollout {
   }
 
   /**
-   * Restores the old definitions of every changed member. If a member can't be restored, the user is told which one,
-   * and its old definitions are kept.
+   * Restores the old definitions of every changed member. If that fails for a member, the others are still restored.
+   * The rollout then ends as `stuck` and names the members that are still changed.
    */
   private async restore(done: readonly RolloutMember[], hasHandlers: boolean, reason: string): Promise<void> {
     this.show({ status: 'rolling-back', reason });

@@ -8,13 +8,17 @@ import { databaseChecks, receivedPlaces, scriptOf } from './checks.ts';
 import { withChecks, withDependentsBlocked, type Change } from './merge.ts';
 import type { RolloutMember } from './rollout.ts';
 
-/** `program` compiles the scripts, because this process does not contain the engine. */
+/**
+ * Adds the check results to each change. `program` is the path of a helper that compiles the scripts in a child
+ * process, because this process does not include the TICKscript engine.
+ */
 export async function checkChanges(
   changes: readonly Change[],
   members: readonly RolloutMember[],
   program: string,
 ): Promise<Result<readonly Change[], string>> {
-  // Members can end up with different scripts and variables. Each version is compiled once.
+  // The same change can result in a different script or different variables on each member. Compile each distinct
+  // version once.
   const versions = changes.flatMap((change) => {
     const distinct = new Map(change.steps.map(({ wanted }) => [JSON.stringify(wanted), wanted]));
     return [...distinct.values()].map((wanted) => ({ change, kind: change.kind, wanted }));
@@ -63,7 +67,10 @@ function compile(
   });
 }
 
-/** Null if no member exposes its statistics. */
+/**
+ * The `database.retention-policy` pairs for which any member has received points. Null if no member exposes its
+ * statistics.
+ */
 async function receivedBy(members: readonly RolloutMember[]): Promise<ReadonlySet<string> | null> {
   const read = await Promise.all(
     members.map(async ({ api }) => {

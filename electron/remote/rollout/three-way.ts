@@ -8,8 +8,8 @@ import { err, ok, type Result } from '../../../member/base/result.ts';
 import { cleaned, isTask, type Definition } from './definition.ts';
 
 /**
- * `edit`: the same line or field was changed both in the lab and on the member. `secret`: the lab changed a line or
- * field that contains a secret on the member.
+ * Why a merge failed. `edit`: the same line or field was changed both in the lab and on the member. `secret`: the lab
+ * changed a line or field, and the member's version of it contains a secret.
  */
 export type Conflict = 'edit' | 'secret';
 
@@ -21,7 +21,8 @@ export function merged(copied: Definition, lab: Definition, there: Definition): 
   const wanted = { ...there, ...result.value };
   if (!('script' in copied && 'script' in lab && 'script' in there && 'script' in clean)) return ok(wanted);
   if (isTask(wanted) && wanted['template-id'] !== '') {
-    // A template replaces the task's own script, so edits to that script would be lost.
+    // The merged task uses a template, which replaces its own script. An edit to that script on either side would be
+    // lost, so it counts as a conflict.
     const isEdited = (one: Definition) => isTask(one) && one['template-id'] === '' && one.script !== copied.script;
     return isEdited(lab) || isEdited(clean) ? err('edit') : ok({ ...wanted, script: there.script });
   }
@@ -53,7 +54,7 @@ function mergedValue(copied: unknown, lab: unknown, there: unknown, clean: unkno
   return lab === undefined || lab === null ? ok(lab) : err('secret');
 }
 
-/** An edit that replaces the copied lines from `start` (inclusive) to `end` (exclusive). */
+/** Replaces lines `start` (inclusive) to `end` (exclusive) of the script as it was first copied into the lab. */
 interface Edit {
   readonly start: number;
   readonly end: number;

@@ -62,7 +62,8 @@ export async function writeSteps(api: KapacitorApi, steps: readonly Step[]): Pro
   const copied = await copyDefinitions(definitions, {
     targets: [{ name: api.shown, api }],
     replaces: true,
-    // Treat the target like a lab: tasks keep their status, and topics that are in use can get new handlers.
+    // The target is not a lab, but without this flag its tasks would start disabled, and topics that are in use would
+    // get no new handlers.
     isLab: true,
     signal: AbortSignal.timeout(limitMs),
     onItem: ({ id, reason }) => void (reason !== null && refusals.push(`${id}: ${reason}`)),

@@ -19,7 +19,8 @@ const openLimitMs = 15_000;
 const readyWord = 'tunnel-is-open';
 
 /**
- * Terminates ssh when this process exits for any reason. The shell detects the exit because its standard input closes.
+ * A shell script that runs ssh and terminates it when this process exits for any reason. The script notices the exit
+ * because its standard input closes.
  */
 const leash = `exec 3<&0
 "$@" 3<&- </dev/null & ssh=$!

@@ -53,7 +53,10 @@ it('says that Windows has no tunnels', async () => {
   });
 });
 
-/** Starts an sshd that tunnels trust without touching the user's known hosts. */
+/**
+ * Starts an sshd, and makes SSH tunnels trust its host key through a temporary known-hosts file. The user's own file is
+ * not touched.
+ */
 async function knownSshd(login: 'key' | 'password' = 'key') {
   const sshd = await someSshd(login);
   onTestFinished(sshd.stop);

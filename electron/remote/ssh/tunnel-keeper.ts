@@ -57,7 +57,7 @@ export class TunnelKeeper {
     this.failures = 0;
     if (this.failure !== null) {
       this.failure = null;
-      // Defer the notification, so that the tunnel is available by the time the first member asks for it.
+      // Notify only after this function has returned the tunnel, because the listener may start using it right away.
       setImmediate(this.onChange);
     }
     void opened.value.ended.then((failure) => this.closed(failure, true));

@@ -307,7 +307,8 @@ class Run {
     }
     for (const [i, name] of names.entries()) {
       const isLast = i === names.length - 1;
-      // In the middle of a chain, Go treats an element of a map with non-string values as `interface {}`.
+      // If the chain continues after a plain value from a `map[string]interface {}`, as in `.Fields.value.X`, Go's
+      // error names the type `interface {}` instead of the value's own type.
       if (i > 0 && before instanceof GoMap && before.element !== 'string' && isPlain(receiver))
         this.#fail(`can't evaluate field ${name} in type interface {}`);
       before = receiver;

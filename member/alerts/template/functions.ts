@@ -327,7 +327,9 @@ function enumOf(type: string, value: number, text = ''): GoEnum {
   return new GoEnum(type, BigInt(value), text);
 }
 
-/** Applies `change` to the nanoseconds since Go's zero time. */
+/**
+ * Converts the time to nanoseconds since Go's zero time (the year 1), applies `change`, and converts the result back.
+ */
 function counted({ ns, zone }: GoTime, change: (ns: bigint) => bigint): GoTime {
   return new GoTime(zeroTimeNs + change(ns - zeroTimeNs), zone);
 }
@@ -378,7 +380,7 @@ function addDate(time: GoTime, years: number, monthsBy: number, days: number): G
   return new GoTime(moved + BigInt(before - after) * second, zone);
 }
 
-/** A struct's type name for error messages, formatted like a Go method receiver. */
+/** The type name to show in the error `can't evaluate field X in type T`. */
 export function receiverType(value: TemplateValue): string {
   return value instanceof GoStruct ? value.typeName : typeName(value);
 }

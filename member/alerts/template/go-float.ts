@@ -50,7 +50,8 @@ function rounded(value: number, count: number): Decimal {
   }
   if (value === 0) return { digits: '0'.repeat(count), exponent: 0 };
   let { exponent } = shortest(value);
-  // In its shortest form, the number may have been rounded up to the next power of ten.
+  // `shortest` may have rounded up to a power of ten: the float written as 1e23 is really 9.99…e22. The true exponent
+  // is then one lower.
   if (scaled(value, -exponent) === 0n || scaled(value, 20 - exponent) < 10n ** 20n) exponent--;
   const digits = scaled(value, count - 1 - exponent).toString();
   return digits.length > count ? { digits: digits.slice(0, count), exponent: exponent + 1 } : { digits, exponent };
@@ -70,7 +71,8 @@ export function formatFloat(value: number, verb: 'e' | 'E' | 'f' | 'F' | 'g' | '
   if (verb === 'f' || verb === 'F') return sign + fixed(abs, precision);
   const count = precision === 0 ? 1 : precision;
   const decimal = count < 0 ? shortest(abs) : stripZeros(rounded(abs, count));
-  // Exponential notation is used at or above this exponent. Go's JSON encoder uses 21 instead.
+  // `%g` switches to exponential notation when the exponent reaches `limit`. Without a precision, the limit is 6,
+  // whereas Go's JSON encoder uses 21.
   let limit = count;
   if (limit > decimal.digits.length && decimal.digits.length >= decimal.exponent + 1) limit = decimal.digits.length;
   if (count < 0) limit = 6;

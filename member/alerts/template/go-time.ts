@@ -27,7 +27,7 @@ interface Shown extends CivilTime {
   readonly zoneName: () => string;
 }
 
-/** The placeholders in a layout. If one is a prefix of another, the longer one comes first. */
+/** The placeholders in a Go time layout (format string). If one is a prefix of another, the longer one comes first. */
 const chunks = (
   'January Jan Monday Mon MST 002 01 02 03 04 05 06 2006 -070000 -07:00:00 -0700 -07:00 -07 Z070000 Z07:00:00 Z0700 Z07:00 Z07 ' +
   '_2006 __2 _2 15 1 2 3 4 5 PM pm'
@@ -66,7 +66,10 @@ export function formatTime(time: GoTime, layout: string): string {
   return text;
 }
 
-/** `Jan` and `Mon` are not replaced if a lower-case letter follows. */
+/**
+ * As in Go, `Jan` and `Mon` are placeholders only if no lower-case letter follows, so a word such as `Month` is left
+ * unchanged.
+ */
 function isChunk(chunk: string, rest: string): boolean {
   if (chunk !== 'Jan' && chunk !== 'Mon') return true;
   return !/^[a-z]/.test(rest.slice(3));

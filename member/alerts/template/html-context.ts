@@ -15,7 +15,7 @@ export interface EscapePlan {
   /** Replacement text for the text nodes that escaping changes. Comments are removed, and any stray `<` is escaped. */
   readonly texts: Map<Node, string>;
   readonly escapers: Map<Node, readonly EscaperName[]>;
-  /** Maps each `template` node to the escape plan for the template it calls. */
+  /** For each `{{template}}` call, the key of the called template's escape plan. */
   readonly calls: Map<Node, string>;
 }
 
@@ -125,8 +125,9 @@ class Planner {
   ): Context {
     const fork = (context: Context, nodes: readonly Node[]): Context => this.#list(plan, context, tree, nodes);
     let inside = fork(start, node.list);
-    // If a loop body ends in the context it started in, a second pass would change nothing, and in nested loops it
-    // would double the work at each level.
+    // A loop's next iteration starts in the context where the previous one ended, so the body is analysed a second
+    // time. Skip that if the context is unchanged: it would find nothing new, and would double the work for each level
+    // of nested loops.
     if (node.kind === 'range' && !sameContext(inside, start))
       inside = this.#join(inside, fork(inside, node.list), tree, node);
     return this.#join(inside, fork(start, node.otherwise ?? []), tree, node);
@@ -180,8 +181,8 @@ function isAddress({ state }: Context): boolean {
 }
 
 /**
- * Advances past contexts where an action can't appear. For example, after an attribute's equals sign, an action starts
- * the value, just as text would.
+ * Returns the context that an action (`{{…}}`) is in when it comes between two parts of a tag. For example, in `<a
+ * href={{.}}>` the action begins the attribute's value, and in `<a {{.}}>` it begins an attribute's name.
  */
 function nudge(context: Context): Context {
   if (context.state === 'tag') return { ...context, state: 'attr-name' };
@@ -232,7 +233,10 @@ function outer({ delimiter }: Context): readonly EscaperName[] {
   return delimiter === 'none' ? [] : delimiter === 'space' ? ['nospace'] : ['attr'];
 }
 
-/** `| html` and `| urlquery` at the end of a pipeline replace an equivalent escaper. */
+/**
+ * If a pipeline ends in `| html` or `| urlquery`, removes the automatic escapers that do the same job, so that the
+ * value is not escaped twice.
+ */
 function withoutPredefined({ commands }: Pipe, names: readonly EscaperName[]): readonly EscaperName[] {
   const last = commands.at(-1)?.args[0];
   if (last?.kind !== 'function' || (last.name !== 'html' && last.name !== 'urlquery')) return names;

@@ -24,7 +24,10 @@ const htmlTable: Readonly<Record<string, string>> = {
   '>': '&gt;',
 };
 
-/** Alert details contain many quotes, so fixed replacement strings are faster here than a callback for each match. */
+/**
+ * Escapes HTML. Alert details contain many quotes, so one `replace` per special character is faster than a single
+ * `replace` that calls a function for each match.
+ */
 function htmlText(value: TemplateValue): string {
   const text = textOf(value);
   if (!/[\0"&'+<>]/.test(text)) return text;
@@ -93,9 +96,7 @@ function jsValue(value: TemplateValue): string {
   return isWord ? ` ${json} ` : json;
 }
 
-/**
- * Escapes everything except letters, digits and a few harmless characters, using `\uXXXX` or a short escape sequence.
- */
+/** Escapes control characters, line separators and whatever `special` matches, for use in JavaScript. */
 function jsText(text: string, special: RegExp): string {
   return text
     .replace(/[\u2028\u2029]|\p{Cc}/gu, escapeControl)

@@ -42,7 +42,7 @@ export interface Token {
 
 const keywords = new Set(['block', 'break', 'continue', 'define', 'else', 'end', 'if', 'range', 'template', 'with']);
 const space = /[ \t\r\n]/;
-/** Hexadecimal, octal, binary and decimal numbers, each with an optional sign, fraction and `i`. */
+/** Hexadecimal, octal, binary and decimal numbers, each with an optional sign, fraction and imaginary suffix (`2i`). */
 const numberPatterns = [
   /[+-]?0[xX][\da-fA-F_]*\.?[\da-fA-F_]*(?:[pP][+-]?[\d_]*)?i?/y,
   /[+-]?0[oO][0-7_]*\.?[0-7_]*i?/y,

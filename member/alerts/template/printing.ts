@@ -178,7 +178,9 @@ function readStar(state: FormatState): number | null {
   return typeof number !== 'bigint' || isTooLarge(Number(number)) ? null : Number(number);
 }
 
-/** Reads an explicit argument index such as `[2]`. Returns false if there is no such argument. */
+/**
+ * Reads an explicit argument index such as `[2]`, if there is one. Returns false if it is malformed or out of range.
+ */
 function readIndex(state: FormatState): boolean {
   if (state.format[state.at] !== '[') return true;
   const end = state.format.indexOf(']', state.at);

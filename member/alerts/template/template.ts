@@ -32,7 +32,9 @@ export interface TemplateOptions {
 
 interface Compiled {
   readonly program: Program;
-  /** Why the template can't be escaped. Go reports this error only when the template is first rendered. */
+  /**
+   * Why HTML auto-escaping failed for this template, or null. Go reports this only when the template is first rendered.
+   */
   readonly escapeError: string | null;
 }
 

@@ -5,7 +5,10 @@
 
 export interface Tree {
   readonly name: string;
-  /** The name of the template whose text contained this definition. */
+  /**
+   * The name of the top-level template that was being parsed. It differs from `name` for a template created by
+   * `{{define}}`.
+   */
   readonly parseName: string;
   readonly source: string;
   readonly root: readonly Node[];
@@ -92,7 +95,7 @@ export function pipeText({ variables, commands, isAssign }: Pipe): string {
   return head + commands.map(commandText).join(' | ');
 }
 
-/** Formats a node for error messages. This is needed only for nodes that can cause an error. */
+/** Converts a node back to template source, for error messages. */
 export function nodeText(node: Node): string {
   switch (node.kind) {
     case 'text':

@@ -123,7 +123,7 @@ export interface JsonField {
   readonly omitEmpty: boolean;
 }
 
-/** Text that a function declared safe for one context, like the types in `html/template`. */
+/** Text that a template function has marked as safe JavaScript, like `template.JS` in Go's `html/template`. */
 export class SafeText {
   readonly typeName: 'template.JS';
   readonly text: string;

@@ -100,8 +100,8 @@ export class Bench {
       if (first?.message.kind !== 'sync') break;
       for (const { to, token } of calls) this.step(emptySync(to, token));
     }
-    // Event copies sent before the sync are not handled immediately, so advance the clock to give new copies a later
-    // timestamp.
+    // The core does not immediately handle an event copy that was sent before the sync ended. Advance the clock, so
+    // that the copies a test creates next count as sent after the sync.
     this.nowMs += 10;
   }
 

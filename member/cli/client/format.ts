@@ -39,7 +39,7 @@ export function sentDate(rfc3339: string): string {
 
 /**
  * Formats a size in decimal units (`62 B`, `1.2 kB`), with two significant digits for values under ten. A failed
- * recording has size −1, which is printed the same way as in Kapacitor 1.5.4.
+ * recording has size −1, which is printed as `18 EB`, as in Kapacitor 1.5.4.
  */
 export function decimalSize(bytes: number): string {
   if (bytes < 0) return '18 EB';

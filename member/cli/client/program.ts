@@ -58,8 +58,8 @@ async function run(program: Program, args: readonly string[]): Promise<void> {
 }
 
 /**
- * In a lab's terminal, a member's URL can be given without credentials, because all members share the secret in
- * KAPACITOR_URL.
+ * The URL to call: `named` if given, otherwise KAPACITOR_URL. In a lab's terminal, a URL without credentials gets those
+ * from KAPACITOR_URL, because all of the lab's members share one secret.
  */
 export function memberUrl(
   named: string | undefined,
@@ -152,7 +152,7 @@ function contextFor(connection: Connection): CommandContext {
       try {
         await delay(ms, undefined, { signal: interrupt.signal });
       } catch (error) {
-        // Only an interrupt can cut a wait short, and the commands check for that themselves.
+        // Ctrl-C aborts the wait. That is not an error here, because each command checks for the interrupt itself.
         if (!interrupt.signal.aborted) throw error;
       }
     },

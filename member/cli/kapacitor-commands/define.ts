@@ -31,7 +31,8 @@ export const define: Command = {
   async run(context, args) {
     const [id, ...rest] = args;
     if (id === undefined || id.startsWith('-')) throw badArguments('no task ID given: it must come right after define');
-    // Kapacitor 1.5.4 also accepts `-no-reload x`: a single boolean argument after the flag is treated as its value.
+    // Kapacitor 1.5.4 also accepts one extra word after a final `-no-reload`, as in `-no-reload x`. The word is
+    // ignored, and the flag is set.
     const flags = parseFlags(joinedNoReload(rest), taskFlags, { interleaved: false });
     if (flags.words.length > 0)
       throw failed(`unexpected argument ${JSON.stringify(flags.words[0])}: flags must come after the single task ID`);
@@ -87,7 +88,8 @@ function varsOf(context: CommandContext, path: string): unknown {
     throw failed(`${path}: ${errorText(error)}`);
   }
   const inner = isObject(value) ? value['vars'] : undefined;
-  // An inner object with a `type` is a variable that happens to be named `vars`, not the list of variables.
+  // The file may wrap its variables in `{"vars": …}`. But if that `vars` object has a string `type`, it is a single
+  // variable that happens to be named `vars`.
   return isObject(inner) && typeof inner['type'] !== 'string' ? inner : value;
 }
 

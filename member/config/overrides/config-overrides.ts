@@ -35,7 +35,9 @@ export const overrideTable = 'overrides';
 /** The changes to one element. An element that was added through the API exists only as an override. */
 export interface Override {
   readonly section: SectionName;
-  /** The value of the option that identifies the element. Empty for a section with only one element. */
+  /**
+   * Identifies the element in its section, such as the `name` of an `[[influxdb]]`. Empty if the section can't repeat.
+   */
   readonly element: string;
   readonly isAdded: boolean;
   readonly options: Readonly<Record<string, JsonValue>>;
@@ -151,8 +153,8 @@ function lay(
     if (!read.ok) return err(`cannot set option ${key}: ${read.error}`);
     laid[key] = read.value;
   }
-  // An element added through the API starts with the defaults, and some defaults are not valid. For example, the region
-  // is empty by default but is required.
+  // Check every option, not only those in the request. An element added through the API starts with the defaults, and
+  // some of those are invalid. For example, `region` is required but defaults to empty.
   for (const [key, field] of Object.entries(fields)) {
     const checked = checkValue(field, laid[key]);
     if (!checked.ok) return err(`failed validation: ${key} ${checked.error}`);
@@ -352,7 +354,7 @@ export function overridableSections(): readonly SectionName[] {
 function shownValue(field: Field<unknown>, value: unknown): WireValue {
   if (typeof value === 'bigint') return field.kind === 'duration' ? formatGoDuration(value) : value;
   if (value === unsetList || value === unsetMap || (field.emptyIsNull && value === '')) return null;
-  // The schema contains only strings, numbers, booleans, lists of strings, and tables of those.
+  // The cast is safe, because options can only be strings, numbers, booleans, lists of strings, and tables of those.
   return hideIn(value as WireValue);
 }
 

@@ -200,8 +200,9 @@ export const cluster = {
     check: notNegativeDuration,
     tradeOff: { gain: 'Less traffic in a large cluster.', price: 'A member that missed some news learns it later.' },
   }),
-  // Our own options (rule D28): an AES key of 16, 24 or 32 bytes in hex or base64, and memberlist's label. Empty means
-  // none.
+  // Our own options (rule D28). `gossip-key` is an AES key of 16, 24 or 32 bytes, in hex or base64. If it is empty, the
+  // key is derived from the cluster's key. `gossip-label` is the label that the memberlist protocol puts on all gossip.
+  // Empty means no label.
   'gossip-key': secret('Encrypts gossip with this key of 16, 24 or 32 bytes. All members need the same one.'),
   'gossip-label': text('Members ignore gossip with another label. Keeps two clusters on one network apart.'),
 } as const;
@@ -215,7 +216,7 @@ export const rpc = {
     tradeOff: { gain: 'You see why members cannot call each other.', price: 'The log gets very long.' },
   }),
   // Our own option (rule D28): a member can be added only by a member with the same secret. Without a secret, only a
-  // new and empty member can be added.
+  // new member with nothing to protect, such as tasks, can be added.
   'join-secret': secret('A member can be added only by one with the same secret.'),
   // Our own options (rule D28): PEM files. Set either all three or none. If none is set, members create their own
   // certificates.

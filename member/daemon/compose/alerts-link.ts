@@ -28,7 +28,7 @@ export interface AlertsLinkOptions {
   readonly send: (to: MemberId, message: PeerRequest, timeoutMs: number, done: (result: CallResult) => void) => void;
   readonly onObservation: (observation: Observation) => void;
   readonly onSynced: () => void;
-  /** Returns the name to use the next time topic state is set aside. */
+  /** Returns the name under which to save this member's topic state when it is removed from the cluster (rule D11). */
   readonly setAsideName: () => string;
 }
 
@@ -44,8 +44,8 @@ const tables: readonly AlertsTable[] = [
 ];
 
 /**
- * Connects the alerts core to its ports. A `persist` output delays only the outputs after it in the same step. Batches
- * are committed in the order of the steps (alerts-io.ts).
+ * Connects the alerts core to its ports. Outputs that follow a `persist` in the same step wait for that write; outputs
+ * from other steps don't. Writes are committed in the order of the steps (alerts-io.ts).
  */
 export class AlertsLink {
   readonly #options: AlertsLinkOptions;
@@ -132,13 +132,17 @@ export class AlertsLink {
       case 'synced':
         return onSynced();
       case 'set-aside':
-        // Exports the set-aside data to files. It is already in the store (see `withSetAside`).
+        // This member was removed from the cluster, so export its former alert data to files. `withSetAside` has
+        // already saved that data in the store.
         return store.exportSetAside();
     }
   }
 }
 
-/** Stores the set-aside data as a row in the same transaction that empties the tables, so a crash can't lose it. */
+/**
+ * When this member is removed from the cluster, its alert tables are emptied and their rows are set aside (rule D11).
+ * This saves those rows in the same transaction that empties the tables, so a crash can't lose them.
+ */
 function withSetAside(outputs: readonly AlertsOutput[], name: () => string): readonly AlertsOutput[] {
   const aside = outputs.find((output) => output.kind === 'set-aside');
   if (aside === undefined || aside.kind !== 'set-aside') return outputs;

@@ -34,8 +34,8 @@ export interface ClusterLinkOptions {
 }
 
 /**
- * Connects the cluster core to its ports. After a synced `persist`, all further outputs wait for the disk, including
- * those of later steps.
+ * Connects the cluster core to its ports. When the core outputs a `persist` that must be synced to disk, all its later
+ * outputs are held until that write has finished, even outputs from later steps.
  */
 export class ClusterLink {
   readonly core: Cluster;

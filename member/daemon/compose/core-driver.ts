@@ -13,9 +13,9 @@ interface Wake {
 const longestDelayMs = 2 ** 31 - 1;
 
 /**
- * Runs a core with the member's clock, and wakes it when requested. A single timer is enough: if the deadline moves to
- * a later time, the old timer fires, finds nothing due and is set again. Before a deadline is checked, everything that
- * has already arrived is processed.
+ * Runs a core (a state machine without I/O) on the member's clock, and wakes it at its next deadline. A single timer is
+ * enough: if the deadline moves to a later time, the timer still fires, finds nothing due and is set again. When it
+ * fires, input that has already arrived is processed before the deadline is checked.
  */
 export class CoreDriver<Event, Output> {
   readonly #core: Core<Event | Wake, Output>;

@@ -13,7 +13,10 @@ import { ownVersionRanges } from '../../cluster/versions.ts';
 import { createGossip } from '../../gossip/gossip.ts';
 import { lanSettings } from '../../gossip/settings.ts';
 
-/** Runs an example. Returns the kinds of outputs it processes, and the times it sets its timer for. */
+/**
+ * Runs the code example in a file's header comment. Returns the kinds of the outputs that it passes to `perform`, and
+ * the times that it passes to `wakeAt`.
+ */
 function run(file: string, given: Readonly<Record<string, unknown>>): { performed: string[]; wakesMs: number[] } {
   const source = readFileSync(new URL(`../../${file}`, import.meta.url), 'utf8');
   const example = present(/^ \* ```js\n(.*?)^ \* ```$/ms.exec(source)?.[1], 'an example').replace(/^ \* /gm, '');

@@ -57,8 +57,8 @@ export class GossipLink {
   }
 
   /**
-   * After this member is removed, the new gossip instance starts with the new keys, while the old instance uses the old
-   * keys to leave the cluster.
+   * Passes changed encryption keys to gossip. Does nothing while this member is leaving the cluster: the old gossip
+   * instance needs the old keys to leave, and its replacement starts with the new ones.
    */
   keysChanged(): void {
     if (this.#postponed === undefined) this.#send({ kind: 'set-keys', keys: this.#options.keys() }, () => undefined);

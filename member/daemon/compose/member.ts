@@ -13,8 +13,8 @@ import type { GossipSettings } from '../../gossip/settings.ts';
 
 export interface MemberOptions {
   /**
-   * The advertised `host:port` for each service (rule D2). These addresses and the rest of the metadata must fit in 512
-   * bytes (rule D29).
+   * The advertised `host:port` for each service (rule D2). They are part of this member's gossip metadata, which must
+   * fit in 512 bytes (rule D29).
    */
   readonly addresses: { readonly gossip: string; readonly rpc: string; readonly api: string };
   readonly roles: readonly string[];
@@ -29,8 +29,8 @@ export interface MemberOptions {
   /** `[rpc] join-secret`. Both the new member and the member adding it must have it (rule D28). */
   readonly joinSecret: string;
   /**
-   * Whether RPC listens on a non-loopback address. If so, and there is no join secret, outsiders may add this member
-   * only while it is empty (rule D28).
+   * Whether RPC listens on a non-loopback address. If so, and there is no join secret, an outsider may add this member
+   * to a cluster only while it has nothing to protect, such as tasks (see `belongings`, rule D28).
    */
   readonly isReachableFromOutside: boolean;
   /**
@@ -73,7 +73,9 @@ export interface AddedMember {
   readonly member: MemberId;
   /** True if the added member was already in the cluster, in which case nothing has changed. */
   readonly wasAlreadyThere: boolean;
-  /** The new member's handlers (`topic/id`) that were replaced by the cluster's own and set aside (rule D9). */
+  /**
+   * The new member's handlers (`topic/id`) that were set aside because the cluster's handlers replaced them (rule D9).
+   */
   readonly handlersSetAside: readonly string[];
 }
 
@@ -91,8 +93,8 @@ export interface RemovedMember {
 
 export interface TopicsApi {
   /**
-   * Lists shared topics and open inline topics, sorted by ID. An invalid pattern returns the same error as in Kapacitor
-   * 1.5.4.
+   * Lists the shared topics and the open inline topics (those for a script's own handlers), sorted by ID. An invalid
+   * pattern returns the same error as in Kapacitor 1.5.4.
    */
   list(filter: { readonly pattern: string; readonly minLevel: Level }): Result<readonly TopicSummary[], string>;
   get(topic: string): TopicSummary | undefined;
@@ -109,7 +111,10 @@ export interface TopicsApi {
   waiting(): Waiting;
 }
 
-/** Standalone handlers. The caller validates definitions. Errors contain the full response text. */
+/**
+ * Handlers that are defined on a topic rather than in a script. The caller must validate their definitions. An error's
+ * message is the complete text for the HTTP response.
+ */
 export interface HandlersApi {
   /** Sorted by ID. Empty for an unknown topic. */
   list(topic: string): readonly HandlerSpec[];
@@ -157,7 +162,10 @@ export interface Member {
   /** Replaces the cluster's keys (rule D28). Returns the members that do not have the new keys yet. */
   rotateKeys(): Promise<Result<readonly MemberId[], OperationError>>;
 
-  /** Publishes a task's event to a shared topic or an open inline one. */
+  /**
+   * Publishes a task's event to a shared topic, or to an inline topic: one that holds the handlers written in the
+   * task's script. An inline topic must have been opened with `openInlineTopic`.
+   */
   publish(publication: Publication): void;
   /** Reports an event that was suppressed because its category is inhibited. */
   inhibited(publication: Publication): void;

@@ -1,6 +1,6 @@
 /**
- * Processes outputs strictly in order, even if a new step adds more in the meantime. An output can pause the queue
- * until something finishes, such as a write that later outputs depend on.
+ * Carries out a core's outputs strictly in order, even if carrying one out makes the core produce more. An output can
+ * pause the queue until something finishes, such as a write that later outputs depend on.
  */
 export class OutputQueue<Output> {
   readonly #perform: (output: Output, hold: () => () => void) => void;

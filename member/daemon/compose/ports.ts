@@ -69,7 +69,10 @@ export interface StorePort {
   commit(batch: StoreBatch, done: (result: Result<void, string>) => void): void;
 }
 
-/** Stores data that was set aside (rules D9, D11) as files in `removed/` in the data folder. */
+/**
+ * Saves data that the member would otherwise lose, such as its handlers when it is removed from the cluster (rules D9,
+ * D11). The files go into `removed/` in the data folder.
+ */
 export interface SetAsidePort {
   /**
    * The data is durable when `done` is called. The name must be a valid file name. Writing the same name again replaces
@@ -89,7 +92,7 @@ export interface CipherPort {
 
 export interface MemberPorts {
   readonly clock: ClockPort;
-  /** In production this is the system's random source, because it is used to generate cluster keys. */
+  /** In production this must be the system's secure random source, because cluster keys are generated from it. */
   readonly random: Random;
   readonly gossip: GossipNetworkPort;
   readonly rpc: MemberRpc;

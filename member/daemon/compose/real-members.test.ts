@@ -142,8 +142,8 @@ function statuses(real: Real): string {
 }
 
 /**
- * Waits until each of the three members sees all three as alive. Gossip must converge before the full sync, which runs
- * after half a minute.
+ * Waits until each of the three members sees all three as alive. This must happen through gossip alone, because the
+ * periodic full sync runs only after half a minute.
  */
 async function areAlive(three: readonly Real[]): Promise<void> {
   await until(

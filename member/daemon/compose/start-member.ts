@@ -16,7 +16,8 @@ import { RunningMember } from './running-member.ts';
  * configuration prevents startup, returns an error for the log and writes nothing.
  */
 export function startMember(options: MemberOptions, ports: MemberPorts): Result<Member, string> {
-  // The cluster core is created before the alerts core, but does not query it until the member is running.
+  // The callback refers to `member` before it exists. That is safe, because the cluster core calls it only once the
+  // member is running.
   const cluster = createClusterOf(options, ports, () => member.topics.backlog());
   if (!cluster.ok) return err(`cannot start this member: ${cluster.error}`);
   const member: RunningMember = new RunningMember(cluster.value, options, ports);

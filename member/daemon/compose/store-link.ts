@@ -2,8 +2,10 @@ import type { JsonValue, StoreBatch, StoreRows, StoreWrite } from '../../base/st
 import type { SetAsidePort, StorePort } from './ports.ts';
 
 /**
- * The cores' interface to the store. Data that is set aside (rules D9, D11) is first stored as a row, in the same
- * transaction that removes it from use. The row is then written to a file, no later than the next startup.
+ * The cores' interface to the store. It also saves data that is set aside, meaning taken out of use but kept: a joining
+ * member's conflicting handlers (rule D9), or a removed member's handlers and topic states (rule D11). Such data is
+ * first stored as a row, in the same transaction that takes it out of use. The row is then written to a file, no later
+ * than the next startup.
  */
 export class StoreLink {
   readonly #store: StorePort;
@@ -74,5 +76,5 @@ export class StoreLink {
 }
 
 function nothing(): void {
-  // Nothing waits for this write.
+  // The default `done` callback, for writes that nobody waits for.
 }

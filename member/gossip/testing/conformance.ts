@@ -21,7 +21,7 @@ export interface Layer {
   readonly header?: Readonly<Record<string, FieldValue>>;
   readonly nodes?: readonly Readonly<Record<string, FieldValue>>[];
   readonly userState?: ByteString | null;
-  /** Present only for parts that readers do not parse. */
+  /** The part's raw bytes. Present only if the packet reader does not decode this part, for example a rejected one. */
   readonly hex?: string;
   readonly reject?: string;
   readonly truncated?: number;

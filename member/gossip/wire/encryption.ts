@@ -12,7 +12,10 @@ const nonceBytes = 12;
 const tagBytes = 16;
 const blockBytes = 16;
 
-/** Encryption version 0 pads the data to whole blocks, as required by members that use protocol version 1. */
+/**
+ * Version 0 pads the data to whole blocks, and version 1 does not. Members that speak gossip protocol version 1 need
+ * encryption version 0.
+ */
 export type EncryptionVersion = 0 | 1;
 
 export interface Encryption {

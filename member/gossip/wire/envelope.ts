@@ -1,6 +1,9 @@
 import type { Encryption } from './encryption.ts';
 
-/** The layers that this member's settings add to outgoing messages and require in incoming ones. */
+/**
+ * The wrapping around gossip messages (label and encryption) that this member adds when sending and expects when
+ * receiving.
+ */
 export interface Envelope {
   /** The label in UTF-8. Empty means no label. Encryption authenticates the label as well. */
   readonly label: Uint8Array;

@@ -36,7 +36,7 @@ class BitSink {
 
 export function lzwCompress(plain: Uint8Array): Uint8Array {
   const bits = new BitSink();
-  /** Maps a written code and the byte that follows it to a new code. */
+  /** The LZW dictionary. Maps a sequence's code plus the next byte to the code for that longer sequence. */
   const table = new Map<number, number>();
   let width = startWidth;
   let highest = endCode;

@@ -1,4 +1,7 @@
-/** The first byte of every message and layer, except for encrypted UDP packets, which have no type byte. */
+/**
+ * The first byte of every message, and of every wrapper around one (such as compression or a checksum). Only encrypted
+ * UDP packets have no type byte.
+ */
 export const typeByte = {
   ping: 0,
   'indirect-ping': 1,

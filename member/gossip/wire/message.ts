@@ -47,7 +47,10 @@ export interface Alive {
   readonly address: Uint8Array;
   readonly port: number;
   readonly meta: Uint8Array;
-  /** Every known version of memberlist sends six version bytes, but shorter values must also be accepted. */
+  /**
+   * The protocol version numbers, one byte each. Every known release of memberlist sends six, but fewer must also be
+   * accepted.
+   */
   readonly versions: Uint8Array;
 }
 

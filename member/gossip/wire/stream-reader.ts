@@ -18,12 +18,15 @@ import { limits } from '../settings.ts';
 export type StreamReading =
   | { readonly kind: 'incomplete' }
   | { readonly kind: 'message'; readonly message: StreamMessage }
-  /** If `isAnswered` is true, the error is in an outer layer and must be reported to the peer in an error response. */
+  /**
+   * `isAnswered` means that the peer must be sent an error response. It is set for errors in the encryption and
+   * compression layers, and for an empty message.
+   */
   | { readonly kind: 'rejected'; readonly reason: RejectReason; readonly isAnswered: boolean };
 
 const incomplete: StreamReading = { kind: 'incomplete' };
 
-/** No real header or record is longer than this. */
+/** The size limit for a full sync's header and for each of its records. Legitimate ones are never this long. */
 const mapBytesLimit = 1024 * 1024;
 
 export class StreamReader {
@@ -37,7 +40,7 @@ export class StreamReader {
   #isWhole = false;
   #body: SyncBody | null = null;
 
-  /** Only the side that opened the stream starts with a label header. */
+  /** `isFromDialler` is true if the peer opened the stream. Only then can its data start with a label header. */
   constructor(envelope: Envelope, isFromDialler: boolean) {
     this.#envelope = envelope;
     this.#next = isFromDialler ? 'label' : 'frame';
@@ -60,7 +63,10 @@ export class StreamReader {
     return this.#isWhole && reading.kind === 'incomplete' ? rejected('truncated', false) : reading;
   }
 
-  /** Returns null once all layers have been removed. */
+  /**
+   * Unwraps the message: strips the label, decrypts, then decompresses. Returns null when that is done, otherwise
+   * `incomplete` or a rejection.
+   */
   #removeLayers(): StreamReading | null {
     if (this.#received.length === 0) return incomplete;
     if (this.#next === 'label') {
@@ -186,7 +192,10 @@ function finish(reader: MsgpackReader, message: StreamMessage): StreamReading {
   return reader.failure === null ? { kind: 'message', message } : unfinished(reader, reader.offset);
 }
 
-/** A truncated map may still be completed by later bytes. Any other error is fatal. */
+/**
+ * Handles a msgpack value that could not be read. If it is only truncated, waits for more bytes. Any other error
+ * rejects the message.
+ */
 function unfinished(reader: MsgpackReader, bytesSoFar: number): StreamReading {
   const reason = reader.failure ?? 'truncated';
   if (reason !== 'truncated') return rejected(reason, false);

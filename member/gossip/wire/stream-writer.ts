@@ -1,6 +1,6 @@
 /**
- * Writes a stream's single message. The label header is written only by the side that opened the stream. Encryption and
- * compression depend on the settings.
+ * Encodes the one message that each side sends on a gossip stream. Only the side that opened the stream puts the label
+ * header in front of it. Encryption and compression depend on the settings.
  */
 import { ByteSink, concatBytes } from './bytes.ts';
 import { encryptedLength, seal } from './encryption.ts';

@@ -142,7 +142,10 @@ function leavesOf(layer: Layer): readonly Layer[] {
   return layer.parts === undefined ? [layer] : layer.parts.flatMap(leavesOf);
 }
 
-/** Treats nil and empty as equal. Payloads that are too long for the vector file are stored as a hash. */
+/**
+ * Makes a message comparable with a test vector. Bytes become hex, so nil and empty bytes are equal. With `asHash` they
+ * become a hash, which is how the vector file stores long payloads.
+ */
 function normalized(message: object, asHash: boolean): unknown {
   return JSON.parse(
     JSON.stringify(message, (_, value: unknown) => {

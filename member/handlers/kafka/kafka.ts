@@ -61,7 +61,7 @@ export const kafka = alertService({
     },
   },
   prepare: ({ cluster, topic, template }, { zone, inbox }, clusters) => {
-    // If all alerts go to a lab's inbox, no Kafka cluster is needed.
+    // The Kafka cluster must be configured, unless all alerts are redirected to a lab's inbox (`isHere` is null).
     if (inbox?.isHere !== null && !clusters.some(({ enabled: isOn, id }) => isOn && id === cluster))
       return err(`unknown cluster ${goQuote(cluster)}`);
     const compiled = compileTemplate(template, { name: 'kafka alert template', html: false, zone });

@@ -188,8 +188,8 @@ function render(event: AlertEvent, options: PostOptions, environment: HandlerEnv
 interface Body {
   readonly text: string;
   /**
-   * The content type. If null, it is set only by the endpoint's own headers. Kapacitor 1.5.4 does the same for
-   * templates.
+   * The Content-Type header. Null for a body rendered from a template: as in Kapacitor 1.5.4, that header is then sent
+   * only if it is among the configured headers.
    */
   readonly contentType: string | null;
 }

@@ -381,7 +381,7 @@ function operatorOf({ kind, text }: Token): Operator | undefined {
   return Object.hasOwn(precedence, text) ? (text as Operator) : undefined;
 }
 
-/** Finds an operator that returns a boolean. These operators aren't allowed in a column. */
+/** Finds an operator that returns a boolean, such as `=` or `AND`. These aren't allowed in the list after SELECT. */
 function comparison(expression: Expression): Operator | undefined {
   if (expression.kind === 'paren') return comparison(expression.inner);
   if (expression.kind === 'call') {

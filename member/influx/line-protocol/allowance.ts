@@ -12,7 +12,7 @@ const bodyAllowance = 256 * 1024 * 1024;
  */
 export const maxFields = 10_000;
 
-/** Approximate size of each object, without its rows. */
+/** The approximate size in bytes of each kind of object that the parser creates, not counting its rows. */
 export const costs = { block: 1_000, column: 300, series: 250, measurement: 1_500, field: 400 } as const;
 
 /** Thrown inside the parser, which catches it and returns an error for the whole body. */

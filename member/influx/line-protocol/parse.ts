@@ -40,7 +40,10 @@ export interface ParseRequest {
 const defaultSeriesLimit = 1_000_000;
 /** The series table's size in bytes is also limited, because keys may be long. */
 const defaultSeriesBytesLimit = 400_000_000;
-/** With more fields than this, names are looked up instead of being compared one by one. */
+/**
+ * If a measurement has more fields than this, a field name is looked up by name instead of being compared with each
+ * known field in turn.
+ */
 const comparedFields = 64;
 /** How many bytes of an invalid line are quoted in the error response. */
 const quotedLineLimit = 16_384;
@@ -49,7 +52,7 @@ const errorsLimit = 262_144;
 /** Typical length of a line in bytes, to estimate the number of rows in a body. */
 const typicalLineBytes = 100;
 const maxExactDigits = 15;
-/** Longer keys take the slow path, which checks them against the real limit. */
+/** Longer series keys (the measurement and tags) take the slow path, which enforces the actual maximum length. */
 const maxPlainKeyLength = 4096;
 const noBytes = new Uint8Array(0);
 const noView = viewOf(noBytes);
@@ -179,7 +182,10 @@ export class LineProtocolParser {
     return false;
   }
 
-  /** Reads a known key and returns its series. Returns -1 for a new or unusual key. */
+  /**
+   * Reads the line's series key (the measurement and tags) and returns its entry in the series table. Returns -1 if the
+   * line needs the slow path.
+   */
   private readKey(): number {
     const { buffer, view, series, previousSeries } = this;
     const start = this.position;
@@ -194,8 +200,9 @@ export class LineProtocolParser {
     for (;;) {
       const byte = buffer[i];
       if (byte === space) break;
-      // An escaped space, comma or equals sign stays in the key, which is looked up as written. Any other backslash
-      // needs the slow path. For example, Kapacitor 1.5.4 unescapes a double backslash in several passes.
+      // The fast path can handle an escaped space, comma or equals sign, because the key is looked up with its
+      // backslashes intact. Any other backslash needs the slow path. For example, Kapacitor 1.5.4 unescapes a double
+      // backslash in several passes.
       if (byte === backslash && buffer[i + 1] !== space && buffer[i + 1] !== comma && buffer[i + 1] !== equals)
         return -1;
       if (byte === undefined || byte === newline) return -1;
@@ -271,7 +278,10 @@ export class LineProtocolParser {
     }
   }
 
-  /** Reads a field name and its equals sign, and returns the field. First tries the field that usually comes next. */
+  /**
+   * Reads a field name and its equals sign. Returns the field's index, or -1 if the line needs the slow path. First
+   * tries `guess`, the index of the field that usually comes next.
+   */
   private readName(measurement: Measurement, guess: number): number {
     const { buffer, view, position } = this;
     const bytes = measurement.fields[guess]?.bytes;

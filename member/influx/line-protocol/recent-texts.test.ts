@@ -5,8 +5,8 @@ import { RecentTexts } from './recent-texts.ts';
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
 
 /**
- * Uses only a few distinct bytes, so that strings repeat and collide. Includes incomplete sequences and lone high
- * bytes.
+ * Uses only a few distinct bytes, so that strings repeat and collide in the cache. Includes invalid UTF-8, such as
+ * incomplete sequences and stray bytes above 0x7f.
  */
 const bytes = fc.array(fc.constantFrom(0x61, 0x62, 0x20, 0xc3, 0xa9, 0xe9, 0xff, 0x80), { maxLength: 70 });
 

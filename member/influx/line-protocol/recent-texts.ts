@@ -27,8 +27,8 @@ export class RecentTexts {
 }
 
 /**
- * Whether the bytes are the ASCII encoding of this text. Non-ASCII strings never match, because a character from 0x80
- * to 0xFF takes two bytes.
+ * Whether each character code in `text` equals the corresponding byte. For ASCII text, this means that the bytes encode
+ * `text`.
  */
 function isTextOf(text: string, buffer: Uint8Array, start: number): boolean {
   for (let i = 0; i < text.length; i++) if (text.charCodeAt(i) !== buffer[start + i]) return false;

@@ -14,7 +14,7 @@ import { readTime } from './scan-time.ts';
 import type { PointTime, Precision } from './scan-time.ts';
 
 export interface ScannedLine {
-  /** The key's bytes as written, starting with the measurement. */
+  /** The series key (the measurement and tags, as in `cpu,host=a`), exactly as written in the line. */
   readonly key: Uint8Array;
   readonly measurement: string;
   readonly tagKeys: readonly string[];

@@ -18,7 +18,10 @@ export class SeriesTable {
   private pool = new Uint8Array(32 * 1024);
   private view = viewOf(this.pool);
   private hashes = new Int32Array(1024);
-  /** For each entry, the entry that followed it most recently. It is the first candidate checked for the next line. */
+  /**
+   * For each series, the series on the next line when it was last seen. Clients tend to repeat the same order, so that
+   * one is tried first.
+   */
   private followers = new Int32Array(1024);
   private slots = new Int32Array(4096).fill(-1);
   private count = 0;
@@ -40,8 +43,8 @@ export class SeriesTable {
   }
 
   /**
-   * Checks whether the entry that last followed `previous` follows it again. Returns that entry if the buffer contains
-   * its key at `position`, followed by a space. Otherwise returns -1.
+   * Guesses that this line has the same series that came after `previous` last time. Returns that entry if the buffer
+   * contains its key at `position`, followed by a space. Otherwise returns -1.
    */
   guess(previous: number, buffer: Uint8Array, view: DataView, position: number): number {
     if (previous < 0) return -1;
@@ -73,8 +76,8 @@ export class SeriesTable {
   }
 
   /**
-   * Adds the key from `position` to `end`. The tags are passed as text, with keys in byte order. Both lists are copied
-   * and may be reused.
+   * Adds the series key found in `buffer` from `position` to `end`. `tagKeys` and `tagValues` are its parsed tags, with
+   * the keys in byte order. Both lists are copied, so the caller may reuse them.
    */
   add(
     buffer: Uint8Array,
@@ -97,7 +100,8 @@ export class SeriesTable {
     this.hashes[entry] = hash;
     const owner = this.measurement(measurement);
     this.measurementOf.push(owner);
-    // `slice` allocates an array of the exact length, whereas an array grown with `push` has capacity for 17 elements.
+    // The table keeps this array, so `slice` also saves memory: it allocates the exact length, whereas V8 reserves at
+    // least 17 elements for an array grown with `push`.
     this.tagIdOf[entry] = owner.tagTable.number(tagKeys, tagValues.slice());
     this.followers[entry] = entry;
     this.place(entry);

@@ -16,8 +16,9 @@ export interface BatchHeader {
 }
 
 /**
- * An immutable, ordered collection of related points. A batch can have several parts, because a field's type may change
- * within a batch but not within a block of rows. A window's batch collects its points lazily.
+ * An immutable, ordered collection of related points. A batch can consist of several blocks of rows (`parts`), because
+ * a field's type may change within a batch but not within a block. A batch from a `window` node collects its points
+ * only when they are read.
  */
 export abstract class Batch {
   readonly header: BatchHeader;

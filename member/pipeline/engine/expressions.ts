@@ -14,8 +14,8 @@ import type { RowField, Rows } from './rows.ts';
 /** The results of a list of expressions for some rows of a block. */
 export interface Evaluated {
   /**
-   * The rows for which every expression succeeded, in order. Stored in the `into` array if provided, otherwise in a new
-   * array.
+   * The indexes of the rows for which every expression succeeded, in order. This is the `into` array that was passed to
+   * `evaluate`, if any.
    */
   readonly selected: Int32Array;
   count: number;
@@ -34,7 +34,7 @@ interface Expression {
   readonly run: LambdaRun;
   /** Where the result is stored in the list of results. Expressions with the same name share one index. */
   readonly place: number;
-  /** For each reference, the index of an earlier result with that name, or -1. */
+  /** For each name that the expression refers to: the index of an earlier expression's result with that name, or -1. */
   readonly earlier: readonly number[];
   /** The columns in the current block that the expression refers to. */
   readonly columns: Column[];
@@ -82,9 +82,9 @@ export class Expressions {
   }
 
   /**
-   * Evaluates the expressions for the selected rows. Calls `done` once, or several times in row order if a name
-   * resolves differently in different rows. `into` must have room for `count` rows. If it is omitted, each call to
-   * `done` gets a new array.
+   * Evaluates the expressions for the selected rows. Usually calls `done` once. If a name refers to different things in
+   * different rows, the rows are split up and `done` is called for each part, in row order. `into` receives the indexes
+   * of the rows that succeeded, and must have room for `count`. Without it, each call to `done` gets a new array.
    */
   evaluate(
     rows: Rows,
@@ -132,7 +132,8 @@ export class Expressions {
       if (expression === undefined) continue;
       this.readColumns(expression, rows, source, left, results, references);
       const compiled = expression.program.forColumns(expression.columns);
-      // All remaining rows have a value for every result, so downstream nodes don't need to check.
+      // Rows for which an expression fails are dropped. The rest have a value for every result, so downstream nodes
+      // don't need to check for missing values.
       const output = new OutputColumn(compiled.resultType, rows.length);
       left = compiled.map(expression.columns, source, left, output, kept, expression.run);
       source = kept;
@@ -142,7 +143,7 @@ export class Expressions {
     done(rows, { selected: kept, count: left, results, references });
   }
 
-  /** Finds the columns for an expression's references. */
+  /** Finds the column for each name that the expression refers to: a field, a tag or an earlier result. */
   private readColumns(
     { program, earlier, columns }: Expression,
     rows: Rows,
@@ -167,8 +168,8 @@ export class Expressions {
   }
 
   /**
-   * Whether any name resolves differently in different rows. Takes into account the results that earlier expressions
-   * will add.
+   * Whether any name refers to different things in different rows, such as a field in one and a tag in another. Takes
+   * into account the results that earlier expressions will add.
    */
   private isMixed(rows: Rows, selected: Int32Array, count: number): boolean {
     const { expressions } = this;

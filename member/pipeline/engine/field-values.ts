@@ -4,8 +4,8 @@ import type { KeptPoint } from './kept-points.ts';
 import type { Rows } from './rows.ts';
 
 /**
- * The maximum length at which the `blocks` array is reused, which avoids growing it again. A longer array is discarded
- * to free its memory.
+ * The `blocks` array is reused if it has at most this many entries, which avoids growing it again. A longer array is
+ * discarded to free its memory.
  */
 const keptBlocks = 64;
 
@@ -28,7 +28,10 @@ export class FieldValues {
   readonly mistyped: ValueType[] = [];
   /** The values, as long as all of them are numbers. */
   numbers: Float64Array;
-  /** Used for strings and booleans, and for integers if at least one is outside the safe range. Otherwise undefined. */
+  /**
+   * Holds the values instead of `numbers` if they are strings or booleans, or if an integer is too large for a
+   * JavaScript number. Otherwise undefined.
+   */
   cells: Cell[] | undefined;
   /** For each value, the index of its row in the block. */
   rows: Int32Array;
@@ -109,7 +112,10 @@ export class FieldValues {
     return this.sourceOf(index)?.nanos[this.rows[index] ?? 0] ?? 0;
   }
 
-  /** Returns the points whose values are stored here. Pass them to `rehouse` and then to `moveTo`. */
+  /**
+   * Returns the points that the stored values came from. To free their old blocks, copy the points with `rehouse`, and
+   * then pass them to `moveTo`.
+   */
   points(): KeptPoint[] {
     const points: KeptPoint[] = [];
     for (let index = 0; index < this.count; index++) {

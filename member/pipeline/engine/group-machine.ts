@@ -1,4 +1,7 @@
-/** A node that tracks which groups it has seen, and ignores deletions of any other group. */
+/**
+ * Base class for nodes that track which groups they have seen. A "delete group" message is passed on only if the node
+ * has seen that group.
+ */
 import { SeenGroups } from './group-states.ts';
 import type { Group } from './groups.ts';
 import { Machine } from './machine.ts';

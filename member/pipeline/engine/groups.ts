@@ -14,7 +14,9 @@ export interface Dimensions {
 
 export const noDimensions: Dimensions = { tagNames: [], byName: false };
 
-/** A group of points. Within a run, groups with the same `id` are the same group and have the same number. */
+/**
+ * A group of points. Within one run of a task, each `id` has exactly one group, and `number` identifies that group too.
+ */
 export class Group {
   readonly number: number;
   /** The ID of the group's tag set in the run's tag table. */
@@ -131,7 +133,7 @@ export class GroupTable {
   ofBatch(name: string, tags: TagSet, byName: boolean): Group {
     const own = this.tags.has(tags) ? tags : this.tags.intern(tags.keys, tags.values);
     if (byName) return this.inSpace(this.space(name, { tagNames: own.keys, byName }), own.id);
-    // Tag sets in one table share their `keys` array, so it is enough to compare references.
+    // Within a table, tag sets with the same keys share one `keys` array, so it is enough to compare references.
     if (this.batchSpace === undefined || this.batchKeys !== own.keys) {
       this.batchKeys = own.keys;
       this.batchSpace = this.space(name, { tagNames: own.keys, byName });

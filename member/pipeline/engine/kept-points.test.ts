@@ -33,7 +33,8 @@ test('rehoused points are unchanged and use fewer blocks', () => {
   const before = points.map(shown);
   rehouse(points);
   expect(points.map(shown)).toEqual(before);
-  // A new block starts at the string value, at the point from another measurement, and at the numeric value after that.
+  // A block holds one measurement, and one type per field. So new blocks start at `v="x"`, at measurement `n`, and at
+  // `v=5`.
   expect(new Set(points.map(({ rows }) => rows)).size).toBe(4);
   rehouse(points);
   expect(points.map(shown)).toEqual(before);

@@ -13,7 +13,8 @@ export interface KeptPoint {
 }
 
 /**
- * Kept points are copied once the number of new rows exceeds four times the number of kept points, plus this margin.
+ * Kept points are copied into new blocks each time `4 * kept + spareRows` new rows have arrived, where `kept` is the
+ * number of kept points.
  */
 const spareRows = 262_144;
 

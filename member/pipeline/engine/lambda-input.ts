@@ -1,7 +1,7 @@
 /**
- * Resolves the names in a lambda against a block. Each name is looked up first as a field, then as a tag, and then as
- * the result of an earlier expression in the same node. `time` is the row's timestamp. If a row has both a field and a
- * tag with the same name, using that name is an error for that row.
+ * Looks up the names that a lambda uses in a block of rows. Each name is looked up first as a field, then as a tag, and
+ * then as the result of an earlier expression in the same node. `time` is the row's timestamp. If a row has both a
+ * field and a tag with the same name, using that name is an error for that row.
  */
 import type { Column } from '../../tick/lambda/column.ts';
 import { fieldOf, isPresent } from './rows.ts';
@@ -10,7 +10,8 @@ import type { Rows } from './rows.ts';
 const missing: Column = { type: 'missing', values: [] };
 
 /**
- * Indicates that a name resolves differently in different rows of a block, so those rows must be evaluated separately.
+ * Indicates that a name resolves differently within one block, for example to a field in some rows and to a tag in
+ * others. Those rows must be evaluated separately.
  */
 export const mixed = 'mixed';
 

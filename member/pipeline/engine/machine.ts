@@ -42,8 +42,8 @@ export interface MachineContext {
   /** Adds batches to the task's input count. Call this for batches that did not arrive through `write`. */
   countSource(batches: number): void;
   /**
-   * Terminates the task. The message must not contain the node's name. Data that has already been emitted is still
-   * processed.
+   * Terminates the task. The run puts the node's name in front of the message, so don't include it. Data that has
+   * already been emitted is still processed.
    */
   fail(message: string): void;
   /** True if this node or a downstream one has failed. The node then emits nothing. Set by the run. */
@@ -53,8 +53,8 @@ export interface MachineContext {
   /** Looks up another node in the run by name. All nodes exist once the run has started. */
   machineOf(name: string): Machine | undefined;
   /**
-   * Every callback that originates outside the run must be wrapped in this function, so that the run flushes its nodes
-   * and rechecks their deadlines afterwards.
+   * Runs `work`, then flushes the run's nodes and rechecks their deadlines. Wrap every callback that the run itself
+   * doesn't make in this, such as the one for an HTTP response.
    */
   readonly outside: (work: () => void) => void;
   /** An observer of everything that the nodes emit. */
@@ -69,8 +69,9 @@ export interface Place {
 }
 
 /**
- * The work units charged when a block or batch is passed to a child (see `spend`): a fixed cost, a cost per point and a
- * cost per row. Unselected rows are charged too, because the columns that nodes create span the whole block.
+ * How much of the work budget (see `spend`) it costs to pass a block or batch to a child: a fixed amount, plus an
+ * amount per selected point, plus an amount per row in the block. Unselected rows count too, because the columns that
+ * nodes create span the whole block.
  */
 const edgeWork = 300;
 const pointWork = 40;
@@ -128,7 +129,7 @@ export abstract class Machine {
     this.emitDeleteGroup(group);
   }
 
-  /** Emits rows that were buffered to form a block. */
+  /** Emits any rows that the node has been collecting in order to send them as one block. */
   flush(): void {}
 
   nextDeadline(): Millis {
@@ -137,7 +138,9 @@ export abstract class Machine {
 
   wake(_now: Millis): void {}
 
-  /** Number of rows or batches held back until a response arrives. */
+  /**
+   * Number of rows or batches queued at this node while it waits for an external service, such as InfluxDB or a UDF.
+   */
   backlog(): number {
     return 0;
   }

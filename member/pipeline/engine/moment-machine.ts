@@ -59,7 +59,10 @@ export abstract class MomentMachine extends Machine {
   /** Writes the result for these points to `output`. There is always at least one point. */
   protected abstract merge(moment: Moment): void;
 
-  /** Merges a batch's points, one `Moment` at a time. The last moment is returned unmerged. */
+  /**
+   * Merges each run of points in the batch that share a timestamp. The last run is not merged, but returned to the
+   * caller.
+   */
   protected collect(batch: Batch): Moment {
     const { name, group } = batch.header;
     const moment = newMoment(name, group);

@@ -8,7 +8,7 @@ import type { Barrier } from './machine.ts';
 import { withFields } from './rows.ts';
 import type { Rows, RowSelection } from './rows.ts';
 
-/** A field that a machine adds to points. */
+/** A field that a node adds to each point that it passes on. */
 export interface AddedField {
   readonly name: string;
   readonly type: ValueType;
@@ -24,7 +24,10 @@ export abstract class PointwiseMachine<State> extends Machine {
   /** The field that this node adds to each point, or undefined if points pass through unchanged. */
   protected abstract added(): AddedField | undefined;
   protected abstract newState(): State;
-  /** Called for each point in order. Implementations write the added field's value to `values[row]`. */
+  /**
+   * Called for each point in order. Returns whether to pass the point on. Implementations write the added field's value
+   * to `values[row]`.
+   */
   protected abstract visit(rows: Rows, row: number, state: State, values: Float64Array): boolean;
   /**
    * Called before the points of a block are visited. It may remove points from the selection, and returns the number

@@ -30,14 +30,14 @@ export class Predicate {
     this.run = { now: 0, groups: undefined, states: program.createStates(), onError: ignoreError };
   }
 
-  /** Compiles a condition. Error messages match Kapacitor 1.5.4, minus the prefix. */
+  /** Compiles a condition. Errors match Kapacitor 1.5.4 once the caller adds a prefix such as "Failed to compile…". */
   static compile(expression: Node, world: LambdaWorld): Result<Predicate, string> {
     const program = LambdaProgram.compile(expression, lambdaOptions(world));
     return program.ok ? ok(new Predicate(program.value, world.clock)) : err(program.error);
   }
 
   /**
-   * Writes the matching rows to the `into` array, which may be the same array as `selected`. Returns the number of
+   * Writes the indexes of the matching rows to `into`, which may be the same array as `selected`. Returns the number of
    * matches.
    */
   filter(rows: Rows, selected: Int32Array, count: number, into: Int32Array, onError: OnError): number {

@@ -14,7 +14,7 @@ export interface Filler {
 export class PrefixedNames {
   private readonly prefix: string;
   private readonly known = new Map<string, string>();
-  /** The last name used at each position. Consecutive points usually have the same names in the same order. */
+  /** A cache of the field name last seen at each index. Consecutive points usually have the same fields in order. */
   private readonly last: string[] = [];
   private readonly lastFull: string[] = [];
 
@@ -50,7 +50,7 @@ export class PrefixedNames {
 export class PrefixedFields implements FieldSource {
   /** One point per prefix, or undefined where the point is missing. */
   readonly points: (KeptPoint | undefined)[];
-  /** The point whose field names are used to fill in for a missing point. */
+  /** The model for missing points: each is filled in with the same field names as this point. */
   like: KeptPoint | undefined;
   private readonly names: readonly PrefixedNames[];
   private readonly filler: Filler | undefined;

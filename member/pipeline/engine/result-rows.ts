@@ -9,7 +9,7 @@ import { forEachPoint } from './batch.ts';
 import { isPresent } from './rows.ts';
 import type { Rows } from './rows.ts';
 
-/** The parts of a block that are needed for a result. */
+/** The properties of `Rows` that are needed to build an InfluxQL result. */
 export type KeptRows = Pick<Rows, 'name' | 'seconds' | 'nanos' | 'tagTable' | 'tagIds' | 'fields'>;
 
 export function valueAt(rows: KeptRows, row: number, name: string): ResultValue | undefined {

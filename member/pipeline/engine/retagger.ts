@@ -11,7 +11,10 @@ export class Retagger {
     this.groups = groups;
   }
 
-  /** Sets tags to the values in string columns. Every selected row must have a value in each column. */
+  /**
+   * Turns string columns into tags: each column in `tags` sets the tag of the same name. Every selected row must have a
+   * value in each of these columns.
+   */
   withTags(rows: Rows, selected: Int32Array, count: number, tags: readonly RowField[], isStream: boolean): Rows {
     const known = new Map<string, TagSet>();
     return this.mapped(rows, selected, count, isStream, (old, row) => {
@@ -28,7 +31,9 @@ export class Retagger {
     });
   }
 
-  /** Changes the tag set of each selected row. `change` must return a set from the run's own table. */
+  /**
+   * Replaces each selected row's tag set with the result of `change`, which must be a set interned in `groups.tags`.
+   */
   mapped(
     rows: Rows,
     selected: Int32Array,

@@ -7,8 +7,8 @@ import { RowsCollector } from './rows-collector.ts';
 /** The fields of a point that a node creates. */
 export interface FieldSource {
   /**
-   * Writes the fields to the current row. If a name appears twice, the last value wins. Returns false as soon as a
-   * field is incompatible with the block, in which case the caller retries with a new block.
+   * Writes the fields to the block's current row. If a name appears twice, the last value wins. Returns false as soon
+   * as a field doesn't fit the block's columns. The caller then retries with a new block.
    */
   writeTo(block: RowsBuilder): boolean;
 }

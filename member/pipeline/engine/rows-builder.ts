@@ -7,7 +7,7 @@ import { isPresent } from './rows.ts';
 import type { RowField, Rows } from './rows.ts';
 
 const initialCapacity = 16;
-/** Work units charged for a new column, and for each row in each column (see `spend`). */
+/** The cost of a new column and of each cell, counted against the work limit (see `spend` in base/work.ts). */
 const columnWork = 3_000;
 const cellWork = 50;
 
@@ -40,7 +40,10 @@ export class RowsBuilder {
     this.groups = new Uint32Array(this.capacity);
   }
 
-  /** Sets a field in the row that `addRow` will complete. Returns false if earlier rows have a different type. */
+  /**
+   * Sets a field of the next row. Call `addRow` to finish that row. Returns false if this field has a different type in
+   * earlier rows.
+   */
   setField(name: string, type: ValueType, value: Cell): boolean {
     let column = this.columns.get(name);
     if (column === undefined || (column.type !== type && !column.hasRowsBefore(this.length))) {
@@ -65,7 +68,10 @@ export class RowsBuilder {
     if (this.length === this.capacity) this.grow();
   }
 
-  /** Copies a row into the given group. Returns false and changes nothing if the row does not fit. */
+  /**
+   * Appends a copy of a row and assigns it to `group`. Returns false and adds no row if its measurement, tag table or
+   * field types differ from this builder's.
+   */
   copyRow(rows: Rows, row: number, group: number): boolean {
     if (rows.name !== this.name || rows.tagTable !== this.tagTable) return false;
     for (const { name, column } of rows.fields) {

@@ -62,8 +62,8 @@ export function isBefore(seconds: number, nanos: number, otherSeconds: number, o
 const nanosPerSecond = 1_000_000_000;
 
 /**
- * Classifies a time unit by where its multiples fall: on every nanosecond, several times per second, only on whole
- * seconds, or none of these.
+ * Classifies the unit that times are rounded to. `all`: no rounding is needed. `within seconds`: the unit divides a
+ * second evenly, like 250 ms. `of seconds`: it is a whole number of seconds. `other`: anything else, like 1.5 s.
  */
 type GridKind = 'all' | 'within seconds' | 'of seconds' | 'other';
 
@@ -127,7 +127,8 @@ export class TimeGrid {
 
   private roundToSeconds(seconds: number, nanos: number): void {
     const rest = this.restOf(seconds);
-    // Twice the remainder, rounded down to whole seconds. The fraction can't change the comparison.
+    // Round up if twice the remainder is at least one unit. The unit is a whole number of seconds, so `twice` can be
+    // truncated to whole seconds without changing the comparison.
     const twice = rest + rest + (nanos + nanos >= nanosPerSecond ? 1 : 0);
     this.set(twice < this.unit ? seconds - rest : seconds + this.unit - rest, 0);
   }

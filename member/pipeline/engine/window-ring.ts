@@ -17,7 +17,10 @@ export class WindowRings {
   private stops = new Int32Array(0);
   private lengths = new Int32Array(0);
   private capacities = new Int32Array(0);
-  /** Timestamp of the point at the last position, even if that point has been removed. */
+  /**
+   * For each group, the timestamp of the point in the ring's highest slot (`length - 1`). It is kept even after that
+   * point has been removed.
+   */
   private lastSeconds = new Float64Array(0);
   private lastNanos = new Int32Array(0);
 

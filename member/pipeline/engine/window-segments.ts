@@ -8,7 +8,7 @@ import { fieldOf } from './rows.ts';
 import type { Rows } from './rows.ts';
 import { RowsBuilder } from './rows-builder.ts';
 
-/** Maximum number of rows in a combined block. */
+/** Small blocks are merged into blocks of at most this many rows. */
 const gatheredLimit = 4096;
 
 export class Segment {
@@ -46,7 +46,7 @@ export class WindowSegments {
   rowCount = 0;
   private readonly segments: (Segment | undefined)[] = [];
   private readonly free: number[] = [];
-  /** The combined blocks that are currently being filled, keyed by measurement. */
+  /** For each measurement, the block into which small blocks are currently being merged. */
   private readonly gathering = new Map<string, Gathering>();
 
   at(index: number): Segment | undefined {
@@ -61,7 +61,10 @@ export class WindowSegments {
     return index;
   }
 
-  /** Returns a combined block that is compatible with these rows and has room for at least `count` more. */
+  /**
+   * Returns the block into which small blocks of this measurement are being merged. Starts a new one if the current one
+   * can't take these rows' columns or has no room for `count` more rows.
+   */
   gather(rows: Rows, count: number): Gathering {
     const known = this.gathering.get(rows.name);
     if (known?.builder.takes(rows) === true && known.builder.length + count <= gatheredLimit) return known;
@@ -72,7 +75,10 @@ export class WindowSegments {
     return made;
   }
 
-  /** Copies a row to the end of a combined block and returns its position. The row becomes visible after `publish`. */
+  /**
+   * Appends a row to a block that `gather` returned, and returns its position. Readers see the row only after
+   * `publish`.
+   */
   append({ builder }: Gathering, rows: Rows, row: number): number {
     const isCopied = builder.copyRow(rows, row, 0);
     assert(isCopied, 'a row fits into a block that takes its like');

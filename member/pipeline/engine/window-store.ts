@@ -16,7 +16,10 @@ const none = -1;
 
 /** Blocks with fewer selected rows than this are combined. */
 const smallBlock = 64;
-/** The number of unused rows in memory is limited to four times the number of used rows, plus this margin. */
+/**
+ * The store is compacted once its blocks hold more than `4 * pointCount + spareRows` rows, where `pointCount` is the
+ * number of rows still in use.
+ */
 const spareRows = 65_536;
 
 export class WindowStore {
@@ -207,7 +210,7 @@ class WindowBatch extends Batch {
     this.store.readField(this.source, name, into);
   }
 
-  /** Called when the store is about to change. */
+  /** Invalidates this view of the store. Called when the store is about to change. */
   end(): void {
     this.isOver = true;
   }

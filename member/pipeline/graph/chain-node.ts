@@ -46,7 +46,10 @@ export const chainNode: ObjectDefinition = {
   chainMethods,
 };
 
-/** Defines a node. The node can have children unless it embeds only `anyNode`. */
+/**
+ * Defines a node. By default it inherits the chain methods (`|name(…)`), so it can have children. For a node without
+ * children, pass `embeds: [anyNode]`.
+ */
 export function nodeDefinition<Node extends ScriptObject>(
   given: Pick<ObjectDefinition, 'goType'> & Partial<ObjectDefinition<NoInfer<Node>>>,
 ): ObjectDefinition<Node> {

@@ -37,7 +37,8 @@ export abstract class PipelineNode implements ScriptObject {
   }
 
   /**
-   * Adds a child. As in Kapacitor 1.5.4, a child with several parents is renumbered each time it is linked to a parent.
+   * Adds a child and gives it the next ID. As in Kapacitor 1.5.4, a child with several parents gets a new ID each time
+   * it is linked to one of them.
    */
   link<N extends PipelineNode>(child: N): N {
     child.id = this.graph.nextId++;

@@ -71,7 +71,7 @@ export function listOf<const Type extends ArgType, Key extends string>(
   });
 }
 
-/** `.tag('name', value)`: adds an entry to the map in the field. */
+/** Defines a method such as `.tag('name', value)`, which adds an entry to the map `node[key]`. */
 export function entryOf<const Type extends ArgType, Key extends string>(
   type: Type,
   key: Key,

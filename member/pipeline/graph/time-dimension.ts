@@ -13,7 +13,9 @@ const timeDimensionDefinition: ObjectDefinition<TimeDimension> = {
   chainMethods: {},
 };
 
-/** The value of `time(10s)` and `time(10s, 2s)` among a query's dimensions, in nanoseconds. */
+/**
+ * What `time(10s)` or `time(10s, 2s)` evaluates to in a query's `groupBy`: an interval and an offset, in nanoseconds.
+ */
 export class TimeDimension implements ScriptObject {
   readonly definition = timeDimensionDefinition;
   readonly intervalNs: bigint;

@@ -32,7 +32,7 @@ export class BatchNode extends PipelineNode {
     super(graph, 'none', 'batch');
   }
 
-  /** As in Kapacitor 1.5.4, the graph begins at the queries. */
+  /** The task's Graphviz text omits this node's edges and begins at the `query` nodes, as in Kapacitor 1.5.4. */
   override get isDrawn(): boolean {
     return false;
   }

@@ -27,7 +27,10 @@ class ChangeDetectNode extends PipelineNode {
   }
 }
 
-/** Type and value of each named field, by index. Undefined if the point lacked the field. */
+/**
+ * The last emitted point's type and value for each field passed to `changeDetect`, in argument order. A value is
+ * undefined if the point lacked that field.
+ */
 interface Previous {
   readonly types: ValueType[];
   readonly values: (Cell | undefined)[];

@@ -83,7 +83,10 @@ class CombineMachine extends MomentMachine {
   private readonly node: CombineNode;
   private readonly predicates: readonly Predicate[];
   private readonly fields: PrefixedFields;
-  /** For each expression, the prefixed names of the non-dimension tags. */
+  /**
+   * For each expression, the new names of the tags that the data is not grouped by. Each gets the expression's `.as()`
+   * name as a prefix: `host` becomes `login.host`.
+   */
   private readonly tagNames: readonly PrefixedNames[];
 
   constructor(context: MachineContext, node: CombineNode, predicates: readonly Predicate[]) {
@@ -162,9 +165,12 @@ class CombineMachine extends MomentMachine {
   };
 }
 
-/** Work units charged for one combination, whether its points match or not (see `spend`). */
+/**
+ * The estimated cost of trying one combination, whether or not its points match. It counts against the work limit (see
+ * `spend`).
+ */
 const combinationWork = 100;
-/** Work units charged for a point whose fields and tags are copied into a combined point. */
+/** The estimated cost of copying one point's fields and tags into a combined point, in the units of `spend`. */
 const chosenWork = 1_500;
 
 /** Number of combinations. -1 if there are fewer points than expressions. */

@@ -13,7 +13,7 @@ const deadman: DeadmanSettings = {
 
 test.each([
   ['stream|from()', ['stream0 -> from1;', 'stats2 -> derivative3;', 'derivative3 -> alert4;'], 'stream0'],
-  // Kapacitor 1.5.4 does not count the batch node's own output, so nothing is counted here.
+  // Kapacitor 1.5.4 counts no output for the `batch` node itself, so this deadman always sees a throughput of 0.
   ["batch|query('SELECT v FROM db.rp.m').every(1s)", ['stats2 -> derivative3;', 'derivative3 -> alert4;'], 'batch0'],
   ['var x = stream', ['stream0 -> noop2;', 'stats1 -> derivative3;', 'derivative3 -> alert4;'], 'stream0'],
 ])('a global deadman watches the source of %s, and its results are in the log', (text, edges, node) => {

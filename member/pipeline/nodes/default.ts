@@ -88,7 +88,8 @@ class DefaultMachine extends Machine {
 
   override onBatch(batch: Batch): void {
     const { header } = batch;
-    // As in Kapacitor 1.5.4, the batch header is counted as a point without fields.
+    // As in Kapacitor 1.5.4, the statistics treat the batch header as a point that lacks every field, so each field
+    // default is counted once for it.
     this.fieldsDefaulted += this.fields.length;
     const tags = this.tagged(header.tags);
     const group = this.context.groups.ofBatch(header.name, tags, header.group.dimensions.byName);
@@ -101,8 +102,8 @@ class DefaultMachine extends Machine {
   }
 
   /**
-   * Applies the defaults. Splits the rows into several parts if a default's type differs from the field's type in other
-   * rows.
+   * Applies the defaults. A column holds only one type, so the rows are split into several parts if some need a default
+   * whose type differs from the field's type in the other rows.
    */
   private withDefaults(part: RowSelection, isStream: boolean): readonly RowSelection[] {
     if (part.count > 1 && this.fields.some((field) => needsParts(part, field))) {
@@ -155,7 +156,10 @@ class DefaultMachine extends Machine {
   }
 }
 
-/** Whether some rows have the field with a type other than the default's, while other rows lack the field. */
+/**
+ * Whether filling in the default would mix two types in one column. That happens if some rows lack the field, and the
+ * others have it with a different type from the default.
+ */
 function needsParts({ rows, selected, count }: RowSelection, field: Default): boolean {
   const column = fieldOf(rows, field.name);
   if (column === undefined || column.type === field.type || column.present === undefined) return false;

@@ -28,7 +28,7 @@ const deleteDefinition: ObjectDefinition<DeleteNode> = nodeDefinition({
   },
 });
 
-/** `delete`: removes fields and tags. If a grouping tag is removed, it is no longer a dimension. */
+/** `delete`: removes fields and tags. If the data was grouped by a removed tag, it is no longer grouped by that tag. */
 class DeleteNode extends PipelineNode {
   readonly definition = deleteDefinition;
   readonly kind = 'delete';

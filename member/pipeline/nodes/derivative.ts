@@ -92,7 +92,7 @@ class DerivativeMachine extends PointwiseMachine<Previous> {
     previous.seconds = rows.seconds[row] ?? 0;
     previous.nanos = rows.nanos[row] ?? 0;
     if (!isKnown) return false;
-    // Go limits the difference between two times to 64 bits.
+    // Go clamps the difference between two times to the range of an int64 in nanoseconds.
     const elapsedNs = clamped((previous.seconds - seconds) * 1e9 + (previous.nanos - nanos));
     if (elapsedNs === 0) {
       this.report('cannot perform derivative', 'elaspsed time was 0');

@@ -51,7 +51,10 @@ class FlattenNode extends PipelineNode {
   }
 }
 
-/** Maximum number of prefixes whose field names are cached. A single point never needs that many. */
+/**
+ * The cache of prefixed field names is cleared when it holds this many prefixes. That is more than one flattened point
+ * needs.
+ */
 const maxPrefixes = 4096;
 
 class FlattenMachine extends MomentMachine {
@@ -66,7 +69,7 @@ class FlattenMachine extends MomentMachine {
 
   override onBatch(batch: Batch): void {
     const last = this.collect(batch);
-    // Points without fields are dropped, except the last one in a batch.
+    // A flattened point that has no fields is normally dropped, but the last one of a batch is kept.
     if (last.points.length > 0) this.flatten(last, true);
     last.points = [];
     this.emitBatch(new PartBatch(batch.header, this.output.take()));
@@ -85,8 +88,8 @@ class FlattenMachine extends MomentMachine {
   private collectFields(collected: readonly KeptPoint[]): void {
     const { tags, delimiter } = this.node;
     this.fields.clear();
-    // As in Kapacitor 1.5.4, if a point lacks one of the later tags, the prefix built so far carries over to the next
-    // point.
+    // As in Kapacitor 1.5.4, `prefix` is not reset when a point is skipped for a missing tag. The tag values already
+    // added for that point end up in the next point's field names.
     let prefix = '';
     points: for (const { rows, row } of collected) {
       const own = rows.tagTable.at(rows.tagIds[row] ?? 0);
@@ -125,7 +128,7 @@ class FlattenMachine extends MomentMachine {
   }
 }
 
-/** Work units charged for a field with a new name (see `spend`). */
+/** How much of the work budget (see `spend`) it costs to add one field under its prefixed name. */
 const fieldWork = 100;
 
 export const flattenModule = chainMethod('flatten', adding(FlattenNode), [

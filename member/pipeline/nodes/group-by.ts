@@ -64,7 +64,10 @@ interface Buffered {
 class GroupByMachine extends Machine {
   private readonly grouping: Grouping;
   private readonly plain: Grouper;
-  /** Used for points that are already grouped by measurement. The new groups keep that grouping. */
+  /**
+   * Used instead of `plain` for points that are already grouped by measurement, so that they stay grouped by
+   * measurement as well as by the new tags.
+   */
   private readonly byName: Grouper;
   private buffered = new Map<number, Buffered>();
   private lastSeconds = zeroTimeSeconds;

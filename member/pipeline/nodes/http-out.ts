@@ -45,7 +45,10 @@ export class HttpOutMachine extends GroupMachine {
   private readonly points = new LatestPoints();
   /** The latest batch, by group number. */
   private readonly batches: (Batch | undefined)[] = [];
-  /** The order in which the groups first arrived, indexed by group number. 0 means that the group does not exist. */
+  /**
+   * Each group's position in the order of first arrival (1, 2, 3 and so on), indexed by group number. 0 means that the
+   * group does not exist.
+   */
   private readonly places: number[] = [];
   private lastPlace = 0;
 
@@ -112,8 +115,8 @@ export class HttpOutMachine extends GroupMachine {
 
 interface LastRows {
   /**
-   * The index of each group's last row, by group number. -1 for groups without a row. The caller must reset the entries
-   * to -1.
+   * The index of each group's last row, by group number. -1 for groups without a row. The array is reused, so the
+   * caller must reset the entries to -1 after reading them.
    */
   readonly rows: Int32Array;
   readonly groups: Int32Array;

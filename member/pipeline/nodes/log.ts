@@ -94,7 +94,7 @@ class LogMachine extends Machine {
   }
 }
 
-/** Work units charged for each value in a log line (see `spend`). */
+/** The cost of each value in a log line, counted against the work limit (see `spend` in base/work.ts). */
 const valueWork = 200;
 
 function contents(rows: Rows, row: number): Pick<LogEntry, 'tags' | 'values'> {

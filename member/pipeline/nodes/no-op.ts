@@ -12,7 +12,10 @@ const noOpDefinition: ObjectDefinition<NoOpNode> = nodeDefinition({
   embeds: [anyNode],
 });
 
-/** Receives the points from a node whose only children are `stats` nodes. */
+/**
+ * A placeholder child for a node whose only children are `stats` nodes. It gives that node's points somewhere to go, so
+ * that they are counted.
+ */
 export class NoOpNode extends PipelineNode {
   readonly definition = noOpDefinition;
   readonly kind = 'noop';

@@ -65,8 +65,8 @@ class StatsMachine extends Machine {
   private counts = new GroupCounts();
   private deadline = never;
   /**
-   * The start time. With `align`, it is the timestamp of the first points, as in Kapacitor 1.5.4. Undefined once those
-   * points have been emitted.
+   * Set only with `align`: the time at which the node started. The first emitted points get this time, rounded to the
+   * interval, as in Kapacitor 1.5.4. Undefined after that.
    */
   private startNs: bigint | undefined;
 

@@ -99,8 +99,8 @@ class UnionMachine extends Machine {
   }
 
   /**
-   * The latest time that every source has reached. Undefined if a source has sent nothing yet, or if nothing is
-   * waiting.
+   * The time up to which waiting items can be emitted, because every source has reached it. Undefined if a source has
+   * sent nothing yet. When draining, it is the time of the earliest waiting item, or undefined if nothing is waiting.
    */
   private markOf(isDraining: boolean): Time | undefined {
     let mark: Time | undefined;

@@ -51,7 +51,7 @@ function timeWindows(points: readonly SeriesPoint[], { period, every, isAligned,
       continue;
     }
     if (time >= next) {
-      // A window ends just before the point that triggers it, and includes points at its start time.
+      // The window ends at `next`. It includes points exactly at its start time, but not the point that triggered it.
       emit(host, seen, next, (at) => at >= next - period);
       group.next = isAligned ? truncate(time + every, every) : time + every;
     }
@@ -79,8 +79,8 @@ function countWindows(points: readonly SeriesPoint[], period: number, every: num
 }
 
 /**
- * Runs the engine and returns its windows. The end times are read from the posted counts, and the points from the
- * posted batches.
+ * Runs the points through a `window` node and returns the windows. The script posts each window twice: as a batch,
+ * which gives its points, and as a count, whose timestamp gives its end time.
  */
 function played(points: readonly SeriesPoint[], properties: string): Window[] {
   const script = new RunningScript(`

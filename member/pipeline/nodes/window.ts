@@ -76,7 +76,7 @@ class WindowNode extends PipelineNode {
 abstract class WindowMachine extends GroupMachine {
   protected readonly node: WindowNode;
   protected readonly store = new WindowStore();
-  /** The name of each group's first point. All of the group's batches use this name. */
+  /** The measurement name of each group's first point. All of the group's batches use this name. */
   private readonly names: string[] = [];
   private readonly batchGroups: (Group | undefined)[] = [];
 
@@ -200,7 +200,8 @@ class TimeWindowMachine extends WindowMachine {
     const now = timeNs(seconds, nanos);
     const first = now + (isFilled ? periodNs : everyNs);
     let next = isAligned ? truncateNs(first, everyNs) : first;
-    // With `align` and `fillPeriod`, the first window must end after a full period.
+    // With `align` and `fillPeriod`, the first window must cover a full period. Aligning rounded its end down, so move
+    // it to the next multiple of `every`.
     if (isAligned && isFilled && next <= first) next += everyNs;
     this.nextSeconds[group] = secondsOf(next);
     this.nextNanos[group] = nanosOf(next);
@@ -225,7 +226,10 @@ class TimeWindowMachine extends WindowMachine {
     } else this.setNext(group, seconds, nanos);
   }
 
-  /** Schedules the next window relative to the point that arrived, not to the end of the last window. */
+  /**
+   * Schedules the next window for `every` after the given time, which is that of the point that just arrived. The end
+   * of the previous window is not used.
+   */
   private setNext(group: number, seconds: number, nanos: number): void {
     const { every, grid } = this;
     const sum = nanos + every.nanos;

@@ -32,7 +32,10 @@ export class Bounds {
     this.startedMs = nowMs();
   }
 
-  /** Call this after processing rows or waking the run. */
+  /**
+   * Counts `work` against the preview's limit, and throws `PreviewEnded` if a limit is exceeded. Call this after
+   * processing rows or waking the run.
+   */
   spend(work: number): void {
     this.work += work;
     if (this.work > this.limits.work)

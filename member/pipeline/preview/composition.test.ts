@@ -1,7 +1,7 @@
 /**
  * Checks that a preview matches what a real task does. Each case recorded with Kapacitor 1.5.4 runs twice: once as a
- * preview, and once in a normal pipeline with generated lambdas and whole blocks. Other tests compare the normal
- * pipeline with the recordings.
+ * preview, and once as a member runs it, with lambdas compiled to JavaScript and each write processed in whole blocks.
+ * Other tests compare the member's way with the recordings.
  */
 import { describe, expect, test } from 'vitest';
 import { groupNames, readGroup } from '../../../e2e/recordings/packs.ts';
@@ -40,7 +40,10 @@ function cases() {
     .filter(isPlayable);
 }
 
-/** True for streams that don't depend on the wall clock and have one data file for each write. */
+/**
+ * Whether a preview can play this recorded case: it must be a stream task that doesn't depend on the wall clock,
+ * sideload files or anything else that `needsMore` reports.
+ */
 function isPlayable({ name, spec }: { readonly name: string; readonly spec: Recorded }): boolean {
   return (
     // A preview reads no files.
@@ -144,7 +147,7 @@ function show({ script, dbrps, writes }: ReturnType<typeof inputOf>): unknown {
   };
 }
 
-/** Removes the nodes' execution times and effects. Other tests cover the effects. */
+/** Removes a node's execution time and the record of what it would have sent (`sent`), which other tests cover. */
 function withoutEffects(node: ReturnType<Watcher['nodeOf']>): unknown {
   const { sent: _sent, cutSent: _cutSent, stats, ...seen } = node;
   return { ...seen, stats: { ...stats, avg_exec_time_ns: 0 } };
@@ -171,8 +174,8 @@ describe('previews of recorded cases', () => {
 
   test.each(played)('$name', ({ spec }) => {
     const input = inputOf(spec);
-    // If the points belong to several measurements, the member passes them on block by block. The order between
-    // branches is then not guaranteed.
+    // A member processes a write one measurement (block) at a time. With several measurements, the order of results
+    // across branches is therefore not guaranteed, so compare them sorted.
     const compared = (outcome: unknown) => (hasSeveralMeasurements(input) ? sorted(outcome) : outcome);
     expect(compared(show(input))).toEqual(compared(compose(input)));
   });

@@ -42,7 +42,7 @@ export function effectPorts({ node, watcher, later, isFunction }: EffectOptions)
         watcher.sent(node, { kind: 'influx-query', cluster, statement });
         later(() => done(null));
       },
-      // In a preview, no queries are sent. Their results are part of the sample.
+      // A preview sends no queries, because its sample data already contains their results.
       select: () => () => {},
     },
     loopback: {

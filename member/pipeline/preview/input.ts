@@ -21,8 +21,8 @@ export interface PreviewInput {
   /** User-defined functions that the script may use, with the information that each reports about itself. */
   readonly udfs?: ReadonlyMap<string, UdfInfo>;
   /**
-   * The wall-clock time in nanoseconds since 1970. Used for points without a timestamp, and for `now()` while the clock
-   * is frozen.
+   * The wall-clock time in nanoseconds since 1970. Used for points without a timestamp, and for `now()` if `clock` is
+   * `still`.
    */
   readonly wallNs: bigint;
   /**
@@ -75,7 +75,9 @@ export interface PreviewAnswer {
 
 export interface PreviewLimits {
   readonly timeMs: number;
-  /** Maximum total number of rows and wake-ups processed across all nodes. */
+  /**
+   * The work limit for the whole preview. Each row that a node processes counts towards it, as does each timer wake-up.
+   */
   readonly work: number;
   readonly inputRows: number;
   /** Maximum number of characters of sample data. */

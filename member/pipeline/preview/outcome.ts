@@ -52,7 +52,7 @@ export interface PreviewCurve {
   readonly alert: string;
   readonly field: string;
   readonly limits: readonly AlertLimit[];
-  /** One line per tag set, with timestamps in milliseconds since 1970. */
+  /** One chart line per tag set, with timestamps in milliseconds since 1970. */
   readonly lines: readonly {
     readonly tags: Readonly<Record<string, string>>;
     readonly timesMs: readonly number[];
@@ -128,7 +128,7 @@ export type PreviewEffect =
   | {
       readonly kind: 'scale';
       readonly system: 'kubernetes' | 'swarm' | 'ec2';
-      /** The configured `id`. Empty for the default cluster. */
+      /** The `id` of the Kubernetes, Swarm or EC2 cluster in the configuration. Empty for the default cluster. */
       readonly cluster: string;
       /** The Kubernetes namespace. Empty for other systems. */
       readonly namespace: string;

@@ -115,7 +115,7 @@ function readSample(
   }
   const plans = definition.planQueries({ dbrps, startNs: wallNs, stopNs: wallNs, nowNs: wallNs });
   if (!plans.ok) return err(refusal('script', plans.error));
-  // Both the node names and the plans are in graph order.
+  // The query nodes' names and their plans are both in graph order, so they can be paired by index.
   const names = definition.nodeNames.filter((name) => /^query\d+$/.test(name));
   const named = plans.value.map((plan, index) => ({ ...plan, name: names[index] ?? '' }));
   const read =

@@ -39,7 +39,10 @@ interface ReadOptions {
   readonly place: Dbrp;
   readonly wallNs: bigint;
   readonly limits: PreviewLimits;
-  /** True if the clock is frozen. A slice may then contain points with different timestamps. */
+  /**
+   * True if the preview's clock stands still instead of following the points' timestamps. Points with different
+   * timestamps can then be played together.
+   */
   readonly isStill: boolean;
 }
 
@@ -95,7 +98,10 @@ function rowTime(block: Block, row: number): bigint {
 /** Maximum number of rows per slice, so that the limits are checked often. */
 const sliceRows = 256;
 
-/** Yields slices in sample order. All rows in a slice have the same timestamp, unless the clock is frozen. */
+/**
+ * Splits the sample into slices of rows, in order. All rows in a slice have the same timestamp, unless `isStill` is
+ * true.
+ */
 function* slicesOf(bodies: readonly WriteBody[], size: number, isStill: boolean): Generator<Slice> {
   let left = size;
   for (const body of bodies) {
@@ -145,7 +151,7 @@ function cells<T>(values: ArrayLike<T>, start: number, end: number): readonly T[
 
 // ---- batches ----
 
-/** A `query` node's name and plan. Nodes and plans are in the same order as in a run. */
+/** A query plan plus the name of its `query` node. Lists of these are in the same order as the nodes in the graph. */
 export interface NamedPlan extends QueryPlan {
   readonly name: string;
 }
@@ -174,7 +180,7 @@ export function readAnswers(
       if (!batches.ok) return err(`answer to ${name}: ${batches.error}`);
       for (const read of batches.value) {
         rows += read.timesNs.length;
-        // As with a live query, batches keep their own timestamp only if the query groups by time.
+        // As with a live query, a batch is stamped with the query's stop time, unless the query groups by time.
         const batch = isGroupedByTime && read.timeNs !== null ? read : { ...read, timeNs: stopNs };
         slices.push({ timeNs: stopNs, points: 1, load: { kind: 'batch', query, batch } });
       }

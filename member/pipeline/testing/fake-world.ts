@@ -42,7 +42,7 @@ export class FakeWorld {
   readonly selects: { readonly statement: string; readonly receiver: AnswerReceiver }[] = [];
   readonly logs: LogEntry[] = [];
   readonly loopbacks: WriteBody[] = [];
-  /** If not empty, loopback writes fail with this error. */
+  /** If not empty, writes from `kapacitorLoopback` nodes fail with this error. */
   loopbackProblem = '';
   /** InfluxDB's response to writes and statements. Null means success. */
   influxFailure: InfluxFailure | null = null;

@@ -57,7 +57,7 @@ interface PostedSeries {
 }
 
 function seriesOf(body: unknown): readonly PostedSeries[] {
-  // The format documented for `httpPost`.
+  // The cast relies on the documented format of the bodies that `httpPost` sends.
   return (body as { readonly series?: readonly PostedSeries[] }).series ?? [];
 }
 

@@ -6,7 +6,7 @@ import type { DefineOptions, PipelineDefinition } from '../definition.ts';
 import type { PipelineRun } from '../run.ts';
 import { FakeWorld } from './fake-world.ts';
 
-/** A running script with database `db` and retention policy `rp`. */
+/** Runs a script for a test. Points are written to database `db` and retention policy `rp`. */
 export class RunningScript {
   readonly world: FakeWorld;
   readonly definition: PipelineDefinition;
@@ -42,7 +42,10 @@ export class RunningScript {
     this.world.answerAll();
   }
 
-  /** Advances the clock, and wakes the script whenever it is due. Requests made in the meantime stay pending. */
+  /**
+   * Advances the clock, and wakes the script at each of its deadlines. Unlike `wakeAt`, this does not answer the
+   * requests that the script makes.
+   */
   readonly passTo = (nowMs: number): void => {
     while (this.run.nextDeadline() <= nowMs) {
       this.world.nowMs = this.run.nextDeadline();
@@ -59,7 +62,7 @@ export class RunningScript {
     return present(stats.values[name], name);
   }
 
-  /** The columns and values posted under a label, one entry per post. */
+  /** The columns and values of each post to a URL whose last path segment is `label`. */
   posted(label: string): readonly unknown[] {
     return this.world.posts.filter((post) => post.label === label).map(({ body }) => body);
   }

@@ -64,7 +64,10 @@ function named({ namespace, kind, name }: ScaledResource): string {
   return `${namespace}/${kind}/${name}`;
 }
 
-/** Returns the response body if the status is 200. Any other response should contain a `Status` with the reason. */
+/**
+ * Returns the response body if the HTTP status is 200. Otherwise the body should be a Kubernetes `Status` object, and
+ * its message is returned as the error.
+ */
 function accepted(outcome: OutgoingOutcome): Result<string, string> {
   if (outcome.kind === 'failed') return err(`k8s client request failed: ${outcome.reason}`);
   if (outcome.status === 200) return ok(outcome.body);

@@ -58,7 +58,8 @@ function isMembers(name: string): boolean {
 }
 
 function needsTightening({ mode, uid }: { readonly mode: number; readonly uid: number }): boolean {
-  // Windows has no Unix file modes. Elsewhere only the owner of a file can change its mode.
+  // Only a file's owner can change its mode. On Windows, which has no such modes, `getuid` is missing, so this is
+  // false.
   return (mode & forOthers) !== 0 && uid === process.getuid?.();
 }
 

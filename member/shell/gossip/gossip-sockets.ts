@@ -21,7 +21,7 @@ import { LinkFaults } from './link-faults.ts';
 export interface GossipSocketsOptions {
   /** An IP address, or a wildcard. */
   readonly bindHost: string;
-  /** 0 picks a port that is free for both protocols. */
+  /** 0 picks a port that is free for both UDP and TCP. */
   readonly bindPort: number;
   /**
    * The address advertised to other members: a host (names are resolved) and a port (0 means the bound port). Required
@@ -265,7 +265,10 @@ export class GossipSockets {
     });
   }
 
-  /** Ignores events from streams that the state machine has closed, or that belonged to a previous state machine. */
+  /**
+   * Passes a stream's event to the gossip state machine. Drops it if the state machine has closed that stream, or has
+   * been replaced since the stream was opened.
+   */
   #deliver(id: StreamId, stream: GossipStream, input: GossipNetworkInput): void {
     if (this.#streams.get(id) === stream) this.#receive(input);
   }

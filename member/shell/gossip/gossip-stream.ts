@@ -31,7 +31,10 @@ export class GossipStream {
     socket.once('close', () => this.destroy());
   }
 
-  /** Calls `connect` as soon as the link allows a connection. `connect` must call `adopt`. */
+  /**
+   * Calls `connect` once no simulated fault is cutting or delaying the link. `connect` must pass its new socket to
+   * `adopt`.
+   */
   dial(connect: () => void): void {
     this.#enqueue(connect, this.#delayMs());
   }
@@ -41,7 +44,10 @@ export class GossipStream {
     this.#enqueue(() => this.#socket?.write(bytes), this.#delayMs());
   }
 
-  /** Passes on received data as soon as the link allows it. */
+  /**
+   * Calls `deliver` to hand over received data. If a simulated fault has cut the link, the call waits until the link is
+   * restored.
+   */
   take(deliver: () => void): void {
     this.#enqueue(deliver, 0);
   }
@@ -66,7 +72,7 @@ export class GossipStream {
     this.#onGone(this);
   }
 
-  /** Call this when faults have changed. */
+  /** Runs the queued operations that the link now allows. Call this when the link faults have changed. */
   flush(): void {
     if (this.#timer !== null) clearTimeout(this.#timer);
     this.#timer = null;

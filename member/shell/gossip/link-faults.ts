@@ -15,7 +15,7 @@ export class LinkFaults {
     this.#random = random;
   }
 
-  /** Replaces all faults. `incomingCuts` lists the addresses whose incoming traffic is blocked. */
+  /** Replaces all faults. Traffic that arrives from the addresses in `incomingCuts` is blocked. */
   replace(outgoing: readonly LinkFault[], incomingCuts: readonly string[] = []): void {
     this.#outgoing = new Map(
       outgoing.flatMap((fault) => fault.peerAddresses.map((address) => [address, fault] as const)),

@@ -84,7 +84,7 @@ function ask(
   });
 }
 
-/** Like `[auth] accept-any-user`: credentials only need the right format, but tokens must be genuine. */
+/** Like `[auth] accept-any-user`: any user name and password are accepted, but tokens are still verified. */
 const anybody = (sharedSecret: string): Partial<ApiServerOptions> => ({
   admit: createAdmission({
     users: 'anybody',

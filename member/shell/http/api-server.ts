@@ -150,15 +150,16 @@ function openLane(
   const rest = createAnswerRest(options);
   return splitConnections(server, {
     limits: state.limits,
-    // The Host and Origin guard is not needed here: writes may use any host name, and requests from web pages go to the
-    // full server.
+    // The fast path can skip the Host and Origin checks. Writes are allowed for any Host, and a request with an Origin
+    // header never takes the fast path.
     take: (queryText, body) => (state.isReady() ? takeWrite(parseQuery(queryText), body) : 'declined'),
     answer: () => `HTTP/1.1 204 No Content\r\nRequest-Id: ${randomUUID()}${rest()}`,
   });
 }
 
 /**
- * The part of a fast-path response that follows the request ID. It changes once a second, because of the `Date` header.
+ * Returns a function that gives the end of a fast-path response: the headers after `Request-Id`. The text is rebuilt
+ * once a second, when its `Date` header changes.
  */
 function createAnswerRest({ version, now }: ApiServerOptions): () => string {
   let second = -1;
@@ -310,7 +311,8 @@ async function answer(request: IncomingMessage, response: ServerResponse, arriva
   let path = arrival.path;
   let route = options.router().find(method, path);
   if (route === undefined && path.startsWith(`${previewPath}/`)) {
-    // The header is added twice, as in 1.5.4, where the rewritten request goes through the same filters again.
+    // A `/v1preview` path falls back to its `/v1` route. 1.5.4 handles that as a second request internally and so sends
+    // the version header twice. We do the same.
     headers.push('X-Kapacitor-Version', options.version);
     path = basePath + path.slice(previewPath.length);
     route = options.router().find(method, path);
@@ -320,8 +322,8 @@ async function answer(request: IncomingMessage, response: ServerResponse, arriva
     return send(response, [...headers, ...ownerChallenge], failure(401, ownerRefusal), false, method);
   }
   const isOpen = route?.needsNoLogin === true || (route?.isDebug === true && options.isPprofEnabled);
-  // The owner's secret grants every permission. Otherwise, a lab's own calls would fail on members that have user
-  // accounts.
+  // A request with `[http] owner-secret` needs no login and has every permission. Otherwise, a lab's own calls would
+  // fail on members that have user accounts.
   if (options.admit !== undefined && !isOpen && options.ownerGate?.hasSecret(request) !== true) {
     const admitted = await options.admit({ method, path, query, authorization: request.headers.authorization });
     if (!admitted.ok) {

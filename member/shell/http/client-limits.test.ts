@@ -61,7 +61,9 @@ interface Scene {
   /** Called for each accepted write. */
   readonly onWrite?: () => void;
   readonly patienceMs?: number;
-  /** The quiet stream sends its last message when this promise resolves. */
+  /**
+   * The `/quiet` route streams a first message, then stays silent until this promise resolves with its last message.
+   */
   readonly lastWord?: Promise<string>;
 }
 

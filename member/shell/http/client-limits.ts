@@ -7,8 +7,8 @@ import type { ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 
 /**
- * Within this time, a client must send at least `leastBytes` bytes of an in-progress request, or read part of the
- * response.
+ * The timeout for stalled clients. In each period of this length, a client must send at least `leastBytes` of its
+ * unfinished request, or read some of the response that is waiting for it.
  */
 export const patienceMs = 30_000;
 const leastBytes = 1_000;

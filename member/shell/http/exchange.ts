@@ -5,7 +5,7 @@ import type { Query } from './query.ts';
 
 export interface Exchange {
   readonly method: string;
-  /** The decoded path. `v1preview` paths have already been rewritten. */
+  /** The decoded path. A `/v1preview` path without a route of its own has already been rewritten to `/v1`. */
   readonly path: string;
   /** The URI as sent, including the query. Some list endpoints return it as their self link. */
   readonly uri: string;
@@ -20,7 +20,7 @@ export type Reply = PlainReply | StreamReply;
 export type PlainReply =
   | { readonly kind: 'empty'; readonly status: number }
   | { readonly kind: 'json'; readonly status: number; readonly value: GoJson; readonly style: 'pretty' | 'compact' }
-  /** By default the content type is JSON, as in 1.5.4's responses to `/write`. */
+  /** Even for text, the default content type is JSON, as in 1.5.4's responses to `/write`. */
   | { readonly kind: 'text'; readonly status: number; readonly text: string; readonly contentType?: string }
   | {
       readonly kind: 'bytes';

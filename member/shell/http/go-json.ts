@@ -1,6 +1,6 @@
 /**
- * Writes JSON like Go's encoder: escapes `<`, `>`, `&` and the two line separators, keeps 64-bit integers exact, and is
- * compact or indented by four spaces (http-api.md#json). Undefined properties are omitted.
+ * Writes JSON like Go's encoder: escapes `<`, `>`, `&`, U+2028 and U+2029, keeps 64-bit integers exact, and is compact
+ * or indented by four spaces (http-api.md#json). Undefined properties are omitted.
  */
 import { jsonFloat, jsonText } from '../../base/json-text.ts';
 

@@ -49,8 +49,8 @@ export class LaneHeadReader {
 }
 
 /**
- * Whether the bytes contain an LF without a preceding CR. Node's parser may treat such a header as complete, so the
- * fast path must not wait for more bytes.
+ * Whether the bytes contain an LF without a preceding CR. Node's parser may consider such a request head complete
+ * without the usual CRLF CRLF, so the fast path must not wait for that ending.
  */
 function hasBareNewline(bytes: Buffer): boolean {
   for (let at = bytes.indexOf(0x0a); at >= 0; at = bytes.indexOf(0x0a, at + 1)) if (bytes[at - 1] !== 0x0d) return true;

@@ -18,14 +18,17 @@ export const ownerChallenge = ['WWW-Authenticate', 'Basic realm="Kapacitor"'];
 
 export class OwnerGate {
   private readonly credentials: Buffer;
-  /** Caches the owner check for each connection, because a connection has only one caller. */
+  /**
+   * For each connection, whether the caller is the user who runs this member. A connection's caller never changes, so
+   * it is checked once.
+   */
   private readonly callers = new WeakMap<Socket, Promise<boolean>>();
 
   constructor(secret: string) {
     this.credentials = digest(`Basic ${Buffer.from(`lab:${secret}`).toString('base64')}`);
   }
 
-  /** Whether the request contains the secret. */
+  /** Whether the request's Authorization header contains `[http] owner-secret`. */
   hasSecret({ headers }: IncomingMessage): boolean {
     return timingSafeEqual(digest(headers.authorization ?? ''), this.credentials);
   }

@@ -38,7 +38,7 @@ function readQuery(text: string): Query {
   };
 }
 
-/** Hides the password in a URI: the value of `p`, even if the name `p` is percent-encoded. */
+/** Hides the password in a URI, which is the query parameter `p`. The name may also be percent-encoded (`%70`). */
 export function withoutPassword(uri: string): string {
   const mark = uri.indexOf('?');
   if (mark < 0) return uri;

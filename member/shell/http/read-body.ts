@@ -7,7 +7,7 @@ import type { Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import type { ClientLimits } from './client-limits.ts';
 
-/** Maximum body size, both before and after decompression. By default, InfluxDB rejects bodies over 25 MB. */
+/** Maximum body size, both before and after decompression. For comparison, InfluxDB's own default limit is 25 MB. */
 export const largestBody = 64 * 1024 * 1024;
 
 /** Thrown if the body can't be read. The error's message and status are used for the response. */

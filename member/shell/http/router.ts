@@ -10,7 +10,7 @@ export const methods: readonly Method[] = ['PATCH', 'PUT', 'DELETE', 'HEAD', 'OP
 
 export interface Route {
   readonly method: Method;
-  /** The complete path. */
+  /** The full URL path. If it ends in `/`, it also matches every path below it. */
   readonly pattern: string;
   readonly handle: Handler;
   /** True if the route needs no credentials while `pprof-enabled` is on. */

@@ -64,7 +64,7 @@ async function testInflux(cluster: string, clusters: InfluxClusters): Promise<Ou
   return answer.ok ? { success: true, message: '' } : { success: false, message: answer.error };
 }
 
-/** Tests a scaling cluster. The error messages match those of Kapacitor 1.5.4. */
+/** Tests the connection to a Kubernetes, Swarm or EC2 cluster. The error messages match those of Kapacitor 1.5.4. */
 async function testScaling(system: ScalingSystem, id: string, scaling: ScalingClusters): Promise<Outcome> {
   const client = scaling.client(system, id);
   if (!client.ok) {

@@ -43,7 +43,7 @@ export class WriteLane {
   private isClosing = false;
   /** True if the client is not reading its responses, in which case no more of its writes are accepted. */
   private isUnread = false;
-  /** How many bytes of an incomplete request have been counted against the limits. */
+  /** The bytes of a partly received request that are currently reserved with `limits.hold`. */
   private held = 0;
   /** Number of accepted writes still awaiting a response. */
   private unanswered = 0;

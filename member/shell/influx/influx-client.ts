@@ -15,7 +15,7 @@ export interface InfluxSettings {
   readonly tls: TlsPaths;
 }
 
-/** The rows of the first result, by series. Values are JSON as sent by InfluxDB. */
+/** One series from the first result in InfluxDB's response. Values are JSON as sent by InfluxDB. */
 export interface InfluxSeries {
   readonly name: string;
   readonly columns: readonly string[];

@@ -1,4 +1,7 @@
-/** Runs one subscription keeper for each enabled `[[influxdb]]` element. All are recreated when the section changes. */
+/**
+ * Runs one keeper for each enabled `[[influxdb]]` element. A keeper creates and maintains this member's subscriptions
+ * on that InfluxDB. All keepers are recreated when the section changes.
+ */
 import type { Result } from '../../base/result.ts';
 import type { MemberConfig } from '../../config/config.ts';
 import type { InfluxClusters } from '../outgoing/outgoing-ports.ts';
@@ -19,7 +22,10 @@ export interface KeepersOptions {
   readonly member: { readonly memberId: string; clusterId(): string };
   /** The API's port, once it is bound. */
   readonly apiPort: number;
-  /** The tokens that InfluxDB authenticates with. Undefined if no credentials are required. */
+  /**
+   * The tokens that InfluxDB sends to authenticate its writes to this member. Undefined if this member's API requires
+   * no credentials.
+   */
   readonly tokens: SubscriptionTokens | undefined;
   readonly logger: Logger;
   readonly udp: InputOptions;

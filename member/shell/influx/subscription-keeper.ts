@@ -31,7 +31,7 @@ export interface KeeperOptions {
   /** If InfluxDB has still not responded this long after startup, failures are logged as errors. */
   readonly startupTimeoutMs: number;
   readonly now: () => number;
-  /** Called before subscriptions are planned. Opens the UDP listeners. */
+  /** Called in each check, before deciding which subscriptions to create or drop. Used to open the UDP listeners. */
   readonly prepare?: (state: InfluxState) => Promise<void>;
 }
 

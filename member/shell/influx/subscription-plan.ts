@@ -21,8 +21,8 @@ export interface Wanted {
   /** The address to which InfluxDB must send the points of this database and retention policy. */
   readonly destination: (db: string, rp: string) => string;
   /**
-   * Whether the address identifies this member. False if it is a loopback address and InfluxDB runs on another host.
-   * The address then points to InfluxDB's own host, where another member may be running.
+   * Whether the `destination` address can only mean this member. False if it is a loopback address and InfluxDB runs on
+   * another host. The address then points to InfluxDB's own host, where another member may be running.
    */
   readonly ownsAddress: boolean;
   /** The databases and retention policies to subscribe to. Empty means every database. */
@@ -41,11 +41,13 @@ export interface SubscriptionPlan {
 const namePrefix = 'kapacitor-';
 
 /**
- * Subscriptions with other names belong to other programs or members and are not changed. There is one exception:
- * another member's subscription that sends to this member's address. That member no longer exists, because its machine
- * was replaced or its data folder was emptied. Its subscription would deliver every point twice, so it is dropped. If
- * it is created again, the other member is still running, and one of the two has a wrong address. `done` contains the
- * statements that have already run, so that the same subscription is dropped only once.
+ * Plans the statements that give this member the subscriptions it needs. Subscriptions not named `wanted.name` belong
+ * to other programs or members, and are left alone.
+ *
+ * The exception is another member's subscription that sends to this member's address. Usually that member no longer
+ * exists, because its machine was replaced or its data folder was emptied. Its subscription would deliver every point
+ * twice, so it is dropped, but only once (`done` holds the statements that have already run). If it reappears, the
+ * other member is still running, and one of the two members has the wrong address.
  */
 export function planSubscriptions(
   existing: readonly Subscription[],

@@ -17,7 +17,7 @@ interface Scene {
   backlog: number;
 }
 
-/** Creates tasks that spend `costMs` of simulated time on each body and then call the `also` callback. */
+/** Creates tasks that each take `costMs` of simulated time to process a write request's body, and then call `also`. */
 function scene(
   tasks: readonly string[],
   costMs: number,

@@ -26,9 +26,9 @@ export interface Intake {
    * executing.
    */
   readonly loopBack: (body: WriteBody) => Result<void, string>;
-  /** Number of points from this source. */
+  /** The total number of points received so far from the source `way`. */
   readonly arrived: (way: IntakeWay) => number;
-  /** Number of queued bodies. */
+  /** The number of write bodies that are queued for delivery to tasks. */
   readonly waiting: number;
   /** Resolves when the queues are empty or the timeout expires. */
   readonly drained: (limitMs: number) => Promise<void>;
@@ -49,8 +49,8 @@ export interface IntakeOptions {
 const sliceMs = 5;
 const backlogPollMs = 5;
 /**
- * Limits on the number of queued write-back rows. Above `circlingLimit`, rows that are in a loop are rejected. Above
- * `returningLimit`, all write-back rows are rejected.
+ * Limits on the number of queued rows that tasks have written back as input for other tasks. Above `circlingLimit`,
+ * rows that are going round a loop of tasks are rejected. Above `returningLimit`, all such rows are rejected.
  */
 const circlingLimit = 5_000;
 const returningLimit = 4_000_000;
@@ -58,7 +58,10 @@ const returningLimit = 4_000_000;
 interface Waiting {
   readonly body: WriteBody;
   readonly targets: readonly string[];
-  /** How many successive tasks have written this body back. */
+  /**
+   * The length of the chain of tasks that produced this body. For example, it is 2 if one task wrote points back, and a
+   * second task read them and wrote this body back.
+   */
   readonly hops: number;
   next: number;
   readonly done: () => void;
@@ -213,7 +216,7 @@ class TaskIntake implements Intake {
     return this.options.runner.backlog() > backlogLimit;
   }
 
-  /** Whether write-back traffic is so heavy that external writers must wait. */
+  /** Whether tasks have written back so many points, still queued, that external writers must wait. */
   private isHeld(): boolean {
     return this.returningRows > backlogLimit;
   }

@@ -201,8 +201,8 @@ describe('[load]', () => {
       'delete handler system/h',
       'delete handler cpu/j',
     ]);
-    // The load service no longer tracks the removed task. Kapacitor 1.5.4 still would, and would delete any task that a
-    // user later defined with the same name.
+    // The next load deletes nothing, because the service has forgotten the removed tasks. Kapacitor 1.5.4 would
+    // remember them, and would delete any task that a user later defined with the same name.
     expect(await load()).toEqual([]);
   });
 

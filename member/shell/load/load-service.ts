@@ -45,7 +45,10 @@ const defaultRetryMs = 5_000;
 export class LoadService {
   private readonly options: LoadOptions;
   private readonly items = new Map<string, LoadedItem>();
-  /** Task and template files, each with the object created from it. */
+  /**
+   * For each task or template: its text at the last load, and the object created from it. If neither has changed, the
+   * next load skips it.
+   */
   private readonly results = new Map<string, { readonly text: string; readonly made: unknown }>();
   /** The items defined by the files in the current load. */
   private seen = new Set<string>();
@@ -72,8 +75,8 @@ export class LoadService {
   }
 
   /**
-   * Warns about a failed reload. The failure is otherwise easy to miss, because the member keeps running and only fails
-   * at its next start.
+   * Warns about a failed reload. The failure is otherwise easy to miss: the member keeps running for now, but the same
+   * error would prevent its next start.
    */
   warnings(): readonly string[] {
     if (this.lastError === null) return [];
@@ -252,8 +255,8 @@ export class LoadService {
   }
 
   /**
-   * Runs a change and returns its result. If the cluster does not allow the change yet, reports success and retries
-   * later.
+   * Applies a handler change and returns its result. If it fails only for now (see `mustWait`), this reports success
+   * and retries the change later.
    */
   private async orLater(key: string, work: () => Promise<Done>): Promise<Done> {
     const result = await work();

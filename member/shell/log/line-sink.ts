@@ -85,7 +85,8 @@ function batched(target: Target): Batched {
   const flush = (): void => {
     isScheduled = false;
     if (isWriting) return;
-    // The buffered text still belongs in the old file, so it must be written before that file is closed.
+    // Run the `whenIdle` callbacks, which may close the file. If this sink is closing, wait until its buffered text has
+    // been written.
     if (waiting === '' || closed === undefined) {
       const runs = onIdle;
       onIdle = [];
@@ -104,7 +105,8 @@ function batched(target: Target): Batched {
     try {
       if (waiting !== '') target.appendNow?.(waiting);
     } catch {
-      // The disk is full. The error can't be reported anywhere, and the exit code must not change.
+      // The write failed, probably because the disk is full. There is nowhere to report that, and throwing would change
+      // the exit code.
     }
   };
   process.once('exit', onExit);

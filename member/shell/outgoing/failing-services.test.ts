@@ -95,7 +95,7 @@ function attempt(runner: HandlerRunner, kind: string, limitMs: number): Promise<
   return runner.run({ id: 'h', topic: 't', kind, options: needed[kind] ?? {}, match: '' }, event, limitMs);
 }
 
-/** Sends an HTTP response, which is invalid for services that use other protocols. */
+/** A receiver that always answers in HTTP. To a service with another protocol, such as SMTP, that is garbage. */
 const answering =
   (status: number, body: string): RequestListener =>
   (request, response) =>

@@ -69,7 +69,7 @@ const drainPollMs = 5;
 
 /** Where a request is sent: to the server itself or to a proxy. */
 interface Target extends RequestOptions {
-  /** Headers for the proxy. Used when it receives the full URL and forwards the request itself. */
+  /** Headers for the proxy. Used for unencrypted requests, which the proxy forwards itself, without a tunnel. */
   readonly proxyHeaders: Readonly<Record<string, string>>;
   /** The proxy to tunnel through. Used for encrypted requests, which a proxy can't forward itself. */
   readonly tunnel: Proxy | null;
@@ -115,8 +115,8 @@ function tlsOf(tls: ClientTls | undefined): HttpsAgentOptions {
 }
 
 /**
- * Builds the request options. Each property is listed explicitly, because objects created with spread syntax would stay
- * in V8's old space after the request has finished.
+ * Builds the request options. Each property is listed explicitly to save memory: objects created with spread syntax
+ * would linger in V8's old space (the rarely collected part of the heap) after the request has finished.
  */
 function optionsOf(request: OutgoingRequest, target: Target, agent: HttpAgent): RequestOptions {
   const { body } = request;

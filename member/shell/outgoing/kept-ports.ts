@@ -1,6 +1,6 @@
 /**
- * Ports for a lab that runs copies of real tasks. The copies must not affect the systems that the real tasks control,
- * so InfluxDB writes and replica changes are logged instead of sent.
+ * Wraps the interfaces to outside systems (ports) for a lab that runs copies of real tasks. The copies must not affect
+ * the systems that the real tasks control, so InfluxDB writes and replica changes are logged instead of sent.
  */
 import { err, ok } from '../../base/result.ts';
 import type { InfluxPort } from '../../pipeline/environment.ts';
@@ -67,7 +67,10 @@ export function keptSideload(port: SideloadPort, { isKept }: Keeping): SideloadP
   };
 }
 
-/** Remembers the replica counts that tasks set, so that tasks see the effect of their own decisions. */
+/**
+ * A fake cluster that scales nothing. It logs and remembers the replica counts that tasks set, so that a task reads
+ * back the count it last set.
+ */
 function recordingCluster(logger: Logger, system: string): ScalingCluster {
   const replicas = new Map<string, number>();
   const keyOf = (resource: object): string => JSON.stringify(resource);

@@ -80,7 +80,10 @@ function fileText(path: string): string {
   }
 }
 
-/** The lab's inbox, if requests are redirected there. */
+/**
+ * The lab's inbox, if outgoing requests are redirected there. If its `isHere` is null, all of them are redirected.
+ * Otherwise only those that would leave this computer are.
+ */
 export function inboxOf({ alert }: MemberConfig): Inbox | null {
   if (alert['redirect-to'] === '') return null;
   return { url: alert['redirect-to'], isHere: alert['redirect-only-outside'] ? isThisComputer : null };

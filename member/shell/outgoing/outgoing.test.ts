@@ -92,7 +92,7 @@ test('several reused connections that the server closes at the same time cause n
     request.resume();
     if (used.has(request.socket)) return void request.socket.destroy();
     used.add(request.socket);
-    // The first three requests arrive simultaneously, each on its own connection.
+    // Respond a moment later, so that the first three requests overlap and each opens its own connection.
     request.on('end', () => setImmediate(() => response.end('ok')));
   });
   const http = sender();

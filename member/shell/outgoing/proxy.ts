@@ -48,7 +48,7 @@ export function proxyHeaders({ authorization }: Proxy): Record<string, string> {
   return authorization === null ? {} : { 'Proxy-Authorization': authorization };
 }
 
-/** TLS connections through a proxy, which sees only the target's name. */
+/** Tunnels TLS connections through a proxy. The proxy sees only the target's host and port, not the traffic. */
 export class TunnelAgent extends HttpsAgent {
   readonly #proxy: Proxy;
 
@@ -65,8 +65,8 @@ export class TunnelAgent extends HttpsAgent {
     const path = `${options.host}:${options.port ?? 443}`;
     const headers = { Host: path, ...proxyHeaders(this.#proxy) };
     const asked = httpRequest({ method: 'CONNECT', hostname, port, path, headers, agent: false });
-    // The callback's type requires a stream even on failure. A dummy value is safe, because Node checks the error
-    // first.
+    // The type of `done` requires a stream even on failure. Passing the request instead is safe, because Node ignores
+    // that argument when there is an error.
     const fail = (reason: string): void => done?.(new Error(`proxy ${hostname}:${port}: ${reason}`), asked as never);
     asked.once('error', (error) => fail(error.message));
     asked.once('connect', ({ statusCode }, socket) => {

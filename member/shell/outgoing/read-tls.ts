@@ -27,7 +27,10 @@ export function readTls(paths: TlsPaths): Result<ClientTls | undefined, string> 
   }
 }
 
-/** Converts the settings for Node and the libraries. Throws if a certificate can't be read. */
+/**
+ * Reads the certificate files and returns TLS options in the format that Node and the client libraries expect. Throws
+ * if a certificate can't be read.
+ */
 export function tlsSettings(paths: TlsPaths): TlsSettings {
   const tls = readTls(paths);
   if (!tls.ok) throw new Error(tls.error);

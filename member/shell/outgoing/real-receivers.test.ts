@@ -1,6 +1,6 @@
 /**
- * Tests the handlers' ports with real receivers. Debian has no Kafka broker, so the Kafka tests use librdkafka's mock
- * broker. Each test is skipped if its Debian package is not installed.
+ * Tests the handlers' network clients against real servers. Debian has no Kafka broker, so the Kafka tests use
+ * librdkafka's mock broker. Each test is skipped if its Debian package is not installed.
  */
 import { spawn, spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';

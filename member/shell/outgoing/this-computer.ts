@@ -2,8 +2,8 @@ import { hostname, networkInterfaces } from 'node:os';
 import { isLoopback } from '../http/listen-address.ts';
 
 /**
- * Whether a host name refers to this computer. Aliases for this computer, such as those in the hosts file, count as
- * external, because a lab must never send an alert to another machine by mistake.
+ * Whether a host name refers to this computer. Names are not resolved, so an alias in the hosts file counts as another
+ * machine. That errs on the safe side: a lab must never send an alert to another machine by mistake.
  */
 export function isThisComputer(host: string): boolean {
   const name = host.replace(/^\[|\]$/g, '').toLowerCase();

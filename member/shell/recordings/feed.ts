@@ -18,7 +18,10 @@ export interface Pace extends ReplayTimes {
   readonly nowNs: () => bigint;
 }
 
-/** Maximum number of points in one body. With the real clock, each point is sent separately when it is due. */
+/**
+ * Maximum number of points passed to the task at once. In a real-time replay, each point is instead sent separately
+ * when it is due.
+ */
 const bodyPoints = 1000;
 
 export async function feedPoints(run: PrivateRun, points: AsyncIterable<RecordedPoint>, pace: Pace): Promise<void> {

@@ -16,7 +16,10 @@ export interface RunTimer {
 export interface PrivateRunOptions {
   readonly task: Task;
   readonly definition: PipelineDefinition;
-  /** Creates the run's environment. The `act` callback runs a node's response-handling code. */
+  /**
+   * Creates the run's environment. When a response for a node arrives, the environment must deliver it inside `act`, so
+   * that the runner notices any failure or new deadline.
+   */
   readonly environment: (act: (work: () => void) => void) => PipelineEnvironment;
   /** Creates a timer that wakes the runner at its next deadline and then calls `settled`. */
   readonly createTimer: (runner: TaskRunner, settled: () => void) => RunTimer;

@@ -172,7 +172,7 @@ export class RecordingService implements RecordingApi {
     if (!removed.ok) return err(serverError(removed.error));
     this.taps.get(id)?.complete();
     try {
-      // A failed recording must not leave a file behind.
+      // A failed recording may have left a partial file, which must be removed too.
       if (recording.status === 'failed') await files.removeRemains(id, recording.type);
       else await files.remove(id, recording.type);
       return ok(undefined);

@@ -13,12 +13,12 @@ export interface WorkTableOptions<T extends Work> {
   readonly logger: Logger;
 }
 
-/** Recordings or replays, in memory and in the store. */
+/** A table of either recordings or replays (both are called "work" here). It is kept in memory and in the store. */
 export class WorkTable<T extends Work> {
   private readonly options: WorkTableOptions<T>;
   private readonly works = new Map<string, T>();
 
-  /** Work that was still running when the member stopped is marked as failed. */
+  /** Loads the table. A recording or replay that was still running when the member stopped is marked as failed. */
   constructor(options: WorkTableOptions<T>) {
     this.options = options;
     for (const [key, row] of options.store.rows(options.table)) {

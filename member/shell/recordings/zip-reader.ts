@@ -1,4 +1,4 @@
-/** Reads a zip archive's entries as streams, in directory order. */
+/** Reads a zip archive's entries as streams, in the order in which the archive lists them. */
 import { createReadStream } from 'node:fs';
 import { open, type FileHandle } from 'node:fs/promises';
 import { Readable } from 'node:stream';
@@ -10,7 +10,10 @@ const directorySignature = 0x0201_4b50;
 const headerSignature = 0x0403_4b50;
 const stored = 0;
 const deflated = 8;
-/** The maximum distance from the end record to the end of the file. A comment of up to 64 KiB may follow the record. */
+/**
+ * How far from the end of the file to search for zip's "end of central directory" record. A comment of up to 64 KiB may
+ * follow that record.
+ */
 const longestTail = endLength + 0xffff;
 
 interface Place {

@@ -49,7 +49,7 @@ export class ZipWriter {
     await this.write(Buffer.concat([header, entry.name]));
     const deflate = createDeflateRaw();
     const written = this.pump(deflate, entry);
-    // Errors are handled below. Avoid an unhandled rejection in the meantime.
+    // `written` is awaited below, which reports any error. This `catch` prevents an unhandled rejection until then.
     written.catch(() => deflate.destroy());
     for await (const text of contents) {
       const bytes = Buffer.from(text);

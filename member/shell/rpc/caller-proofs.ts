@@ -16,8 +16,9 @@ export type Proof =
 export class CallerProofs {
   readonly #identities: TlsIdentities;
   /**
-   * Each caller's proof, keyed by the connection's remote address. With user-supplied certificates, the caller's
-   * certificate is stored instead, because the proof is sent with each call.
+   * Which secret each caller proved it knows during the TLS handshake, keyed by remote address. With user-supplied
+   * certificates, the proof comes with each call instead, so this holds the certificate fingerprint to check it
+   * against.
    */
   readonly #callers = new Map<string, Proof | { readonly kind: 'certificate'; readonly fingerprint: string }>();
   known: KnownSecrets = { keys: () => [], joinSecret: '' };
@@ -26,7 +27,10 @@ export class CallerProofs {
     this.#identities = identities;
   }
 
-  /** The TLS identity to present to a caller that requests this name. Undefined if the secret is unknown. */
+  /**
+   * The TLS identity to present to a caller that requests this server name. The name tells which secret the caller
+   * wants to use. Undefined if this member doesn't know that secret.
+   */
   identityOf(serverName: string): TlsIdentity | undefined {
     if (this.#identities.own !== undefined) return this.#identities.own;
     const proof = this.#provenBy(serverName);
@@ -56,7 +60,10 @@ export class CallerProofs {
     return isOf(this.#identities.adder(this.known.joinSecret)) ? { kind: 'join-secret' } : { kind: 'wrong' };
   }
 
-  /** Returns the proof implied by a successful handshake with this server name. */
+  /**
+   * Which secret a caller has proved it knows by completing a TLS handshake for this server name. Each secret has its
+   * own server name.
+   */
   #provenBy(serverName: string): Proof {
     if (serverName === adderName) return { kind: 'join-secret' };
     const key = this.known.keys().find((known) => memberName(known) === serverName);

@@ -9,7 +9,10 @@ const names = {
   clusterId: 'kapacitor-cluster',
   member: 'kapacitor-member',
   epoch: 'kapacitor-epoch',
-  /** The address where the caller can be reached. Faults on the link to this address also affect the response. */
+  /**
+   * The address where the caller can be reached. It lets injected faults on the link to that address apply to the
+   * response too.
+   */
   from: 'kapacitor-from',
   /** Used with user-supplied certificates. Proves that the caller knows a key or the join secret. */
   proof: 'kapacitor-proof',

@@ -33,7 +33,10 @@ interface Format {
   readonly wireType: WireType;
   /** The value of a missing field. A field with this value is not written. */
   readonly initial: unknown;
-  /** The cores' types guarantee that the value has the right type, but the compiler can't see that. */
+  /**
+   * `value` is typed `never` so that each format can declare its own type. The message types guarantee that the value
+   * matches its format, but the compiler can't see that.
+   */
   readonly write: (writer: BinaryWriter, value: never) => void;
   readonly read: (reader: Reader) => unknown;
 }
@@ -186,8 +189,8 @@ function readFields(reader: Reader, fields: WireFields, length = reader.uint32()
 }
 
 /**
- * The `before` argument is the field's value so far. Lists and maps are sent in several parts, and each part is added
- * to it.
+ * Reads one occurrence of a field. A list or map is sent as one occurrence per item, so the item is added to `before`,
+ * the field's value so far.
  */
 function readField(reader: Reader, wire: Wire, before: unknown): unknown {
   if (typeof wire === 'string') return formats[wire].read(reader);

@@ -42,7 +42,8 @@ export class RpcClient {
       done(result);
     };
     const fail = (failure: RpcFailure): void => end(err(failure));
-    // This timer is needed because gRPC's own deadline does not start while a cut link holds the call back.
+    // If a simulated fault has cut the link, the call is held back before it reaches gRPC, so gRPC's own deadline never
+    // starts. This timer covers that case.
     const timer = setTimeout(() => {
       this.#disconnect(call.address, isNotReady);
       fail({ kind: 'timeout' });
@@ -134,9 +135,9 @@ export class RpcClient {
 }
 
 /**
- * Selects the channels to close after a call times out. If a member becomes unreachable during a connection attempt,
- * the operating system retries with a backoff of up to a minute. A new channel would connect as soon as the member is
- * back.
+ * Selects the channels to close after a call times out: those that are not connected. If a member becomes unreachable
+ * during a connection attempt, the operating system keeps retrying with a backoff of up to a minute. Closing the
+ * channel avoids that wait, because a new one connects as soon as the member is back.
  */
 function isNotReady(channel: Client): boolean {
   return channel.getChannel().getConnectivityState(false) !== connectivityState.READY;

@@ -22,7 +22,10 @@ export type MemberResponse =
   | { readonly service: 'cluster'; readonly message: ClusterResponse }
   | { readonly service: 'alerts'; readonly message: PeerAnswer };
 
-/** One method, shared by client and server. Converts the cores' validated messages to and from bytes. */
+/**
+ * One gRPC method, as used by both client and server. It encodes the messages of the cluster and alerts cores as bytes,
+ * and decodes and validates them.
+ */
 export interface RpcMethod {
   readonly path: string;
   writeRequest(request: MemberRequest): Buffer;

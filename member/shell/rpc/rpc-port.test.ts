@@ -31,7 +31,10 @@ async function openPair(certificates: () => OwnCertificates | undefined): Promis
   };
 }
 
-/** Creates a user-supplied certificate authority. Returns a function that issues certificates signed by it. */
+/**
+ * Creates a certificate authority like one that a user would supply. Returns a function that issues certificates signed
+ * by it.
+ */
 function createAuthority(): () => OwnCertificates {
   const authority = generateKeyPairSync('ec', { namedCurve: 'P-256' });
   const issuer = { name: 'ca.example.org', privateKey: authority.privateKey };

@@ -1,6 +1,7 @@
 /**
- * Implements the cores' RPC port with gRPC over mutual TLS. It carries validated messages, lets callers prove which
- * secret they know, enforces timeouts, and applies link faults. The cores decide whose calls to accept.
+ * Implements RPC between members, with gRPC over mutual TLS. It carries validated messages, lets callers prove which
+ * secret they know, enforces timeouts, and applies link faults. It does not decide whose calls to accept; the cores
+ * that use it do.
  */
 import {
   logVerbosity,

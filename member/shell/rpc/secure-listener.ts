@@ -7,7 +7,10 @@ import { createServer as createTlsServer, type TLSSocket } from 'node:tls';
 import { strangerIdentity, type TlsIdentity } from './tls-identity.ts';
 
 export interface SecureListenerOptions {
-  /** Undefined for a secret that this member does not have. */
+  /**
+   * Returns the TLS identity for the secret that the caller names in its TLS server name (SNI). Undefined if this
+   * member does not have that secret.
+   */
   readonly identityOf: (serverName: string) => TlsIdentity | undefined;
   readonly onConnection: (socket: TLSSocket, serverName: string) => void;
   /**

@@ -17,7 +17,7 @@ import { createSecureContext, type SecureContext } from 'node:tls';
 import { writeCertificate } from './certificate.ts';
 
 export interface TlsIdentity {
-  /** Distinguishes between identities that have the same name. */
+  /** Distinguishes between identities that have the same `serverName`. */
   readonly id: string;
   /** The caller sends this name first, so that the receiving member knows which secret to use. */
   readonly serverName: string;
@@ -107,9 +107,9 @@ export class TlsIdentities {
 }
 
 /**
- * The identity from a user-supplied certificate. Such a certificate proves only that its owner belongs to some cluster,
- * so each call also carries a hash of the secret and the caller's certificate. The hash is useless to anyone who lacks
- * the certificate's private key.
+ * The identity from a user-supplied certificate. Such a certificate proves that its owner belongs to a cluster, but not
+ * to which one. So each call also carries a hash computed from the shared secret and the caller's certificate. The hash
+ * is useless to anyone who lacks that certificate's private key.
  */
 export class OwnIdentity implements TlsIdentity {
   readonly id = 'own';

@@ -58,8 +58,8 @@ export function statisticsOf(source: StatisticsSource): readonly Statistic[] {
 }
 
 /**
- * The values that `debug/vars` shows at the top. `[stats]` writes them as separate statistics. `runtime` contains only
- * values that exist both in Go and in Node.
+ * The member-wide figures that `debug/vars` shows as top-level keys, as the `kapacitor` and `runtime` statistics that
+ * `[stats]` writes. `runtime` contains only values that exist both in Go and in Node.
  */
 export function memberStatistics(figures: MemberFigures): readonly Statistic[] {
   const { enabledTasks, tasks, subscriptions, uptimeSeconds, memory } = figures;

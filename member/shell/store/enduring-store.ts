@@ -1,7 +1,8 @@
 /**
- * The store as the cores see it. A full disk must not stop a member or its alerts, so data that can't be written stays
- * in memory and the cores continue as if it had been saved. The data is written as soon as there is space. A crash
- * before then would lose it, so the member shows a warning in the meantime.
+ * Wraps the store to hide write failures from the cores (the member's I/O-free logic). A full disk must not stop a
+ * member or its alerts, so data that can't be written stays in memory and the cores continue as if it had been saved.
+ * The data is written as soon as there is space. A crash before then would lose it, so the member shows a warning in
+ * the meantime.
  */
 import { ok, type Result } from '../../base/result.ts';
 import type { StoreBatch, StoreWrite } from '../../base/store.ts';

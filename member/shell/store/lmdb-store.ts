@@ -1,7 +1,8 @@
 /**
- * The durable store: one LMDB environment in one file, with rows as JSON under `table/key`. A `sync` batch is one
- * transaction and resolves when it is on disk. `group` batches wait a few milliseconds to share a transaction, and are
- * never written after a later `sync` batch. After a crash, LMDB recovers to the last committed transaction.
+ * The durable store: one LMDB environment in one file, with rows as JSON under `table/key`. A batch is written in one
+ * of two modes. A `sync` batch is one transaction and resolves when it is on disk. A `group` batch waits a few
+ * milliseconds to share a transaction with others, but a later `sync` batch never overtakes it. After a crash, LMDB
+ * recovers to the last committed transaction.
  */
 import { open, type RootDatabase } from 'lmdb';
 import { randomUUID } from 'node:crypto';
@@ -77,7 +78,9 @@ class LmdbStore implements DurableStore {
   readonly boltPath: string | undefined;
   private readonly database: RootDatabase<JsonValue, string>;
   private readonly lock: StoreLock;
-  /** The latest value for each row, so a counter that changes a hundred times is written once. */
+  /**
+   * The queued writes. Only the latest for each row is kept, so a counter that changes a hundred times is written once.
+   */
   private waiting = new Map<string, StoreWrite>();
   private timer: NodeJS.Timeout | undefined;
   /** Batches waiting for the current transaction to finish. They all share the next one. */
@@ -95,7 +98,7 @@ class LmdbStore implements DurableStore {
 
   rows(table: string): StoreRows {
     const from = `${table}/`;
-    // '0' sorts after '/', so it marks the end of the table's key range.
+    // Keys look like `table/key`. '0' is the character right after '/', so `table0` marks the end of the table's range.
     return this.database
       .getRange({ start: from, end: `${table}0` })
       .map(({ key, value }) => [key.slice(from.length), value] as const);
@@ -107,7 +110,8 @@ class LmdbStore implements DurableStore {
 
   async commit(batch: StoreBatch): Promise<Committed> {
     if (batch.durability === 'group') return batch.writes.length === 0 ? ok(undefined) : this.joinGroup(batch.writes);
-    // Earlier group writes go first in the same transaction, so that a row never reverts to an older value.
+    // Any `group` writes that are still queued join this transaction and go first. If they were written later, they
+    // could overwrite a row with an older value.
     const group = this.takeGroup();
     const writes = [...group.writes, ...batch.writes];
     const result = await this.write(writes);

@@ -1,6 +1,7 @@
 /**
- * Stores data that a member sets aside (rules D9, D11) as files in `removed/` in its data folder. The member continues
- * only after the files are on disk.
+ * Saves data that a member can no longer use as files in `removed/` in its data folder: handlers whose IDs were taken
+ * when it joined (rule D9), and the shared data when it is removed (rule D11). The member continues only after the
+ * files are on disk.
  */
 import { open, readdir, rename } from 'node:fs/promises';
 import { join } from 'node:path';

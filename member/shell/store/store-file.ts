@@ -8,7 +8,7 @@ import { dirname, resolve } from 'node:path';
 import { makePrivateFolder } from '../files/private-files.ts';
 
 const boltMagic = 0xed0cdaed;
-/** Both formats begin with a 16-byte page header, followed by their magic number. */
+/** Both BoltDB files and our store files begin with a 16-byte page header, followed by a magic number. */
 const magicOffset = 16;
 
 export interface StoreFile {
@@ -17,7 +17,10 @@ export interface StoreFile {
   readonly boltPath: string | undefined;
 }
 
-/** Creates the folder. Throws on file system errors; the caller must add the configuration key to the message. */
+/**
+ * Chooses the store file and creates its folder. Throws on file system errors; the caller must add the name of the
+ * configuration option to the message.
+ */
 export function locateStoreFile(configured: string): StoreFile {
   const path = resolve(configured);
   makePrivateFolder(dirname(path));

@@ -29,7 +29,7 @@ export interface PipelinePorts {
   readonly server: ServerInfo;
   readonly logger: Logger;
   readonly timingInterval: number;
-  /** Runs the response-handling code for one of this task's nodes. */
+  /** Runs a callback from one of the task's nodes, such as on an HTTP response. An exception stops only that task. */
   readonly act: (task: string, work: () => void) => void;
   /** Whether this task's backlog is too large for it to receive more data right now. */
   readonly isBackedUp: (task: string) => boolean;
@@ -73,7 +73,7 @@ export function createEnvironments(ports: PipelinePorts): EnvironmentOf {
           }),
         execute: (cluster, statement, done) => ports.influx.execute(cluster, statement, taking(act, done)),
       },
-      // As in 1.5.4, a replay has its own environment. The points it writes back do not reach other tasks.
+      // As in 1.5.4, points that a replay writes with `kapacitorLoopback` do not reach other tasks.
       loopback: replay === undefined ? ports.loopback : { write: () => ok(undefined) },
       sideload: ports.sideload,
       autoscale: autoscalePort(ports.autoscale, act),

@@ -34,7 +34,7 @@ export interface TaskServiceOptions {
   readonly observe: (observation: TaskNotice) => void;
   /** Called after an enabled task has been deleted, so that its own topics can be deleted too. */
   readonly onDeleted: (task: Task) => void;
-  /** Called after tasks have started or stopped, because deadlines may have changed. */
+  /** Called after tasks have started or stopped, so that the timer that wakes the tasks can be rescheduled. */
   readonly settled: () => void;
 }
 
@@ -121,8 +121,8 @@ export class TaskService implements TaskApi {
   }
 
   /**
-   * Requests a snapshot from every node whose state survives a restart. Stores each task's state once the task
-   * responds.
+   * Asks each running task for a snapshot of the node state that must survive a restart, and stores the snapshot once
+   * it is ready.
    */
   saveSnapshots(): void {
     const { runner } = this.view;
@@ -172,8 +172,8 @@ export class TaskService implements TaskApi {
       const written = await this.commit(wanted);
       if (!written.ok) return written;
       const failure = await this.perform(wanted);
-      // Alert levels are deleted only when an enabled task is deleted. As in 1.5.4, they are kept if the task was
-      // disabled first or renamed. They apply again when a task with the old ID is defined.
+      // A task's stored alert levels are deleted only if the task is deleted while enabled. As in 1.5.4, they are kept
+      // if it was disabled first or renamed, and a new task with the old ID then inherits them.
       const isRenamed = wanted.tasks.size > 1;
       for (const [id, task] of wanted.tasks) {
         const gone = task === null && !isRenamed ? held.get(id) : undefined;

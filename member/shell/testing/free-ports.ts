@@ -35,8 +35,8 @@ async function take(count: number): Promise<number[]> {
 }
 
 /**
- * Reserves a block of ports for the lifetime of this process. The process keeps the first port open and hands out only
- * the others.
+ * Reserves a block of ports for the lifetime of this process. The process keeps the block's first port open as a lock,
+ * and hands out only the others.
  */
 async function claimBlock(): Promise<void> {
   for (let block = endOfBlock; block < endPort; block += blockLength) {

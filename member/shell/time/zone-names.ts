@@ -21,8 +21,8 @@ export function zoneNames(zone = new Intl.DateTimeFormat().resolvedOptions().tim
 }
 
 /**
- * Parses a rule such as `CET-1CEST,M3.5.0,M10.5.0/3` or `<+0330>-3:30`, which lists zone names and how far each is
- * behind UTC.
+ * Parses a POSIX time zone rule such as `CET-1CEST,M3.5.0,M10.5.0/3` or `<+0330>-3:30`. Its offsets count hours behind
+ * UTC, so `CET-1` means UTC+1.
  */
 export function namesOfRule(rule: string): ReadonlyMap<number, string> {
   const name = '(<[^>]+>|[A-Za-z]+)';

@@ -1,6 +1,9 @@
 import type { UdfConnection } from '../../pipeline/nodes/udf/udf-port.ts';
 
-/** A connection to a UDF, with operations that only the service may use. */
+/**
+ * A connection to a UDF, plus operations that only the member's UDF service may use. Pipeline nodes get a plain
+ * `UdfConnection`.
+ */
 export interface OpenUdf extends UdfConnection {
   /** Kills the UDF immediately. */
   kill(): void;

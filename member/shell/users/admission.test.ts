@@ -127,7 +127,8 @@ test('checking an unknown user takes as much work as a known one', async () => {
   };
   await timeOf(slow, 'warm up');
   const [known, unknown] = [await timeOf(slow, 'a'), await timeOf(undefined, 'b')];
-  // Without the dummy hash, an unknown user would be rejected a hundred times faster.
+  // An unknown user's password is checked against a dummy hash. Otherwise the rejection would be a hundred times
+  // faster, which would reveal that the user does not exist.
   expect(unknown).toBeGreaterThan(known / 4);
 });
 

@@ -20,7 +20,10 @@ export interface Entry {
   readonly authorization: string | undefined;
 }
 
-/** Returns cached results synchronously, because writers send the same credentials with every request. */
+/**
+ * Decides whether a request is allowed. A cached result is returned without a promise. That is the common case, because
+ * clients that write points send the same credentials every time.
+ */
 export type Admission = (entry: Entry) => Result<User, Refusal> | Promise<Result<User, Refusal>>;
 
 export interface AdmissionOptions {
@@ -136,7 +139,8 @@ function createVerify(
     if (user?.hash === '') return source.isPassword(user.name, password);
     usualCost = costOf(user?.hash ?? '') ?? usualCost;
     const hash = user?.hash ?? `$2b$${String(usualCost).padStart(2, '0')}$${'.'.repeat(53)}`;
-    // Passwords are checked one at a time, because each check uses all available CPU time.
+    // Check one password at a time. Hashing is CPU-bound and runs on the main thread, so parallel checks would not be
+    // faster.
     const compared = last.then(() => isPassword(password, hash));
     last = compared;
     return ok((await compared) && user !== undefined);

@@ -123,7 +123,10 @@ function words(bytes: Buffer, count: number): Int32Array {
   );
 }
 
-/** Base64 without padding, using bcrypt's own alphabet. */
+/**
+ * The standard Base64 alphabet. bcrypt uses Base64 with its own `alphabet` and no padding, so we translate between the
+ * two.
+ */
 const standard = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 const translate = (text: string, from: string, to: string): string =>
   text.replace(/[^=]/g, (character) => to[from.indexOf(character)] ?? '');

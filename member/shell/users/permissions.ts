@@ -31,7 +31,7 @@ export type Area = 'ping' | 'write' | 'config' | 'api';
 
 export function areaOf(path: string): Area {
   const place = path.startsWith(`${basePath}/`) ? path.slice(basePath.length) : path;
-  // Reading metrics requires an authenticated user, but no permission to change anything.
+  // Treat `/metrics` like `/ping`: the user must be authenticated, but needs no permission to change anything.
   if (path === '/metrics') return 'ping';
   if (place === '/ping' || place === '/write') return place === '/ping' ? 'ping' : 'write';
   return place === '/config' || place.startsWith('/config/') ? 'config' : 'api';

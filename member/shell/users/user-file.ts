@@ -71,8 +71,8 @@ export function writeUserFile(path: string, users: readonly KnownUser[]): Result
 }
 
 /**
- * Creates the data folder, which does not exist until the member's first start. New folders get the same owner as their
- * parent.
+ * Creates the data folder, which is missing if the member has never started. When run as root, it gives the new folders
+ * to the user who owns their parent.
  */
 function makeFolder(path: string): void {
   const first = makePrivateFolder(path);

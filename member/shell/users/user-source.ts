@@ -15,7 +15,7 @@ export interface UserSource {
   revision(): string;
   /** Returns undefined if there is no such user, or an error if the source can't be used. */
   find(name: string): Promise<Result<KnownUser | undefined, string>>;
-  /** Checks the password of a user whose hash is not known. */
+  /** Asks the source to check a password. Used for users whose `hash` is empty, such as LDAP users. */
   isPassword(name: string, password: string): Promise<Result<boolean, string>>;
 }
 

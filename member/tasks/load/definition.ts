@@ -58,7 +58,7 @@ export function handlerDefinition(document: WireValue): Result<LoadedHandler, st
   return ok({ topic, id, body: { id, kind, options: read['options'] ?? null, match } });
 }
 
-/** Returns the named properties, keyed by lower-case name. */
+/** Picks the properties listed in `names`, ignoring case. The keys of the result are lower case. */
 function folded(object: WireObject, names: readonly string[]): WireObject {
   const entries = Object.entries(object).flatMap(([key, value]): [string, WireValue][] => {
     const name = key.toLowerCase();

@@ -30,13 +30,16 @@ export type ReplayClock = 'fast' | 'real';
 
 export interface Replay extends Work {
   readonly task: string;
-  /** Empty for a live replay. */
+  /** The recording's ID. Empty for a live replay, which reads its data from InfluxDB instead. */
   readonly recording: string;
   readonly hasRecordingTime: boolean;
   readonly clock: ReplayClock;
-  /** Statistics for the replay's own pipeline, once it has finished. */
+  /** Statistics of the pipeline that was started for this replay. Null until it has finished. */
   readonly stats: Pick<RunStats, 'throughput' | 'nodes'> | null;
-  /** The inline topics of the replay's own pipeline. They are removed together with the replay. */
+  /**
+   * The topics that the replay's pipeline created for handlers written in the script. They are removed together with
+   * the replay.
+   */
   readonly topics: readonly string[];
 }
 

@@ -25,7 +25,10 @@ export class PointTimes {
     this.times = times;
   }
 
-  /** Calculates a request body's timestamps and send time. The body is due at the same time as its last point. */
+  /**
+   * Calculates the timestamps for the points in one recorded write, and when to send them. They are all sent together,
+   * when the newest point is due.
+   */
   place(body: WriteBody): Due<WriteBody> {
     let newest: bigint | undefined;
     const blocks = body.blocks.map((block) => {

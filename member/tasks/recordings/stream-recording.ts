@@ -51,7 +51,7 @@ export class StreamRecording {
   }
 }
 
-/** A point's database, retention policy and line protocol, one line each. */
+/** Formats a point as three lines: its database, its retention policy, and the point in line protocol. */
 function recordOf(block: Block, row: number): string {
   return `${block.database}\n${block.retentionPolicy}\n${formatRow(block, row)}\n`;
 }

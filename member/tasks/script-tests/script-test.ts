@@ -15,7 +15,10 @@ export interface ScriptTest {
   readonly data: readonly string[];
   /** The task's ID, for templates such as `{{ .TaskName }}`. */
   readonly task: string;
-  /** Empty if the script contains dbrp statements, or if the task reads all of the data. */
+  /**
+   * The databases and retention policies that the task reads. Empty if the script declares them itself, or if the task
+   * reads all of the test's data.
+   */
   readonly dbrps: readonly Dbrp[];
   /** The script's variables, in the API's JSON format. */
   readonly vars: Readonly<Record<string, unknown>>;

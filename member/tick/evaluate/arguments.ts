@@ -24,7 +24,10 @@ export interface Parameters {
   readonly rest?: ArgType | undefined;
 }
 
-/** Returns the unwrapped argument values. On failure, returns the message that Go would panic with. */
+/**
+ * Checks the arguments against the parameters, and returns them as plain JavaScript values. On failure, returns the
+ * message that Go would panic with.
+ */
 export function checkArguments(
   { args, rest }: Parameters,
   given: readonly ScriptValue[],
@@ -49,7 +52,10 @@ export function checkArguments(
   return ok(plain);
 }
 
-/** Returns the unwrapped field value. On failure, returns the message that Go would panic with. */
+/**
+ * Checks the type of a value assigned to a field, and returns it as a plain JavaScript value. On failure, returns the
+ * message that Go would panic with.
+ */
 export function checkField(type: ArgType, value: ScriptValue): Result<unknown, string> {
   if (value.type === 'nil') return err('reflect: call of reflect.Value.Set on zero Value');
   if (isAssignable(value, type)) return ok(plainValue(value, type));

@@ -44,7 +44,8 @@ function callGlobal(caller: Caller, args: readonly ScriptValue[], scope: Running
     return caller.refuse(`calling global function on object ${goTypeOf(target)}`);
   const callee = scope.globalFunction(node.name);
   if (callee === undefined) {
-    // If the name refers to something other than a function, Kapacitor 1.5.4's reflection code panics.
+    // If the name is a variable instead of a function, Kapacitor 1.5.4 panics. We return the panic's message as an
+    // error.
     const shadow = scope.get(node.name);
     if (!shadow.ok || shadow.value.type === 'nil')
       return caller.refuse(`no global function ${goQuote(node.name)} defined`);
@@ -142,7 +143,7 @@ class Caller {
   readonly node: CallNode;
   readonly target: ScriptValue | undefined;
   readonly call: Call;
-  /** The call context for dynamic methods, whose errors don't include a script position. */
+  /** Like `call`, but `fail` does not add the script position to the error. Used for dynamic methods (`@name()`). */
   readonly bareCall: Call;
 
   constructor(node: CallNode, target: ScriptValue | undefined) {

@@ -35,7 +35,10 @@ export interface ObjectDefinition<Self extends ScriptObject = ScriptObject> {
   readonly goType: string;
   /** Whether the object can be passed where a node is expected (`join`, `union`). */
   readonly isNode?: boolean;
-  /** Embedded definitions, searched recursively and in order for names that this definition lacks. */
+  /**
+   * Definitions that this one inherits from, like embedded structs in Go. A name that is not found here is looked up in
+   * them, in order and recursively.
+   */
   readonly embeds?: readonly ObjectDefinition[];
   /** Editor help for each of the object's own properties and methods. */
   readonly help?: HelpTable;
@@ -43,7 +46,10 @@ export interface ObjectDefinition<Self extends ScriptObject = ScriptObject> {
   readonly chainMethods: Readonly<Record<string, MethodDefinition<Self>>>;
 }
 
-/** The argument types after conversion. Integers are 64-bit, and durations are in nanoseconds. */
+/**
+ * For each TICKscript argument type, the JavaScript type that a method receives. Integers are 64-bit, and durations are
+ * in nanoseconds.
+ */
 export interface ArgValues {
   string: string;
   int: bigint;
@@ -119,7 +125,10 @@ export function method<Self extends ScriptObject, const A extends readonly ArgTy
   return { kind: 'method', args, rest: undefined, apply };
 }
 
-/** A variadic method. `rest` contains all values passed for the last argument. */
+/**
+ * A method that takes any number of extra arguments of type `rest` after the fixed `args`. `apply` receives the extra
+ * ones as an array.
+ */
 export function variadicMethod<Self extends ScriptObject, const A extends readonly ArgType[], const R extends ArgType>(
   args: A,
   rest: R,

@@ -39,8 +39,8 @@ export interface EvaluateOptions {
   /** Values for the script's variables, by name. Names that the script does not declare are ignored. */
   readonly vars?: ReadonlyMap<string, Var>;
   /**
-   * If true, a required variable without a value gets its type's zero value instead of causing an error. Used for
-   * templates.
+   * If true, a required variable without a value gets its type's zero value (such as 0 or '') instead of causing an
+   * error. Used for task templates, whose variables have no values yet.
    */
   readonly ignoreMissingVars?: boolean;
   /** The wall clock in nanoseconds since 1970, for `now()` in an expression. */
@@ -54,7 +54,10 @@ export interface EvaluateOptions {
 export interface Evaluation {
   /** The variables that the script declares, with their defaults (undefined if required) and descriptions. */
   readonly declared: ReadonlyMap<string, Var>;
-  /** The objects returned by calls, each with the position of the first call that returned it. */
+  /**
+   * The objects that the script's calls returned, such as nodes. Each maps to the position of the first call that
+   * returned it.
+   */
   readonly objects: ReadonlyMap<ScriptObject, Position>;
   /** The value of the last statement, if it is an object. */
   readonly last: ScriptObject | undefined;
@@ -257,7 +260,8 @@ class Evaluator {
   }
 
   private chain(start: ChainNode): Step<ScriptValue> {
-    // The first call in a chain is innermost in the tree, so the links are collected first and then run in reverse.
+    // `a|b()|c()` is parsed as `(a|b())|c()`, so walking down the tree finds the last call first. Collect the calls,
+    // then run them in reverse.
     const links: ChainNode[] = [];
     let first: Node = start;
     while (first.kind === 'chain') {
@@ -275,7 +279,8 @@ class Evaluator {
   private link({ right, position }: ChainNode, target: Operand): Step<Operand> {
     const operand = this.operand(right);
     if (!operand.ok) return operand;
-    // The name on the left is not looked up until now, because errors in the arguments must be reported first.
+    // In `x.f(args)`, look up `x` only after evaluating the arguments, because errors in the arguments must be reported
+    // first.
     const left = this.valueOf(target);
     if (!left.ok) return left;
     if (operand.value.kind === 'call') {
@@ -315,7 +320,9 @@ function fromConstant({
   return { type: 'float', value: Number(value) };
 }
 
-/** An error whose position is stored separately, not in its text. */
+/**
+ * Creates an error whose message doesn't mention the position. Unlike this, `refuseAt` puts `line … char …` in front.
+ */
 function refuse({ line, char }: Node['position'], message: string): Result<never, ScriptError> {
   return err({ message, line, char });
 }

@@ -3,7 +3,7 @@ import type { Help } from '../../base/help.ts';
 import type { ArgType, MethodDefinition, ObjectDefinition, PropertyDefinition } from './describe.ts';
 
 export interface Offer {
-  /** The name, which begins with a lower-case letter as in a definition. */
+  /** The name as it is spelled in the `ObjectDefinition`, with a lower-case first letter. */
   readonly name: string;
   /** `|` adds a node, `.` sets a property. */
   readonly sign: '|' | '.';
@@ -14,8 +14,8 @@ export interface Offer {
 }
 
 /**
- * Lists a definition's methods and properties, including embedded ones. Its own names come first and shadow embedded
- * names.
+ * Lists a definition's methods and properties, including those it inherits through `embeds`. Its own come first and
+ * hide inherited ones with the same name.
  */
 export function offersOf(definition: ObjectDefinition): readonly Offer[] {
   const found = new Map<string, Offer>();

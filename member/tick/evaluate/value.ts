@@ -21,7 +21,9 @@ export type ScriptValue =
   | { readonly type: 'star' }
   | { readonly type: 'reference'; readonly value: ReferenceNode }
   | { readonly type: 'object'; readonly value: ScriptObject }
-  /** A call to a global function that was stored under a name instead of being run. */
+  /**
+   * An unevaluated call to a global function. It occurs where a script uses the call as a value, as in `var x = f()`.
+   */
   | { readonly type: 'function'; readonly value: CallNode }
   | { readonly type: 'nil' };
 

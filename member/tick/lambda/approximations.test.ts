@@ -1,5 +1,6 @@
 /**
- * Tests functions whose last digits may vary with the algorithm. The expected results come from the simplest algorithm.
+ * Tests mathematical functions whose last digits depend on the algorithm used. Each is compared with a simple textbook
+ * implementation.
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';

@@ -15,8 +15,8 @@ export interface Constant {
 }
 
 /**
- * Evaluates an expression outside a lambda, where references have no value. Error messages match those of Kapacitor
- * 1.5.4.
+ * Evaluates an expression outside a lambda. There is no current point, so references such as `"value"` are undefined.
+ * Error messages match those of Kapacitor 1.5.4.
  */
 export function evaluateConstant(expression: Node, now: Int, zone: ZoneOffset): Result<Constant, string> {
   const prepared = prepare(expression);

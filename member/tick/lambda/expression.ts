@@ -61,7 +61,7 @@ export type Expression =
 
 export interface PreparedLambda {
   readonly root: Expression;
-  /** The unique reference names, in order of first appearance. */
+  /** The unique names of the fields and tags that the lambda reads, in order of first appearance. */
   readonly references: readonly string[];
   /** Names of the functions that the expression calls. */
   readonly functions: ReadonlySet<string>;
@@ -136,8 +136,8 @@ class Preparation {
    * to nested lambdas.
    */
   expression(node: Node, slot: number): Result<Expression, string> {
-    // A variable's lambda is inlined wherever its name appears, so a few lines can expand to millions of
-    // subexpressions.
+    // Charge each subexpression against the work limit. A lambda stored in a variable is inlined at every use, so a few
+    // lines can expand to millions of subexpressions.
     spend(expressionWork);
     switch (node.kind) {
       case 'int':

@@ -1,6 +1,7 @@
 /**
  * Signed 64-bit integers, stored as described in column.ts: safe integers as numbers, all others as bigints. Results
- * wrap around, as in Go. `===` works for equality, and `<` and similar operators compare mixed forms exactly.
+ * wrap around, as in Go. Each value has only one form, so `===` works. `<` and similar operators are exact even between
+ * a number and a bigint.
  */
 import type { Int } from './column.ts';
 

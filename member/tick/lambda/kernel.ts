@@ -4,8 +4,8 @@ import type { ZoneOffset } from './compiled.ts';
 import type { FunctionState } from './state.ts';
 
 /**
- * The context that a kernel may need besides its operands. The kernel also stores its error here. Each specialization
- * has one context and reuses it.
+ * What a kernel may need besides its operands. The kernel also stores its error here. Each specialization (a lambda
+ * compiled for one combination of column types) has one context and reuses it.
  */
 export interface KernelContext {
   /**
@@ -13,7 +13,7 @@ export interface KernelContext {
    */
   fault: string | undefined;
   now: Int;
-  /** The state for the next call to a stateful function. */
+  /** The state that a stateful function works on. Before each call, it is set to `own` or to one of `shared`. */
   state: FunctionState;
   /** `own` is the state for the row's group. `shared` holds the states of nested lambdas. */
   own: FunctionState;

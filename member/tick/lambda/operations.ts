@@ -38,7 +38,7 @@ const comparisonSigns = { '==': '===', '!=': '!==', '<': '<', '<=': '<=', '>': '
 type Comparison = keyof typeof comparisonSigns;
 const comparisons: readonly Comparison[] = ['==', '!=', '<', '<=', '>', '>='];
 
-/** Numbers, integers in either form, and booleans are compared with JavaScript's own operators. */
+/** Floats, integers (stored as number or bigint) and booleans are compared with JavaScript's own operators. */
 const compare: Readonly<Record<Comparison, (a: Int | boolean, b: Int | boolean) => boolean>> = {
   '==': (a, b) => a === b,
   '!=': (a, b) => a !== b,

@@ -21,7 +21,7 @@ export class OutputColumn implements Column {
     else this.widen()[row] = value;
   }
 
-  /** Moves the numbers into an array, which can contain bigints, and returns it. */
+  /** Switches from the Float64Array to a plain array, which can also hold bigints, and returns that array. */
   widen(): Cell[] {
     if (Array.isArray(this.values)) return this.values;
     const cells: Cell[] = Array.from(this.values);

@@ -37,7 +37,7 @@ function recorder(program: LambdaProgram): Recorder {
   };
 }
 
-/** Returns the result for one row, or its error. Both back ends must give the same result. */
+/** Returns the result for one row, or its error. Both back ends (generated code and closures) must agree. */
 function evaluateRow(source: string, row: Row, mode: 'value' | 'predicate' = 'value'): Cell | string | undefined {
   const results = (['generated', 'closures'] as const).map((backEnd) => {
     const program = compile(source, { backEnd });

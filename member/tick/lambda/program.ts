@@ -45,7 +45,7 @@ export class LambdaProgram {
     return prepared.ok ? ok(new LambdaProgram(prepared.value, options)) : prepared;
   }
 
-  /** Compiles the lambda for the given reference types. The result is cached. */
+  /** Compiles the lambda for the given types of the fields and tags in `references`. The result is cached. */
   specialize(types: readonly ValueType[]): Specialized {
     const key = types.join(' ');
     const known = this.specializations.get(key);

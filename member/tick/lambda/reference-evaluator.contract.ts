@@ -1,6 +1,7 @@
 /**
- * A slow evaluator to compare the back ends against. It shares only the syntax and number formatting with them. For
- * each row, it walks the tree using that row's types. If a row fails, it reports the failure but no error message.
+ * A simple, slow lambda evaluator that tests compare the real evaluators against. It shares only the syntax tree and
+ * number formatting with them. For each row, it walks the tree using that row's types. If a row fails, it reports the
+ * failure but no error message.
  */
 import type { Node } from '../syntax/node.ts';
 import { callReference, referenceSignature, truncated } from './reference-functions.contract.ts';

@@ -100,7 +100,8 @@ define('max', 'float float', 'float', ({ number }) => extreme(number(0), number(
 define('min', 'float float', 'float', ({ number }) => extreme(number(0), number(1), -Infinity));
 
 /**
- * Returns the minimum or maximum of two numbers. `limit` is the signed infinity that takes precedence even over NaN.
+ * Returns the maximum of two numbers if `limit` is Infinity, and the minimum if it is -Infinity. An argument equal to
+ * `limit` wins even over NaN: `max(Infinity, NaN)` is Infinity.
  */
 function extreme(a: number, b: number, limit: number): number {
   if (a === limit || b === limit) return limit;
@@ -253,8 +254,8 @@ function substring(text: string, start: bigint, stop: bigint): string {
 }
 
 /**
- * Returns the case-converted letter. If JavaScript expanded it to two letters, returns Go's single-letter form or the
- * unchanged input.
+ * `mapped` is JavaScript's upper- or lower-case form of `character`, and can be several letters (ß becomes SS). Go
+ * always maps to one letter, so in those cases this returns Go's letter, or `character` unchanged if Go has none.
  */
 function alone(character: string, mapped: string): string {
   if (Array.from(mapped).length === 1) return mapped;

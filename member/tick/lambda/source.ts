@@ -1,6 +1,7 @@
 /**
- * Emits the source for generated functions, using only hard-coded text and numbers. Constants, patterns, messages and
- * kernels are passed as lists and referenced by index, so no text from a script ever becomes code.
+ * Generates JavaScript source for lambdas, using only hard-coded text and numbers. Constants, patterns, messages and
+ * kernels (the implementations of operators and functions) are passed as lists and referenced by index, so no text from
+ * a script ever becomes code.
  */
 import type { ValueType } from './column.ts';
 import type { KernelFunction, Operand } from './kernel.ts';
@@ -8,8 +9,8 @@ import type { Typed } from './typed.ts';
 
 export interface GeneratedSource {
   /**
-   * The body of a factory function with the parameters K (constants), F (kernels), c (context), lambda (the
-   * `Specialized` for rows with missing values), and the helpers from int64.ts.
+   * The body of a factory function. Its parameters are `K` (constants), `F` (kernels), `c` (context), `lambda` (a
+   * `Specialized` object, which evaluates the rows that have missing values), and the helpers from int64.ts.
    */
   readonly body: string;
   readonly constants: readonly Operand[];
@@ -117,8 +118,8 @@ class Emitter {
   }
 
   /**
-   * Returns the source code for the value. Parts that may fail or must run in order are emitted as preceding
-   * statements.
+   * Returns a JavaScript expression for `typed`. Subexpressions that may fail or must run in order are emitted as
+   * separate statements before it.
    */
   expression(typed: Typed): string {
     switch (typed.op) {
@@ -166,8 +167,8 @@ class Emitter {
   }
 
   private apply({ kernel, args, prefix, slot }: Typed & { op: 'apply' }): string {
-    // Everything with a side effect becomes a statement, so effects keep their order and the values can be combined
-    // afterwards.
+    // `expression` emits anything with a side effect as a separate statement, in order. The expressions that it returns
+    // have no side effects, so they can be combined in any order.
     const operands = args.map((arg) => this.expression(arg));
     if (kernel.inline !== undefined) return kernel.inline(operands);
     const call = `${this.kernel(kernel.apply)}(${[...operands, 'c'].join(', ')})`;
@@ -222,7 +223,10 @@ function needsStatements(typed: Typed): boolean {
   }
 }
 
-/** A placeholder for a value that is never used, because the code before it has failed. */
+/**
+ * Source text for a dummy value of this type. It is never used, because the generated code bails out with an error
+ * first.
+ */
 function zeroOf(type: ValueType): string {
   return type === 'string' ? '""' : type === 'bool' ? 'false' : '0';
 }

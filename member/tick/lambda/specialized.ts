@@ -9,7 +9,10 @@ import { sourceFor } from './source.ts';
 import type { LoopKind } from './source.ts';
 import type { Typed } from './typed.ts';
 
-/** What a specialization needs from its program. */
+/**
+ * A specialization is a lambda compiled for specific column types. This is what it needs from the `LambdaProgram` that
+ * created it.
+ */
 export interface SpecializationHost {
   readonly references: readonly string[];
   readonly isStateful: boolean;
@@ -17,7 +20,10 @@ export interface SpecializationHost {
   specialize(types: readonly ValueType[]): Specialized;
 }
 
-/** The lambda's two typed trees: one for use as a value, and one for use as a condition. */
+/**
+ * The lambda's expression tree with its types resolved, in two versions: one for computing a value, and one for testing
+ * a condition.
+ */
 export interface TypedForms {
   readonly value: Typed;
   readonly predicate: Typed;
@@ -58,7 +64,10 @@ export abstract class Specialized implements CompiledLambda {
       : this.valueIncomplete(columns, row, run);
   }
 
-  /** Evaluates a row that is missing a reference, using a specialization for that row's types. */
+  /**
+   * Evaluates a row that lacks a field or tag that the lambda refers to. Uses a version of the lambda compiled for that
+   * row's types.
+   */
   testIncomplete(columns: readonly Column[], row: number, run: LambdaRun): boolean {
     return this.isClash(columns, row, run) ? false : this.forRow(columns, row).testComplete(columns, row, run);
   }

@@ -1,6 +1,6 @@
 /**
- * A lambda whose reference types are known. Every operation has been resolved, and type errors have become `fail` nodes
- * at the point where they occur.
+ * A lambda's tree once the types of the fields and tags that it reads are known. Every operation has been resolved, and
+ * type errors have become `fail` nodes at the point where they occur.
  */
 import type { Pattern } from '../text/pattern.ts';
 import type { Cell, ValueType } from './column.ts';
@@ -13,7 +13,7 @@ interface Common {
 
 export type Typed =
   | (Common & { readonly op: 'constant'; readonly value: Cell | Pattern })
-  /** The reference's value in the row. */
+  /** Reads a referenced field or tag, such as `"value"`, from the current row. */
   | (Common & { readonly op: 'column'; readonly index: number })
   /** The whole-seconds part of a timestamp. */
   | (Common & { readonly op: 'seconds'; readonly index: number })
@@ -29,11 +29,11 @@ export type Typed =
       readonly op: 'apply';
       readonly kernel: Kernel;
       readonly args: readonly Typed[];
-      /** The text prepended to the kernel's own error. */
+      /** If the operation (`kernel`) fails, this text is prepended to its error message. */
       readonly prefix: string;
       /**
-       * Which state a stateful kernel uses. Slot 0 is the state for the row's group, and the others belong to nested
-       * lambdas.
+       * Selects the state that a stateful function such as `count()` uses. Slot 0 is the outer lambda's state for the
+       * row's group. Higher slots belong to nested lambdas.
        */
       readonly slot: number;
     });

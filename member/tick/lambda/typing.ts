@@ -215,7 +215,7 @@ class Typing {
       if (type.value === 'invalid')
         return fail(wanted, `${inner}function arg expression returned unexpected type ${typeName(type.value)}`, built);
       types.push(type.value);
-      // A missing value is not an error here. The function receives a placeholder for it.
+      // An argument that names a missing field is not an error here. The function receives a placeholder for it.
       built.push(
         type.value === 'missing'
           ? { op: 'missing', type: 'missing', canFail: false }
@@ -251,7 +251,7 @@ function signatureFor(signatures: readonly Signature[], types: readonly Expressi
   );
 }
 
-/** The result types that Kapacitor 1.5.4 names in its error messages. All other types appear as nil. */
+/** The Go type names for the error "expression returned unexpected type". For any other type, 1.5.4 prints `<nil>`. */
 const unnamed: ReadonlyMap<ValueType, string> = new Map(
   (['bool', 'int', 'float'] as const).map((type) => [type, goTypeOfCell(type)]),
 );

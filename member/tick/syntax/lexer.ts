@@ -205,8 +205,8 @@ export class Lexer {
   }
 
   /**
-   * Reads a string: either `'…'`, with `\'` for a quote, or `'''…'''`, which has no escapes except `''\'` (as in
-   * 1.5.4).
+   * Reads a string: `'…'`, in which `\'` is a quote, or `'''…'''`, which has no escapes. One exception, as in 1.5.4: in
+   * a triple-quoted string, a `\'` right after two quotes is skipped, so it does not end the string.
    */
   private string(): LexedToken {
     this.at += 1;
@@ -242,9 +242,7 @@ export class Lexer {
     }
   }
 
-  /**
-   * Reads all lines of a comment block. The block continues on lines that start with a slash, and ends at a blank line.
-   */
+  /** Reads a comment block. The block continues as long as the next line starts with a slash, after any indentation. */
   private comment(): LexedToken {
     for (;;) {
       let code = this.read();

@@ -8,7 +8,10 @@ import type { Token } from './token.ts';
 
 const int64Max = 2n ** 63n - 1n;
 
-/** Creates the node for a literal token. Error messages match those of Kapacitor 1.5.4, but without the prefix. */
+/**
+ * Creates the node for a literal token. Error messages match those of Kapacitor 1.5.4 once the caller has added the
+ * prefix `parser: `.
+ */
 export function parseLiteral({ type, text, position }: Token, comment: Comment | undefined): Result<Node, string> {
   switch (type) {
     case 'number':

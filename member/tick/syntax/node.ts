@@ -112,7 +112,7 @@ export interface CallNode extends Common {
 
 export interface LambdaNode extends Common {
   readonly kind: 'lambda';
-  /** Undefined only when this node is the zero value for a required template variable. */
+  /** Undefined only in the empty placeholder for a required template variable, such as `var crit lambda`. */
   expression: Node | undefined;
 }
 

@@ -188,7 +188,10 @@ class Parser {
     return node;
   }
 
-  /** Parses a call outside an expression. Any kind of argument is allowed. */
+  /**
+   * Parses a call that is not nested in an expression, such as `|window()` or `.period(10s)`. Any kind of argument is
+   * allowed.
+   */
   private call(callKind: CallKind): CallNode {
     const { text, position } = this.expect('identifier');
     const comment = this.tokens.takeComment();
@@ -302,8 +305,8 @@ class Parser {
       case '!': {
         this.tokens.next();
         const operand = this.nested(() => this.primary());
-        // Because the operand is parsed first, this node gets the operand's last comment, unless another node has
-        // already claimed it.
+        // The operand has already been parsed, so the pending comment is the last one from the operand. The unary node
+        // takes it, unless a node in the operand already has.
         const comment = this.tokens.takeComment();
         return this.sized(
           { kind: 'unary', position: token.position, comment, operator: token.type, operand } satisfies UnaryNode,

@@ -41,7 +41,7 @@ export interface LexedToken {
   readonly text: string;
 }
 
-/** A token with the comment before it. The parser takes the comment when it has a node to attach it to. */
+/** A token, along with the comment that precedes it. The parser later moves the comment to a syntax node. */
 export interface Token {
   readonly type: TokenType;
   readonly position: Position;

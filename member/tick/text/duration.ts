@@ -19,9 +19,7 @@ const unitNs = {
 const part = /(\d+)(ms|[uµsmhdw])/y;
 const int64Max = 2n ** 63n - 1n;
 
-/**
- * Parses a duration. As in Kapacitor 1.5.4, intermediate results wrap at 64 bits. The error message is also the same.
- */
+/** Parses a duration. As in Kapacitor 1.5.4, intermediate results wrap at 64 bits. Error messages match 1.5.4 too. */
 export function parseDuration(text: string): Result<bigint, string> {
   const isNegative = text.startsWith('-');
   let total = 0n;

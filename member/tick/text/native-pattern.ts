@@ -1,9 +1,10 @@
 /**
  * Detects patterns that JavaScript's own engine matches exactly as RE2 does, and in bounded time. That engine is twenty
- * times faster than our RE2, which is written in JavaScript. All other patterns use RE2. Supported: characters, escaped
- * punctuation, `.`, `^`, `$`, `\d`, `\w` and their negations, ASCII classes, groups, alternation, and at most one
- * repetition besides `?`. That repetition must not apply to a group. Backtracking is then at worst quadratic in the
- * string's length, so longer strings use RE2 too.
+ * times faster than our RE2, which is written in JavaScript. All other patterns use RE2.
+ *
+ * Supported: characters, escaped punctuation, `.`, `^`, `$`, `\d`, `\w` and their negations, ASCII classes, groups,
+ * alternation, `?`, and at most one other quantifier, such as `*` or `+`. That quantifier must not apply to a group.
+ * Backtracking is then at worst quadratic in the string's length, so strings longer than `longestText` use RE2 too.
  */
 const longestText = 256;
 

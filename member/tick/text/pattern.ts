@@ -106,7 +106,7 @@ function measured<T>(program: RE2JS, text: string, match: () => T): T {
   return timed(match);
 }
 
-/** Work units charged for a match and its replacement (see `spend`). */
+/** The estimated cost of one match and its replacement. It counts against the work limit (see `spend`). */
 const matchWork = 300;
 
 function replaceMatches(program: RE2JS, text: string, replacement: string): string {
@@ -136,7 +136,8 @@ function isWithinPair(text: string, at: number): boolean {
 }
 
 /**
- * Splits a replacement into strings and group numbers, with -1 for unknown names. A dollar sign without a name is kept.
+ * Splits a replacement such as `a$1` into literal text and group numbers: `['a', 1]`. A reference to an unknown group
+ * name becomes -1. A dollar sign without a name stays literal text.
  */
 function parseTemplate(replacement: string, groups: Readonly<Record<string, number>>): (string | number)[] {
   const parts: (string | number)[] = [];

@@ -29,7 +29,8 @@ export function CommandsPane(): ReactElement {
 }
 
 /**
- * Scrolls to the end of the list. React calls this once per command, because the last element gets a new key each time.
+ * Scrolls to the end of the list. This is the ref callback of an empty last item. That item gets a new key with each
+ * new command, so React calls this again.
  */
 function bringIntoView(element: HTMLElement | null): void {
   element?.scrollIntoView?.({ block: 'nearest' });

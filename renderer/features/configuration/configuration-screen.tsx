@@ -66,7 +66,7 @@ interface ApplyButtonsProps {
   readonly name: string;
   /** How many members the same changes can be applied to. */
   readonly count: number;
-  /** Null while there is nothing to apply. */
+  /** Applies the changes to this member only. Null while there is nothing to apply. */
   readonly onOne?: (() => Promise<void>) | null;
   readonly onAll?: (() => Promise<void>) | null;
 }

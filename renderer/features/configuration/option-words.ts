@@ -20,7 +20,7 @@ export function tradeOffTitle(kind: FieldKind): string {
   return kind === 'int' || kind === 'float' || kind === 'duration' ? 'Raise it' : 'Set it higher';
 }
 
-/** Values that always fail a field's validation. The resulting error message says what the field allows. */
+/** Deliberately invalid values. Validating one yields an error message that says which values the field allows. */
 const absurd: Readonly<Partial<Record<FieldKind, unknown>>> = {
   string: '\u0000',
   int: -1,

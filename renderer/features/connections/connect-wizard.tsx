@@ -97,7 +97,8 @@ interface TextProblem {
 }
 
 /**
- * Suggests a colour that no tab and no other connection uses. Labs take their colours from the start of the palette.
+ * Creates the draft for a new connection, with a colour that no tab and no other connection uses. The first colours of
+ * the palette are tried last, because labs use those.
  */
 function newDraft({ store }: ClusterTabs): Draft {
   const { tabs, list } = store.getState();

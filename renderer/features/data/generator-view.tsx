@@ -21,7 +21,7 @@ import { onHostKey, ShapeChoice, ShapeDrawing } from './shapes.tsx';
 import { OpenSideColumn, SideColumn } from './side-column.tsx';
 import { useTaken } from './use-taken.ts';
 
-/** Lets the user pick a shape for a host's sample data and preview the next minute. */
+/** Lets the user pick a shape for a host's sample data (steady, spike, gap or flapping) and preview the next minute. */
 export default function GeneratorView(): ReactElement {
   const hasHosts = useHost((host) => host.data.hosts.length > 0);
   return hasHosts ? <Generator /> : <NoGenerator />;

@@ -84,7 +84,10 @@ export function HostPlot({ host, writing, second, limit, alerts, onPlan }: HostP
   );
 }
 
-/** Adjacent values differ only by noise, so a point is drawn every few seconds and wherever the load jumps. */
+/**
+ * Adjacent values usually differ only by noise, so only every third is drawn, plus any that changes by more than
+ * `jump`.
+ */
 const drawnEvery = 3;
 const jump = 15;
 

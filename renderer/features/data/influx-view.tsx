@@ -28,7 +28,7 @@ import { DropDialog } from './drop-dialog.tsx';
 import { influxOf, influxStory, keyOf, placesOf, readInflux, type Place } from './influx-subscriptions.ts';
 import { SubscriptionInspector } from './subscription-inspector.tsx';
 
-/** Finds harmful subscriptions, explains why they are harmful, and drops only those that the user selects. */
+/** Lists InfluxDB's subscriptions and explains which of them cause problems. Drops only those that the user selects. */
 export default function InfluxView(): ReactElement {
   const lab = useLab();
   const store = influxOf(lab);
@@ -210,7 +210,10 @@ function AddressBar(): ReactElement {
 
 const columns = 'grid grid-cols-[24px_1.4fr_1fr_1fr_116px_84px] items-center gap-3 border-b border-line-1 pr-3.5 pl-5';
 
-/** If all subscriptions in this group work, it stays collapsed to one line until the user expands it. */
+/**
+ * The subscriptions for one database and retention policy. If they all work, they are collapsed to one line until the
+ * user expands it.
+ */
 function PlaceRows({ place }: { readonly place: Place }): ReactElement {
   const [isOpen, setOpen] = useState(!place.isFine);
   return (

@@ -120,7 +120,9 @@ interface RowProps {
   readonly second: number;
   readonly host: string;
   readonly idle: number;
-  /** The member names as one space-separated string. React compares strings by value, so it can skip unchanged rows. */
+  /**
+   * The member names, separated by spaces. Unlike a new array, an equal string lets React skip re-rendering the row.
+   */
   readonly members: string;
   readonly arrived: string;
 }

@@ -65,7 +65,7 @@ function Body({
   const readable = members.filter((member) => comparison.unread.every((unread) => unread.member !== member));
   const [chosen, setChosen] = useState<Choice | null>(null);
   const choice = choiceFor(rows, readable);
-  // Once the chosen member has no differences left, offer the next member that does.
+  // Once the member that the user chose has no differences left, offer the next member that still has some.
   const isChosenOpen = chosen !== null && stepsFor(rows, chosen, isLab).length > 0;
   const target = choice !== null && isChosenOpen ? chosen : choice;
   const steps = useMemo(() => (target === null ? [] : stepsFor(rows, target, isLab)), [rows, target, isLab]);

@@ -32,13 +32,13 @@ export interface Choice {
   /** `member` is the member to change, and `like` is the member to copy from. */
   readonly member: string;
   readonly like: string;
-  /** Whether it is clear which member is right. False if there are only two members, or if there is a tie. */
+  /** Whether one member is clearly the odd one out. False if there are only two members, or if there is a tie. */
   readonly isClear: boolean;
 }
 
 /**
- * Picks the member with the most differences to be changed, and the first member with the fewest to copy from. Returns
- * null if nothing differs.
+ * Chooses which member to change (the one with the most differences) and which to copy from (the first with the
+ * fewest). Returns null if nothing differs.
  */
 export function choiceFor(rows: readonly Row[], members: readonly string[]): Choice | null {
   const changeable = rows.filter(({ item }) => !item.isShared);

@@ -48,7 +48,10 @@ function repeatedIn(deliveries: readonly InboxDelivery[], alerts: readonly Alert
   return first !== undefined && alertOf(first, alerts)?.inline === true ? 'inline' : 'twice';
 }
 
-/** Finds the alert record for a delivery. Inline handlers may post to a path that is not named after their topic. */
+/**
+ * Finds the alert record for a delivery. A delivery's topic comes from the URL path it was posted to, and an inline
+ * handler may use any path. So if no record has that topic, an inline alert's record is used.
+ */
 export function alertOf(
   { topic, event, level, eventAt }: InboxDelivery,
   alerts: readonly AlertRecord[],

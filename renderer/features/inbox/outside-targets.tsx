@@ -26,7 +26,7 @@ const localKinds = new Set(['publish', 'aggregate', 'log', 'exec']);
 export function leavesComputer({ kind, options }: Pick<HandlerSpec, 'kind' | 'options'>): boolean {
   if (localKinds.has(kind)) return false;
   const target = kind === 'post' ? options?.['url'] : kind === 'tcp' ? options?.['address'] : undefined;
-  // All other handler kinds send to an external service, regardless of their options.
+  // Only `post` and `tcp` handlers can have a local target. The remaining kinds (no `target`) always count as external.
   return (
     target === undefined ||
     !/^(?:\w+:\/\/)?(?:[^/@]*@)?(?:localhost|127\.[\d.]+|\[::1\])(?::|\/|$)/.test(textOf(target))

@@ -116,7 +116,7 @@ function useLines(): LogState {
 
 function useTasks(): readonly string[] {
   const { lines } = useLines();
-  // Searching only the newest lines is enough, because a running task logs regularly.
+  // Collect task names from the newest lines only. That is enough, because a running task logs regularly.
   const names = new Set(lines.slice(-tasksFrom).map(taskOf));
   return [...names].filter((name) => name !== null).toSorted();
 }

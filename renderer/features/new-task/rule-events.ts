@@ -77,7 +77,7 @@ export function stepFor({ series }: RuleEvents): number {
   return high > low ? 10 ** Math.floor(Math.log10((high - low) / 20)) : 1;
 }
 
-/** Builds one chart series for each alert that the rule could raise. */
+/** Builds one chart series for each subject that the rule watches, such as each host. */
 function seriesOf(outcome: PreviewShown, rule: Rule): readonly ChartSeries[] {
   const kind = { threshold: rule.take, relative: 'eval', deadman: 'from' }[rule.kind];
   const field = { threshold: 'value', relative: 'change', deadman: rule.field }[rule.kind];

@@ -76,7 +76,7 @@ export function spaced(duration: string): string {
   return duration.replaceAll(/(\d)([a-zµ]+)/g, (_, digit, unit) => `${digit} ${unit === 'm' ? 'min' : unit} `).trim();
 }
 
-/** Uses a true minus sign, and no exponent for numbers of ordinary size. */
+/** Formats a number for display, with a typographic minus sign (U+2212) instead of a hyphen. */
 export function numberText(value: number): string {
   return String(value).replace('-', '−');
 }

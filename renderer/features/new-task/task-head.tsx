@@ -34,7 +34,7 @@ interface TaskNameProps {
   readonly isFixed: boolean;
 }
 
-/** The name shown above the script, with any validation error. */
+/** The input field for the task's name, shown above the script, with any validation error next to it. */
 export function TaskName({ name, problem, isFixed }: TaskNameProps): ReactElement {
   return (
     <>

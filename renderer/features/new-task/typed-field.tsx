@@ -7,7 +7,10 @@ import { numberText, spaced } from './rule-words.ts';
 
 interface Typed<T> {
   readonly text: string;
-  /** The value that `text` represents. If the field's value has since changed, `text` is out of date. */
+  /**
+   * The field's value after `text` was typed. If the value has since been changed from outside, `text` is no longer
+   * shown.
+   */
   readonly value: T;
 }
 

@@ -12,8 +12,8 @@ import { measurementsIn, type KnownMeasurement } from './measurements.ts';
 import { placeOf } from './rule-form.tsx';
 
 /**
- * This period covers all the data that the lab retains. The script always runs on the full period, because relative
- * rules compare against older values.
+ * The last 15 minutes, which is all the data that the lab retains. The script always runs on all of it, because a rule
+ * of the `relative` kind compares each value with an older one.
  */
 const recent = { kind: 'recent', seconds: 900 } as const;
 

@@ -143,7 +143,9 @@ interface PairProps {
   readonly onChoose: () => void;
 }
 
-/** Connects the same alert in both versions. If its time has changed, the line is slanted. */
+/**
+ * Draws a line between the same alert in the two script versions. The line is slanted if the alert's time has changed.
+ */
 function Pair({ row, scale, isChosen, onChoose }: PairProps): ReactElement {
   const { change, before, after } = row;
   return (

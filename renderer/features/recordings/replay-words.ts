@@ -31,7 +31,10 @@ export function lengthText(ms: number): string {
   return hours === 0 ? `+${minutes}:${tail}` : `+${hours}:${String(minutes).padStart(2, '0')}:${tail}`;
 }
 
-/** Why the two versions differ in this row, judging by the alerts alone. */
+/**
+ * Explains one row of the comparison between two versions of a script, such as `5 s earlier`. It looks only at the
+ * alerts, not at the scripts.
+ */
 export function whyText(row: Compared): string {
   if (row.change === 'same') return '';
   if (row.change === 'moved') {

@@ -17,8 +17,8 @@ import type { Compared } from './replay-words.ts';
 export type Speed = 'at once' | '10x' | 'real';
 
 /**
- * Recordings may be longer than pasted lines, so these limits are higher. `pointsPerNode` is 0, because the chart uses
- * the values that the alert nodes check.
+ * Higher than the default preview limits, because a recording can be much longer than data pasted in by hand.
+ * `pointsPerNode` is 0: the chart needs only the values that the alert nodes check, not each node's output points.
  */
 const limits = {
   inputRows: 200_000,
@@ -37,7 +37,7 @@ export interface Run {
 
 export interface Replayed {
   readonly running: Run;
-  /** Null if there is no second version. */
+  /** The replay with the edited script. Null if there is no edited script to compare with. */
   readonly edited: Run | null;
   readonly rows: readonly Compared[];
   readonly isBusy: boolean;
@@ -90,7 +90,7 @@ export interface Playhead {
 
 interface Play {
   readonly rate: number;
-  /** The wall-clock time at which `playedMs` was 0. */
+  /** The wall-clock time that corresponds to the start of the playback. */
   readonly since: number;
   readonly pausedAtMs: number | null;
 }

@@ -1,4 +1,4 @@
-/** Summarises the check results for all changes. */
+/** Summarises the results of the pre-rollout checks, across all changes in the rollout. */
 import type { RolloutChange, RolloutCheck } from '../../../electron/contract/connections.ts';
 
 export interface CheckLine {

@@ -72,7 +72,10 @@ export function MemberProgress({ member, isRunning, now, isInLine, action }: Mem
 const radius = 46;
 const round = 2 * Math.PI * radius;
 
-/** The outer arc shows how much longer the member will be monitored. */
+/**
+ * A member's ring. After the member has been changed, an outer arc counts down the time for which the rollout keeps
+ * watching its health.
+ */
 function Dial({
   number,
   state,

@@ -39,7 +39,8 @@ export function RolledOut({
 }: {
   readonly state: RolloutState;
 }): ReactElement | null {
-  // Kapacitor 1.5.4 does not replicate handlers between members.
+  // True if the members run the original Kapacitor 1.5.4. It does not replicate handlers, so each member needs its own
+  // cell in a handler's row.
   const areOriginals = useLacks('members');
   // With more members, the columns would be too narrow.
   if (members.length > 5) return null;

@@ -23,7 +23,8 @@ interface PipelineNotesProps {
 }
 
 export function PipelineNotes({ row, live, script, isEdited, onNode }: PipelineNotesProps): ReactElement {
-  // If the panel below the editor is running the same script on the same data, it already shows the explanation.
+  // If the panel below the editor is running the same script on the same data, it already explains why there is no
+  // output.
   const isExplained = useTryChoice(({ kind }) => kind === 'recent') && !isEdited;
   const { pipeline, arriving, growth } = live;
   return (

@@ -141,7 +141,7 @@ function Picture({
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   const { pipeline } = live;
-  // The statistics change every second, but the pipeline's shape does not.
+  // Cache the layout by the pipeline's shape alone, because the statistics change every second.
   const shape = JSON.stringify({
     nodes: pipeline.nodes.map(({ name }) => ({ name })),
     edges: pipeline.edges.map(({ from, to }) => ({ from, to })),

@@ -28,7 +28,10 @@ export class TerminalSession {
   private resizeTimer: ReturnType<typeof setTimeout> | null = null;
   private isClosed = false;
   private held: ShellState = { kind: 'opening' };
-  /** Called with the typed text. The pane decides which shells receive it. */
+  /**
+   * Called with the typed text. By default the text goes to this shell. The terminal pane can replace this callback to
+   * send it to several shells.
+   */
   onTyped: (data: string) => void = (data) => this.write(data);
 
   constructor(bridge: LabBridge, member: string) {

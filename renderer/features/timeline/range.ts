@@ -27,8 +27,8 @@ export function useRange(): RangeName {
 }
 
 /**
- * Returns the time that must be at the left edge for `at` to be visible. `present` is the current time in the live
- * timeline.
+ * Scrolls the timeline, if necessary, so that the time `at` is visible. Returns the time at its left edge. `present` is
+ * the current time.
  */
 export function viewFrom({ range, from }: View, at: number, present: number): number {
   const { ms, aheadPart } = ranges[range];

@@ -134,7 +134,10 @@ function Drawn({ width, least }: { readonly width: number; readonly least: numbe
   );
 }
 
-/** Points and labels may extend past the line that marks the current time. */
+/**
+ * Draws the points and their labels. They have their own layer, because they may extend past the line that marks the
+ * current time.
+ */
 function WordLayer({
   scene,
   anchor,
@@ -158,7 +161,10 @@ function WordLayer({
   );
 }
 
-/** The content is drawn once relative to this anchor time, then just shifted. The anchor is reset periodically. */
+/**
+ * Returns the anchor time. The timeline is drawn once relative to this time, and then only shifted as time passes. The
+ * anchor is periodically reset to the current time.
+ */
 function useAnchor(ms: number): number {
   const [anchor, setAnchor] = useState(wallNow);
   useEffect(() => {

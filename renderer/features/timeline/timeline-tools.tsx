@@ -46,7 +46,7 @@ export function TimelineTools(): ReactElement {
       className={small}
     />
   );
-  // A remote cluster has no journal.
+  // A remote cluster has no recorded history to replay, so it gets no playback buttons.
   if (!isLab) return ranges;
   return (
     <>

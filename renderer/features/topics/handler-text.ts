@@ -96,7 +96,7 @@ export function readHandler(text: string, saved: HandlerSpec | null): Result<Han
   });
 }
 
-/** Sets one key in the text. Null removes the key. */
+/** Sets the key at `path` in a handler's YAML text. A null value removes the key. */
 export function withValue(text: string, path: readonly string[], value: JsonValue): string {
   const document = parseDocument(text);
   if (value === null) {

@@ -184,8 +184,8 @@ function Body({ data, rows, topic, editing }: BodyProps): ReactElement {
 }
 
 /**
- * All handlers, including unsaved changes to the one being edited, so that the table's match dots update with every
- * edit.
+ * All handlers, including unsaved changes to the one being edited, so that the table of which handler receives which
+ * event updates with every edit.
  */
 function withEdited({ handlers }: TopicData, { choice, valid }: Editing): ReadonlyMap<string, readonly HandlerSpec[]> {
   if (choice === null || valid === null) return handlers;

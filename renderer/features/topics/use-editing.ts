@@ -35,7 +35,10 @@ export interface Editing {
   readonly text: string;
   readonly savedText: string;
   readonly read: Result<HandlerSpec, TextProblem>;
-  /** The last definition that could be parsed and has a valid `match`. The table's dots show its effect. */
+  /**
+   * The last definition that could be parsed and has a valid `match`. The table uses it to put a dot on each event that
+   * the handler would receive.
+   */
   readonly valid: HandlerSpec | null;
   readonly isEdited: boolean;
   readonly refusal: Refusal | null;
@@ -154,7 +157,7 @@ function useValid(key: string, read: Result<HandlerSpec, TextProblem>): HandlerS
   return valid;
 }
 
-/** Finds mistakes that members would accept even though the handler could not work. */
+/** Finds mistakes that would keep the handler from working, but that the members would not reject. */
 function problemOf(handler: HandlerSpec, choice: Choice, { handlers }: TopicData): string | null {
   if (handler.topic !== choice.topic)
     return `A handler can't move to another topic. Create a new one for ${handler.topic} and delete this one.`;

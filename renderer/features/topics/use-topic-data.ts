@@ -30,7 +30,7 @@ export interface TopicData {
   readonly handlers: ReadonlyMap<string, readonly HandlerSpec[]>;
   /** The member that the data is read from. Null if no member responds. */
   readonly member: string | null;
-  /** An example of a task whose script publishes to a topic. Null if there is none. */
+  /** The ID of any one task that publishes to a topic, for the empty screen to link to. Null if there is none. */
   readonly publisher: string | null;
 }
 
@@ -83,7 +83,8 @@ export function sourcesOf(
   const naming = tasks.filter(({ script }) =>
     Array.from(script.matchAll(/\.topic\(\s*'((?:[^'\\]|\\.)*)'\s*\)/g)).some(([, name]) => name === topic),
   );
-  // A forwarded event still refers to the task that originally published it.
+  // If another topic forwards to this one, don't infer sources from events. A forwarded event still names its original
+  // task, which would wrongly appear to publish here directly.
   const publishing = through.length > 0 ? [] : alerts.filter((alert) => alert.topic === topic && alert.task !== '');
   const names = new Set([...naming.map(({ id }) => id), ...publishing.map(({ task }) => task)]);
   return [

@@ -82,7 +82,10 @@ export function feeds({ kind, options }: Pick<HandlerSpec, 'kind' | 'options'>):
 
 export interface HandlerRow {
   readonly handler: HandlerSpec;
-  /** The handler that forwards events to this handler's topic. Null if this handler belongs to the topic on screen. */
+  /**
+   * The `publish` or `aggregate` handler through which events reach this row's handler. Null if this row's handler
+   * belongs directly to the topic on screen.
+   */
   readonly through: HandlerSpec | null;
   readonly receives: readonly boolean[];
   /** The topics that this handler forwards events to, if their handlers are not listed below it. */

@@ -40,7 +40,8 @@ export function ClusterMap({ size }: { readonly size: Size }): ReactElement {
   const { links, lit, isSelected } = useShownLinks(model, hovered);
   const focus = useMapFocus({ model, links, stage, onMenu: openMenu });
   const hasLegend = !isNarrow && model.places.kind !== 'row' && model.places.kind !== 'rows';
-  // On a short map the buttons would cover the inbox, so they appear only after the user has panned or zoomed.
+  // If the map is not tall enough, the zoom buttons would cover the inbox, so they appear only after the user has
+  // panned or zoomed.
   const hasZoom = isMoved || model.places.inbox.y + model.places.card.height / 2 < size.height - 44;
   return (
     <div
@@ -112,8 +113,8 @@ function useShownLinks({ members, links, places }: MapModel, hovered: string | n
     `link:${key}` === hovered || ((a === lit || b === lit) && (there.state !== 'down' || back.state !== 'down'));
   const isShown = (link: LinkFacts): boolean =>
     link.hasFault || link.there.isUnanswered || link.back.isUnanswered || isMeant(link) || isSelected(link);
-  // Link lanes would overlap the areas drawn for a split cluster, and in a row layout they would pass behind other
-  // members.
+  // Only some layouts have room to draw the links. In a split cluster they would overlap the areas that mark the sides,
+  // and in a row they would pass behind other members.
   const hasRoom = places.kind === 'triangle' || places.kind === 'column' || places.kind === 'circle';
   if (!hasRoom) return { links: links.filter(isSelected), lit, isSelected };
   return { links: members.length <= 3 ? links : links.filter(isShown), lit, isSelected };
@@ -125,7 +126,10 @@ interface PulsesProps {
   readonly size: Size;
 }
 
-/** Draws probes and acks. They pass under fault icons, labels and the topic. */
+/**
+ * Animates probes and acks along the links. They are hidden where they would cross a fault icon, a link's label or the
+ * topic in the centre.
+ */
 function Pulses({ model: { places, spots, middleOf }, links, size }: PulsesProps): ReactElement {
   const signed = links.filter((link) => link.sign !== null || (link.label !== null && places.kind === 'triangle'));
   const key = JSON.stringify([...signed.map(middleOf), ...(places.kind === 'circle' ? [places.center] : [])]);

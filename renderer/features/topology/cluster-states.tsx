@@ -93,7 +93,10 @@ export function SplitFoot(): ReactElement | null {
   );
 }
 
-/** Shown while no member is running. Explains what is safe on disk and how many points the tasks have missed. */
+/**
+ * Shown while no member is running. Lists the data that is safely stored on disk, and estimates how many points the
+ * tasks have missed.
+ */
 export function DownSections(): ReactElement {
   const since = useHost((host) => Math.max(0, ...host.members.map((member) => member.processSince)));
   const open = useHost(openEvents);

@@ -6,7 +6,7 @@ import type { Drag } from './use-map-drag.ts';
 import type { MapModel } from './use-map-model.ts';
 import { classes } from '../../ui/class-names.ts';
 
-/** Previews the fault that a drag would create, using the fault colour. */
+/** While the user drags on the map, previews the fault that releasing the pointer would create. */
 export function DragMarks({
   drag,
   model,

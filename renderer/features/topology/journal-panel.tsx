@@ -43,7 +43,10 @@ export function JournalPanel(): ReactElement {
   );
 }
 
-/** React calls this whenever the selected time changes, because the marker line gets a new key. */
+/**
+ * The `ref` callback for the line that marks the selected time. That line gets a new key whenever the time changes, so
+ * React remounts it and calls this again.
+ */
 function scrollToMiddle(marker: HTMLLIElement | null): void {
   marker?.scrollIntoView?.({ block: 'center' });
 }

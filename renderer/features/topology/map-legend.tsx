@@ -36,7 +36,9 @@ export function MapLegend({
   );
 }
 
-/** Legend entries for a link's two lanes and their possible faults. */
+/**
+ * Legend entries for links: a healthy link, drawn as one line for each direction, and the faults that a link can have.
+ */
 function LinkLines(): ReactElement {
   return (
     <>

@@ -22,7 +22,10 @@ export function FeedLines({ model }: { readonly model: MapModel }): ReactElement
 
 const dots = { strokeDasharray: '1.5 6', strokeLinecap: 'round' } as const;
 
-/** Draws a curve from the data card to each of up to three members. It is dotted if the member does not read data. */
+/**
+ * Draws a curve from the map's data source card to each member. Used for up to three members. A curve is dotted if its
+ * member is not receiving data.
+ */
 function SingleFeeds({ model: { members, places, spots, isPast } }: { readonly model: MapModel }): ReactElement {
   const { data, radius } = places;
   const from = data.x + mapCard.width;
@@ -31,7 +34,8 @@ function SingleFeeds({ model: { members, places, spots, isPast } }: { readonly m
     const end = at.x - radius - 14;
     const start = data.y + (at.y - data.y) * 0.11;
     if (Math.abs(at.y - data.y) < 2) return `M${from} ${data.y}H${end}`;
-    // The data card moves up when a scenario card is below it, so that the lowest line passes above the scenario card.
+    // While a scenario's card is shown below the data card, the data card sits above the centre. The curve to the
+    // lowest member then bends later, so that it passes above the scenario's card.
     const turn = from + (data.y < places.center.y && at.y > places.center.y ? 0.82 : 0.45) * (at.x - from);
     return `M${from} ${start}C${turn} ${start} ${turn} ${at.y} ${end} ${at.y}`;
   };
@@ -63,7 +67,10 @@ function SingleFeeds({ model: { members, places, spots, isPast } }: { readonly m
   );
 }
 
-/** Draws a single data arrow for all members. It points to the circle, the first area, or the first ring in a row. */
+/**
+ * Draws one data arrow for all members. It ends just before the leftmost member or, in a split, before the first side's
+ * area.
+ */
 function SharedFeed({ model: { places, members, isPast } }: { readonly model: MapModel }): ReactElement | null {
   const { data, radius, areas, kind, spots } = places;
   const from = data.x + mapCard.width + 8;
@@ -170,7 +177,7 @@ function SideArea({ area, others }: { readonly area: Area; readonly others: read
   );
 }
 
-/** The caption for one side of a split. It names the members that keep running and the members they consider dead. */
+/** The two-line caption for one side of a network split, such as "1 and 2 carry on" / "and think 3 is dead". */
 function captionOf({ side, isShort, width }: Area, others: readonly string[]): readonly [string, string] {
   const isAlone = side.length === 1;
   const names = listed(side.map(numberOf));
@@ -196,7 +203,8 @@ function FaultLine({
   const middle = model.places.center.y;
   const isOurs = model.links.some((link) => link.hasFault);
   const ink = isOurs ? 'var(--kl-fault)' : 'var(--kl-suspect-fill)';
-  // With three members, each link has its own fault icon, so the dividing line doesn't need one.
+  // The dividing line has a gap in the middle for a fault icon. With three members it needs neither, because each link
+  // has its own icon.
   const d = isPair
     ? `M${x} ${right.y + 4}V${bottom - 128}`
     : `M${x} ${top + 10}V${middle - 18}M${x} ${middle + 18}V${bottom - 10}`;

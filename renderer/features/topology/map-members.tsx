@@ -15,7 +15,7 @@ interface MapMembersProps {
   readonly onMenu: OpenAt;
 }
 
-/** Draws the rings. A dragged ring follows the pointer and springs back. */
+/** Draws each member as a ring on the map. A dragged ring follows the pointer, and springs back when released. */
 export function MapMembers({ model, drag, focus, onHover, onMenu }: MapMembersProps): ReactElement {
   const selection = useSession((state) => state.selection);
   const { members, places, spots, ranks, topic } = model;

@@ -24,7 +24,10 @@ export interface MapMenu {
   readonly openAt: OpenAt;
 }
 
-/** The map's only fault menu. Closing it returns the focus to the member or link that it was opened for. */
+/**
+ * The menu for injecting faults, shared by all members and links on the map. Closing it returns the focus to the member
+ * or link that it was opened for.
+ */
 export function useMapMenu({ members, links, ranks, topic }: MenuModel): MapMenu {
   const [opened, setOpened] = useState<Opened | null>(null);
   const canBreak = useCanBreak();

@@ -13,7 +13,7 @@ import type { MapModel } from './use-map-model.ts';
 
 interface MapOverlayProps {
   readonly model: MapModel;
-  /** The member whose name is shown even if there is no room for names. */
+  /** The highlighted member. Its name is shown even if the map is too crowded to show the others' names. */
   readonly lit: string | null;
 }
 

@@ -92,7 +92,10 @@ function ProcessNote({ member }: { readonly member: LabMember }): ReactElement |
   );
 }
 
-/** Feature S3: lists each failed probe with its time and relays, who confirmed the suspicion, and the verdict. */
+/**
+ * Explains why a member is suspected (feature S3 in acceptance.md). Lists each failed probe with its time and the
+ * members that relayed it, who confirmed the suspicion, and the verdict.
+ */
 function WhySection({ facts }: { readonly facts: MemberFacts }): ReactElement | null {
   const lines = useWorld((world) => world.facts.why[facts.name]);
   if (lines === undefined || lines.length === 0) return null;

@@ -12,7 +12,7 @@ import { classes } from '../../ui/class-names.ts';
 import { useNow } from '../../ui/use-now.ts';
 import { Section } from './inspector-parts.tsx';
 
-/** The alert that this owner is holding or has just taken over. */
+/** The alert that this owner is waiting to take over, or has just taken over. */
 export function useHeldAlert(name: string): AlertRecord | null {
   const { owners, arrival } = useTopicScene();
   const owner = owners.find((each) => each.name === name);

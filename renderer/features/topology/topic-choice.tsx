@@ -69,7 +69,10 @@ function useTopic(): string | null {
   return useWorld(({ host }) => (host === null ? null : (shownTopic(host, wanted)?.topic ?? null)));
 }
 
-/** Keeps the first topic with handlers selected, so that a topic that appears later doesn't replace it. */
+/**
+ * If the user has not chosen a topic, stores the default topic as the choice once it has handlers. Otherwise a topic
+ * that appears later could replace it on the map.
+ */
 function useSteadyTopic(): void {
   const wanted = useSession((state) => state.topic);
   const first = useWorld(({ host }) => (host === null ? null : shownTopic(host, null)));

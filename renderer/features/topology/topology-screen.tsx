@@ -17,7 +17,7 @@ import { TopicChoice } from './topic-choice.tsx';
 import { PlayerCard } from '../../shared/player/player-card.tsx';
 import { RunScenario } from '../../shared/player/run-scenario.tsx';
 
-/** If the map is shorter than this, it needs the full width, so the inspector closes. */
+/** If the map is less than this many pixels high, the inspector is hidden to give the map the full width. */
 const lowBelow = 300;
 
 export function TopologyScreen(): ReactElement {
@@ -26,7 +26,8 @@ export function TopologyScreen(): ReactElement {
   const { isNarrow } = useFrame();
   const isInspectorOpen = useInspectorOpen();
   const isLow = size !== null && size.height < lowBelow;
-  // A drawer overlays the map, so it can open even if the map is short.
+  // In a narrow window the inspector is a drawer on top of the map. It takes no width from the map, so it may open even
+  // if the map has little height.
   const isInspectorShown = isInspectorOpen && (isNarrow || !isLow);
   return (
     <>

@@ -1,4 +1,4 @@
-/** The inspector for a connection when no member responds. The members may still be running. */
+/** What the inspector shows when no member of a connected cluster responds. The members may still be running. */
 import { RefreshCw } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { useHost, useLab } from '../../shared/lab-context.tsx';

@@ -5,7 +5,10 @@ import type { Size } from '../../ui/use-size.ts';
 import { useMapDrag, type MapDrag } from './use-map-drag.ts';
 import type { MapModel } from './use-map-model.ts';
 
-/** Turns a drag into faults when the pointer is released. */
+/**
+ * Lets the user inject faults by dragging on the map. Dragging across links cuts them, dragging along a link cuts one
+ * direction, and dragging a member away isolates it. The fault is applied when the pointer is released.
+ */
 export function useBreaking(
   model: Pick<MapModel, 'spots' | 'links' | 'places'>,
   at: (x: number, y: number) => Point,

@@ -103,7 +103,10 @@ function spotsOf({ members, spots, places, middleOf }: MapModel, links: readonly
   ];
 }
 
-/** Each side's tab stop is the most recently focused item, falling back to the side's first member. */
+/**
+ * Returns the items that Tab can reach: the most recently focused item (`wanted`), plus the first member of each side
+ * of a split that does not contain that item.
+ */
 function tabStops(items: readonly Spot[], { places }: MapModel, wanted: string | null): readonly string[] {
   const current = items.find((item) => item.key === wanted) ?? items[0];
   if (current === undefined) return [];

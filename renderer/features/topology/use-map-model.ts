@@ -25,8 +25,8 @@ export interface MapModel {
   readonly routes: readonly DeliveryRoute[];
   readonly ownerOf: (name: string) => Owner | undefined;
   /**
-   * Whether the member gets a second ring that marks it as the sender. This happens after a takeover, or if no delivery
-   * line starts at the member.
+   * Whether to draw a second ring around the member to show that it delivers the alert. It is drawn if the member took
+   * over from another owner, or if the map has no delivery lines to show the sender.
    */
   readonly isSender: (name: string) => boolean;
   /** True if the lab is not responding. The map is then frozen at the last known state. */

@@ -15,7 +15,7 @@ export function openNotes(links: HostLinks, cluster: string): ReactElement {
   void links.request(windowLink, 'settings.read', null).then((answer) => {
     if (answer.ok) takeKept(answer.value, window.innerHeight);
   });
-  // The buttons on a presentation remote work here too.
+  // Set `isPresenting`, so that the buttons of a presentation clicker also work in the notes window.
   session.setState({ cluster, isPresenting: true });
   document.title = "Speaker's notes";
   return <NotesPage lab={{ bridge, feed }} />;

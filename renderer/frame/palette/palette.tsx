@@ -46,7 +46,7 @@ function PaletteBody(): ReactElement {
   const [query, setQuery] = useState('');
   const [chosen, setChosen] = useState('');
   const tabs = useTabs();
-  // These entries do not change while the palette is open, so a click never hits the wrong row.
+  // Compute these entries once, when the palette opens, so that rows can't shift just as the user clicks one.
   const [fixed] = useState(() => paletteEntries(paletteSources(lab, tabs)));
   const all = [...fixed, ...useTaskEntries()];
   const found = matchEntries(all, query);

@@ -1,4 +1,6 @@
-/** After a change, all data from the members is refetched immediately. */
+/**
+ * Callbacks that refetch data from the members. They all run as soon as the window has changed something on a member.
+ */
 const readers = new Set<() => void>();
 
 /** Calls `read` after each change, until the returned function is called. */

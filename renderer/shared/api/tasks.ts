@@ -54,7 +54,7 @@ const listedTemplate = z.object({
   script: z.string(),
   error: z.string(),
   /**
-   * The variables that the template's tasks may set, with their defaults. Null means that the task must provide a
+   * The variables that the template's tasks may set, with their defaults. If a default is null, the task must provide a
    * value.
    */
   vars: scriptVars,

@@ -38,7 +38,10 @@ export function useLive<T>(
   return useEachLive(members, path, schema, options).get(member ?? '') ?? nothingYet;
 }
 
-/** Reads the same path from several members. The result is keyed by member name. The schema must be a constant. */
+/**
+ * Reads the same path from several members. The result is keyed by member name. Pass the same `schema` object on every
+ * render, because a new one restarts the polling.
+ */
 export function useEachLive<T>(
   members: readonly string[],
   path: string,
@@ -53,7 +56,10 @@ export function useEachLive<T>(
   return useMemo(() => new Map(Array.from(lives, ([[member], live]) => [member, live])), [lives]);
 }
 
-/** Reads several paths from one member. The result is keyed by path. The schema must be a constant. */
+/**
+ * Reads several paths from one member. The result is keyed by path. Pass the same `schema` object on every render,
+ * because a new one restarts the polling.
+ */
 export function useLivePaths<T>(
   member: string | null,
   paths: readonly string[],
@@ -127,7 +133,7 @@ function poll<T>({ bridge, name, path, schema, everyMs, show }: Poll<T>): () => 
   };
   const read = async (): Promise<void> => {
     clearTimeout(timer);
-    // The in-flight response may predate the change, so another request follows.
+    // A request is already in flight, but its response may be too old for this caller. Read again once it has finished.
     if (isReading) return void (isStale = true);
     if (!document.hidden) {
       isReading = true;

@@ -1,4 +1,4 @@
-/** The deliveries in the lab's inbox. Only new ones are requested. */
+/** Polls the lab's inbox for deliveries. Each poll asks only for those that are new since the last one. */
 import { useEffect, useState } from 'react';
 import type { InboxDelivery, InboxPage } from '../../../electron/contract/inbox.ts';
 import { onChange } from '../api/read-again.ts';
@@ -37,7 +37,8 @@ export function useInbox(): InboxRead {
       timer = setTimeout(() => void read(), everyMs);
     };
     const stop = onChange(() => {
-      // Hidden deliveries may have become visible again, so refetch everything.
+      // The user has changed something. That may have brought back deliveries that were hidden by emptying the inbox,
+      // so refetch everything.
       last = 0;
       void read();
     });

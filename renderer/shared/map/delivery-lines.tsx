@@ -1,4 +1,4 @@
-/** Draws how alerts reach the inbox. The boldest line starts at the delivering member. */
+/** Draws the lines from members to the inbox. The member that delivers the alerts has the boldest line. */
 import type { ReactElement } from 'react';
 import type { DeliveryRoute } from '../../state/delivery-routes.ts';
 

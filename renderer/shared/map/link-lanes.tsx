@@ -26,7 +26,7 @@ interface LinkLanesProps extends RingHandlers {
   readonly middle?: Point;
   readonly tabIndex: number;
   readonly onGripDown?: PointerEventHandler<SVGGElement>;
-  /** The direction that the current drag would cut. */
+  /** While the user drags to cut this link: which direction would be cut on release. Otherwise null. */
   readonly draft: 'both' | 'there' | 'back' | null;
 }
 
@@ -73,8 +73,8 @@ export function LinkLanes(props: LinkLanesProps): ReactElement {
 }
 
 /**
- * True if nothing is sent in this direction and probes in the other direction get no reply. In that case only the other
- * lane is drawn.
+ * Whether to hide `lane`, one direction of a link. It is hidden if its sender sends nothing (for example, after a
+ * crash) while the probes on the opposite lane, `other`, get no reply.
  */
 function isMute(lane: Lane, other: Lane): boolean {
   return lane.state === 'down' && other.state === 'unanswered';

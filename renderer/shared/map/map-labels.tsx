@@ -1,4 +1,7 @@
-/** Name and state beside a ring. Hidden from screen readers, because the ring's accessible name includes both. */
+/**
+ * A member's name and state, beside the ring that represents it on the map. Hidden from screen readers, because the
+ * ring's accessible name includes both.
+ */
 import { Check } from 'lucide-react';
 import type { ReactElement } from 'react';
 import type { Owner } from '../../state/deliveries.ts';
@@ -55,18 +58,22 @@ interface MapLabelProps {
   readonly isLit?: boolean;
   /** True if the member has a second, outer ring, so the label needs more clearance. */
   readonly hasArc?: boolean;
-  /** The age of this member's view of the other members. */
+  /** How long ago this member last reported what it knows about the other members. Null if that was recent. */
   readonly staleMs?: number | null;
   /** True if the lab is not responding, so that the label shows the last known state. */
   readonly isPast?: boolean;
   readonly scale?: LabelScale;
-  /** During a split, this member's view of the other side. Shown instead of its status. */
+  /**
+   * During a network split, what this member believes about the other side, such as `thinks 2 is dead`. Shown instead
+   * of its status.
+   */
   readonly belief?: string | null;
 }
 
 /**
- * Aligns text so that it extends away from the centre of the map. Beyond about 40°, the text is entirely to the side of
- * the ring.
+ * Shifts a label so that it extends away from the centre of the map. `part` is the x or y component of the direction
+ * from the ring to the label. A result of 0 centres the label on that axis, and ±1 puts it entirely on one side. For x,
+ * that happens once the direction is about 40° off vertical.
  */
 const grow = (part: number): number => Math.max(-1, Math.min(1, 1.6 * part));
 
@@ -99,7 +106,7 @@ function isTaker(owner: Owner | undefined): boolean {
   return owner !== undefined && owner.tookOver !== null;
 }
 
-/** Shows the rank beside the ring if the ring is too small for it. */
+/** Shows an owner's rank beside the member's ring if the ring is too small to show the rank inside. */
 function SmallRank({ owner, radius }: Pick<MapLabelProps, 'owner' | 'radius'>): ReactElement | null {
   return owner === undefined || radius >= 32 ? null : <span className="text-xs text-ink-2">rank {owner.rank}</span>;
 }
@@ -125,8 +132,8 @@ function State(props: MapLabelProps): ReactElement | null {
     return <TookOver event={owner.tookOver} isShort={isShort} type={type} />;
   if (props.belief !== undefined && props.belief !== null)
     return <span className={classes(type.state, 'text-suspect')}>{props.belief}</span>;
-  // If the other members consider this one suspect or dead, show that instead of the age of its data, because their
-  // view is up to date.
+  // If the other members consider this one suspect or dead, show that status instead of "as of … ago". The status comes
+  // from them, so it is current even though this member's own data is old.
   const hasVerdict = facts.status === 'suspect' || facts.status === 'dead';
   if (staleMs !== null && !hasVerdict) return <span className="text-xs text-ink-3">as of {age(staleMs)} ago</span>;
   return <Word facts={facts} type={type} isLoud={scale !== 'map'} isShort={isShort} />;

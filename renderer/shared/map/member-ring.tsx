@@ -42,8 +42,8 @@ interface MemberRingProps extends RingHandlers {
   readonly isStale?: boolean;
   readonly wait?: WaitArc | null;
   /**
-   * Whether to add a second, outer ring. This marks a member that has just taken over, or that delivers for its side of
-   * a split.
+   * Whether to add a second, outer ring. It marks a member that has just taken over an alert's delivery, or that
+   * delivers the alerts on its side of a split cluster.
    */
   readonly isSender?: boolean;
   readonly tabIndex?: number;
@@ -126,8 +126,8 @@ interface Around {
 }
 
 /**
- * The size of the outer arc (for a waiting owner) or outer ring (for an owner that has delivered). Rings larger than 50
- * px are used in presenter mode.
+ * The size of the outer arc (for a waiting owner) or outer ring (for an owner that has delivered). A radius above 50 px
+ * means presenter mode, which gets a thicker line.
  */
 function aroundRing(radius: number): Around {
   return radius > 50 ? { radius: radius + 11, strokeWidth: 4 } : { radius: radius + 8, strokeWidth: 3 };
@@ -181,7 +181,7 @@ function Figures({ facts, radius, rank, isQuiet }: FiguresProps): ReactElement {
   );
 }
 
-/** The ring as it was when the host last responded. */
+/** A neutral ring without a status colour, drawn while the host is not responding and the status may be stale. */
 function OldRing({ radius }: { readonly radius: number }): ReactElement {
   return <circle r={radius} fill="var(--kl-canvas)" stroke="var(--kl-line-ctl)" strokeWidth={ringWidth(radius)} />;
 }

@@ -15,7 +15,7 @@ test('draws probes, their answers, probes through others, and rumours in the dir
     '1: kapacitor-3 to kapacitor-2',
   ]);
   expect(seen({ kind: 'suspected', member: 'b', from: 'c' })).toEqual(['0: kapacitor-3 to kapacitor-1, rumour']);
-  // The member raised the suspicion itself rather than hearing it from another member.
+  // Nothing is drawn here, because the observer (`a`) raised the suspicion itself, so no message travelled.
   expect(seen({ kind: 'suspected', member: 'b', from: 'a' })).toEqual([]);
   expect(seen({ kind: 'data-received', points: 1 })).toEqual([]);
 });

@@ -4,9 +4,9 @@ import { wallNow } from '../../ui/clock.ts';
 import { useHeldTime } from '../../ui/use-now.ts';
 
 /**
- * Lets the browser animate a countdown arc between two timestamps, so that React doesn't have to redraw it. If the
- * deadline moves (after a confirmation), the arc continues from where it is. With reduced motion it moves once a
- * second. In history view it follows the selected time.
+ * Lets the browser animate a countdown arc between two timestamps, so that React doesn't have to redraw it. The
+ * deadline may move, for example when another member confirms a suspicion. The animation then restarts with the time
+ * that is left. With reduced motion, the arc moves once a second. In history view it follows the selected time.
  */
 export function useRunOut(ref: RefObject<SVGCircleElement | null>, radius: number, from: number, until: number): void {
   const held = useHeldTime();

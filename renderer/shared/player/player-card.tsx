@@ -1,6 +1,6 @@
 /**
- * The scenario card at the lower left of the map: the current step, what it is waiting for, and the trainer's
- * shortcuts.
+ * The scenario card at the lower left of the map: the current step, what it is waiting for, and the keyboard shortcuts
+ * for playing the scenario.
  */
 import { Check, Pause, Play, Presentation, RotateCcw, StepForward, X } from 'lucide-react';
 import { useEffect, useState, type ReactElement } from 'react';
@@ -211,8 +211,8 @@ const remoteKeys: Readonly<Record<string, 'next' | 'repeat'>> = {
 };
 
 /**
- * The trainer's shortcuts: Space continues, P pauses, R repeats, Escape leaves. Presenter mode also accepts a
- * presentation remote.
+ * Keyboard shortcuts for playing a scenario: Space continues, P pauses and R repeats. In presenter mode, Escape leaves
+ * the scenario, and a presentation remote works too.
  */
 export function usePlayer(run: ScenarioRun): Player {
   const actions = useActions();
@@ -250,8 +250,8 @@ export function usePlayer(run: ScenarioRun): Player {
       const isOnControl =
         event.target instanceof HTMLElement &&
         event.target.closest('button, a, [role="button"], [role="option"]') !== null &&
-        // A member on the map keeps the focus after its menu closes. Space must still advance the scenario in that
-        // case.
+        // Controls on the map don't count. A member there keeps the focus after its menu closes, and Space must still
+        // advance the scenario.
         event.target.closest('[data-stage]') === null;
       const remote = session.getState().isPresenting ? remoteKeys[event.key] : undefined;
       if (remote === 'repeat') void player.repeat();

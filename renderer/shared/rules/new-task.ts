@@ -1,6 +1,6 @@
 /**
- * The draft of the task that the user is creating. It replaces the Tasks screen until it is defined or discarded, and
- * is kept while another screen is shown. Each cluster has its own draft.
+ * The draft of the task that the user is creating. The Tasks screen shows the draft instead of the task list until the
+ * user defines the task or discards it. The draft survives switching screens, and each cluster has its own.
  */
 import { createStore } from 'zustand/vanilla';
 import { useStore } from 'zustand';
@@ -20,7 +20,10 @@ export interface NewTask {
   /** The existing task that is being changed. Null for a new one. */
   readonly changes: string | null;
   readonly rule: Rule;
-  /** The script as text. It can be shown as a form as long as it matches `rule`. Null until the first change. */
+  /**
+   * The script's text. The form can show it only while it matches `rule`. Null until the user's first change; until
+   * then, the script is generated from `rule`.
+   */
   readonly script: string | null;
   /** The user's own script, if a change in the form has replaced it. It can be restored. */
   readonly replaced: string | null;

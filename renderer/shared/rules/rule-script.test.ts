@@ -84,7 +84,10 @@ stream
 });
 
 const text = fc.oneof(fc.constantFrom('cpu', "it's", 'a "b"', 'ü ☃', 'a.b/c'), fc.string({ minLength: 1 }));
-/** A reference can't end with a backslash, and a triple-quoted string can't contain triple quotes. */
+/**
+ * Leaves out text that TICKscript can't quote. For example, a "field name" can't end with a backslash, and a
+ * triple-quoted string can't contain triple quotes.
+ */
 const safe = text.filter((value) => !/\\$|\\["']|'''|'$|\n|\r/.test(value));
 const duration = fc
   .tuple(fc.integer({ min: 1, max: 999 }), fc.constantFrom('ms', 's', 'm', 'h'))

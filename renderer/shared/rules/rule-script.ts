@@ -16,8 +16,8 @@ export function scriptOf(rule: Rule): string {
 }
 
 /**
- * Null if the script is not structured like a rule. Anything the script doesn't specify, such as `ago`, is taken from
- * `base`.
+ * Parses a script back into a rule. Null if the script is not structured like one. Rule fields that the script doesn't
+ * specify are copied from `base`.
  */
 export function ruleOf(script: string, base: Rule): Rule | null {
   const parsed = parseScript(script);
@@ -225,7 +225,10 @@ function limitsOf(statements: readonly StatementNode[], calls: readonly CallNode
   return { warn: limit('warn'), crit: limit('crit') };
 }
 
-/** The expression has one of six forms, which are told apart by fragments of its text. */
+/**
+ * Reads a relative rule's settings from its script. The expression for the change has six forms (up, down or either;
+ * absolute or percent), which are told apart by searching its text.
+ */
 function changeOf(
   statements: readonly StatementNode[],
   args: readonly Node[] | undefined,

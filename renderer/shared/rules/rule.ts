@@ -29,12 +29,15 @@ export interface Rule {
   readonly only: { readonly tag: string; readonly value: string } | null;
   /** The tags to group by. Each combination of tag values has its own alert. */
   readonly each: readonly string[];
-  /** Not used by deadman rules. */
+  /** The field whose values the rule checks. Not used by deadman rules. */
   readonly field: string;
   readonly take: Calculation;
   readonly over: string;
   readonly every: string;
-  /** Whether a threshold rule's windows are aligned to the clock. False only for handwritten scripts. */
+  /**
+   * Whether a threshold rule's windows are aligned to the clock. It can be false only if the rule was parsed from a
+   * handwritten script.
+   */
   readonly isAligned: boolean;
   /** Used by threshold rules. */
   readonly limits: Readonly<Record<RuleLevel, Limit>>;

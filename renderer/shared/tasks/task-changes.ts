@@ -14,7 +14,10 @@ import { presentHost, useLab, type LabHandle } from '../lab-context.tsx';
 
 export interface TaskContent {
   readonly id: string;
-  /** True for a template. Only a template's script is used, and changing it also changes the template's tasks. */
+  /**
+   * True for a template. The other fields, apart from `id` and `script`, are then ignored. Changing a template also
+   * changes its tasks.
+   */
   readonly isTemplate?: boolean;
   /** Ignored for a task with a template. */
   readonly script: string;
@@ -86,7 +89,8 @@ function taskChanges(api: MemberApi, feed: LabHandle['feed']): TaskChanges {
       const plan = await planned;
       planning.delete(planned);
       if (!plan.ok) return plan;
-      // Wait for slower members, so that the user can confirm the commands for all members at once.
+      // On a production cluster, the user must confirm changes. Wait until the other members' requests are planned too,
+      // so that one confirmation covers all members.
       if (host().connection?.settings.isProduction === true) await Promise.all(planning);
       const answer = await api.change(member, ...plan.value.changes);
       return answer.ok ? ok(plan.value.outcome) : answer;

@@ -28,8 +28,8 @@ const secondsBack = 60;
 const maxValues = 50;
 
 /**
- * Names from the last minute of writes. They are fetched only once, because they rarely change while a script is being
- * edited.
+ * The names (measurements, fields, tags) found in the data written in the last minute, for the editor's completion.
+ * They are fetched only once, because they rarely change while a script is being edited.
  */
 export function useDataNames(): DataNames {
   const { bridge } = useLab();

@@ -5,7 +5,7 @@
 import { StreamLanguage, type StreamParser, type StringStream } from '@codemirror/language';
 
 interface State {
-  /** The delimiter of a string that continues onto this line. */
+  /** The opening quote of a string that began on an earlier line and is still open. Null if there is none. */
   openString: "'" | "'''" | null;
   /** The operator before a name: `|` for nodes, `.` for properties. */
   sign: string;

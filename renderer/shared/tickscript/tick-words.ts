@@ -13,7 +13,7 @@ import { placeAtEnd, type OpenCall, type ScriptPlace } from './script-place.ts';
 export interface Word {
   /** The name as it is written in a script. */
   readonly name: string;
-  /** The argument types, or where the name comes from. */
+  /** For a call, its argument types. Otherwise, where the name comes from, such as `field of cpu`. */
   readonly detail: string;
   readonly help: Help | undefined;
   /** True for a call, which is followed by brackets. */
@@ -77,7 +77,7 @@ function offersAtEnd(script: string): readonly Offer[] {
 }
 
 function wordOf({ name, args, rest, help }: Offer): Word {
-  // `uRL` is written as `URL`.
+  // A name such as `uRL` has had its first letter lower-cased. Offer it as people write it: `URL`.
   const written = /^[a-z][A-Z]{2}/.test(name) ? name.charAt(0).toUpperCase() + name.slice(1) : name;
   const types = [...args, ...(rest === undefined ? [] : [`${rest}…`])];
   return { name: written, detail: `(${types.join(', ')})`, help, isCall: true };
@@ -141,7 +141,7 @@ function argumentWords(text: string, { sign, name }: OpenCall, names: DataNames)
   return reads ? fieldWords(text, names) : [];
 }
 
-/** Nodes whose first argument is the name of a field, such as `mean`. */
+/** Returns `field` if the node's first argument is the name of a field, as in `|mean('usage')`. */
 function objectKind(node: string): 'field' | null {
   const offer = offersAtEnd('stream|from()').find((each) => each.sign === '|' && each.name === node);
   return offer?.args.includes('string') === true || offer?.name === 'changeDetect' ? 'field' : null;

@@ -1,4 +1,7 @@
-/** Test cases for feature D9: each task produces no output, and the explanation must name the right node and reason. */
+/**
+ * Tests the explanation of why a task produces no output (feature D9 in acceptance.md). It must name the right node and
+ * reason.
+ */
 import { expect, test } from 'vitest';
 import type { Dbrp } from '../api/tasks.ts';
 import { runTry } from '../try/run-try.ts';

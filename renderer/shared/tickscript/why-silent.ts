@@ -23,7 +23,9 @@ export interface SilentTask {
 export interface Silence {
   /** For example `from1`. */
   readonly node: string;
-  /** The node's name in the script. The explanation is this name followed by `text`, which says what the node does. */
+  /**
+   * The kind of node, as the script spells it. The user sees it followed by `text`, as in "alert" + "has not fired".
+   */
   readonly title: string;
   readonly text: string;
   /** True if the task works correctly and simply had no reason to raise an alert. */
@@ -32,7 +34,7 @@ export interface Silence {
 
 const quiet = 'has not fired';
 
-/** Null if the task produces output, or if it reads from InfluxDB. */
+/** Explains why a task produces nothing. Null if it does produce output, or if it is a batch task. */
 export function whySilent(task: SilentTask): Silence | null {
   const { outcome } = task;
   if (outcome.type === 'batch' || isProductive(outcome)) return null;
@@ -94,8 +96,8 @@ class Reasons {
   }
 
   /**
-   * Reports a measurement that is missing from the data. The source only forwards measurements that a `from` node
-   * selects.
+   * Explains the silence if the script selects a measurement that is not in the data. In that case even the `stream`
+   * node has no output, because it forwards only measurements that a `from` node selects.
    */
   private measurement(): string | null {
     const known = this.names.measurements.map(({ name }) => name);

@@ -81,7 +81,7 @@ function limitsOf({ limits }: PreviewCurve): readonly ChartLimit[] {
   });
 }
 
-/** Each span begins with an event's first CRITICAL and ends when its level changes. Spans that touch are merged. */
+/** The periods during which at least one alert ID was CRITICAL. Periods that touch or overlap are merged. */
 function criticalSpans(events: readonly PreviewAlert[], end: number): TryChart['spans'] {
   const open = new Map<string, number>();
   const spans: { from: number; to: number }[] = [];

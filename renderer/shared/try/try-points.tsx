@@ -16,7 +16,8 @@ export function TryPoints({
   readonly nodes: readonly PreviewNode[];
   readonly node: string | null;
 }): ReactElement {
-  // If another node is selected elsewhere later, it replaces the one picked here.
+  // The node picked here applies only until the `node` prop changes. `after` is that prop's value at the time of the
+  // pick.
   const [picked, setPicked] = useState<{ readonly name: string; readonly after: string | null } | null>(null);
   const find = (name: string | null): PreviewNode | undefined => nodes.find((each) => each.name === name);
   const chosen =

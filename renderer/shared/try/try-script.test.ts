@@ -35,7 +35,7 @@ beforeEach(() => {
   vi.useFakeTimers();
 });
 afterEach(async () => {
-  // The client reuses its worker, but this test's worker must not leak into the next test.
+  // `tryScript` reuses its worker. Make it time out and discard the worker, so that the next test gets a new one.
   const last = tryScript(input('endless'));
   await vi.advanceTimersByTimeAsync(5_000);
   await last;

@@ -33,7 +33,7 @@ interface Recording {
   readonly id: string;
 }
 
-/** The finished recordings of all members. */
+/** Lets the user pick a finished recording from any member. */
 export function RecordingChoice({
   chosen,
   onChoose,

@@ -20,7 +20,7 @@ const look = EditorView.theme({
   '.cm-gutters': { backgroundColor: 'transparent', color: 'var(--kl-ink-3)', border: 'none' },
   '.cm-lineNumbers .cm-gutterElement': { minWidth: '44px', padding: '0 14px 0 0', fontSize: '11.5px' },
   '.cm-activeLine, .cm-activeLineGutter': { backgroundColor: 'var(--kl-hover)' },
-  // Pale text would be hard to read on a tinted line, so it has a stronger colour there.
+  // Pale text, such as comments, would be hard to read on a highlighted line, so it gets a stronger colour there.
   '.cm-activeLine, .cm-marked-line': { '--kl-code-com': 'var(--kl-ink-2)', '--kl-ink-3': 'var(--kl-ink-2)' },
   '.cm-activeLineGutter': { color: 'var(--kl-ink-1)' },
   '&.cm-focused > .cm-scroller > .cm-selectionLayer .cm-selectionBackground, .cm-selectionBackground': {

@@ -94,8 +94,8 @@ export class HostileMember {
   }
 
   /**
-   * The longest event loop stall and the memory use since the case began. The watcher writes these metrics on its next
-   * tick.
+   * The longest event loop stall and the memory use since the case began. A watcher inside the member writes them to a
+   * file periodically, so this waits for the next write.
    */
   private async figures(): Promise<{ readonly turnMs: number; readonly memoryMb: number }> {
     const text = await until(

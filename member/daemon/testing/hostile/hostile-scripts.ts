@@ -78,7 +78,7 @@ function doubling(draw: Draw): string {
   return `var n0 = stream|from().measurement('m')\n${lines.join('\n')}\nn${times}|httpOut('o')`;
 }
 
-/** Generates a script whose own values grow very large or are deeply nested. */
+/** Generates a script whose variables and expressions are huge or deeply nested, regardless of the data. */
 function heavyValues(draw: Draw): string {
   const times = draw.pick([10, 30, 60]);
   const depth = draw.pick([100, 10_000, 100_000]);

@@ -65,7 +65,7 @@ const patterns = [
   '/[^\\x00-\\x{10FFFF}]|\\p{L}{900}/',
 ];
 
-/** A string that grows with each level of nesting. */
+/** An expression of nested string operations, each of which makes the resulting string longer. */
 export function growingText(draw: Draw): string {
   const levels = draw.pick([2, 8, 25]);
   const grow = draw.pick<(inner: string) => string>([

@@ -28,7 +28,7 @@ function show(requests: HostileCase): string {
     .join('\n');
 }
 
-/** Returns only the status and the errors, because a task's description consists mostly of its script. */
+/** Shortens a response to its status and errors. A response about a task would otherwise repeat the whole script. */
 function brief(answer: string): string {
   const errors = answer.match(/"error": ".+"/g) ?? [];
   return `${answer.slice(0, 4)}${errors.join(' ').slice(0, shownLength)}`;

@@ -1,4 +1,7 @@
-/** The data in an event: rows whose values keep their types. */
+/**
+ * Converts the points that caused an alert into the event's data. Each value keeps its type, so integers stay distinct
+ * from floats.
+ */
 import { byteOrder } from '../../../base/byte-order.ts';
 import { ownOf, setOwn } from '../../../base/own-members.ts';
 import type { DataSeries, DataValue } from '../../../alerts/publication.ts';

@@ -9,15 +9,17 @@ import type { EventSubject } from './templates.ts';
 /** In the flapping calculation, the ratio of the newest change's weight to the oldest change's weight. */
 const weightDifference = 1.5;
 const largestWeight = 1.2;
-/** Work units charged for each level in the history (see `spend`). */
+/**
+ * The cost of each entry in the alert's level history, counted against the work limit (see `spend` in base/work.ts).
+ */
 const levelWork = 10;
 
 const zeroTimeNs = BigInt(zeroTimeSeconds) * 1_000_000_000n;
 const longestNs = 2n ** 63n - 1n;
 
 /**
- * The tags and rendered ID of an event. Consecutive points with the same tags reuse the event ID. It is rendered again
- * when the cluster ID changes, because the template may refer to the cluster ID.
+ * Caches an event's tags and rendered ID, so that consecutive points with the same tags can reuse the ID. The ID is
+ * rendered again if the cluster ID changes, because the ID template may include it.
  */
 export interface NamedEvent {
   readonly clusterId: string;
@@ -61,8 +63,8 @@ export class AlertState {
   }
 
   /**
-   * The time elapsed since the first non-OK event after the last OK. If that event was suppressed, this is the maximum
-   * duration.
+   * How long the alert has lasted: from the event that left OK to the last event sent. If the event that left OK was
+   * never sent, the start may still be Go's zero time, so the result is capped at the longest possible duration.
    */
   get durationNs(): bigint {
     const duration = this.lastTriggeredNs - this.firstTriggeredNs;
@@ -78,7 +80,7 @@ export class AlertState {
     this.isExpired = false;
   }
 
-  /** Sets `isExpired` based on the new event's timestamp, if the node has an interval. */
+  /** Updates `isExpired` for an event at this time. It stays false unless `stateChangesOnly` was given an interval. */
   expire(timeNs: bigint): void {
     const { stateChangesIntervalNs } = this.node;
     this.isExpired =

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { RunningScript } from '../../testing/run-script.ts';
 
-/** The levels published to the topic while `v` rises and falls, one value per second. */
+/** The levels published to the topic while `v` alternates above and below the critical threshold, once per second. */
 function levelsOf(properties: string): readonly string[] {
   const script = new RunningScript(
     `stream|from().measurement('m')|alert().crit(lambda: "v" > 4.0).history(3)${properties}.topic('t')`,

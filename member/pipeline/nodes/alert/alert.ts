@@ -144,7 +144,10 @@ interface FlapThresholds {
   readonly high: number;
 }
 
-/** The object that property methods return in Kapacitor 1.5.4: the same node under a different type name. */
+/**
+ * What a property call such as `alert().id(…)` returns. As in Kapacitor 1.5.4, it is the same alert node under a
+ * different type name.
+ */
 export class AlertNodeData implements ScriptObject {
   readonly definition = alertDataDefinition;
   readonly alert: AlertNode;
@@ -195,7 +198,7 @@ export class AlertNode extends PipelineNode {
     return this.usesFlapping ? this.flapThresholds : undefined;
   }
 
-  /** Validates SNMP traps first, as 1.5.4 does. */
+  /** SNMP trap handlers are validated before the other handlers, as in 1.5.4. */
   override validate(): string | undefined {
     if (this.history > longestHistory) return `history must be at most ${longestHistory}, got ${this.history}`;
     const isTrap = ({ kind }: InlineHandler): boolean => kind === 'snmptrap';

@@ -7,9 +7,9 @@ import type {
 } from '../../../tick/evaluate/describe.ts';
 
 /**
- * Returns a definition that forwards its properties and methods to another object. In Kapacitor 1.5.4, an alert node's
- * handlers embed the node, so a script can follow a handler with the node's properties or with the next node. If a
- * method returns nothing, the call chain continues on the object that `after` returns.
+ * Returns a copy of `definition` whose properties and methods act on `target(self)` instead of `self`. Alert handlers
+ * need this: in `.slack().crit(…)`, `crit` is called on the handler but belongs to the alert node, as in Kapacitor
+ * 1.5.4. If a method returns nothing, the call chain continues on `after(self)`.
  */
 export function delegated<Self extends ScriptObject>(
   definition: ObjectDefinition,
@@ -27,7 +27,8 @@ export function delegated<Self extends ScriptObject>(
   });
   const property = (inner: PropertyDefinition): PropertyDefinition =>
     inner.kind === 'method' ? method(inner) : field(inner);
-  // The cast is safe because the evaluator passes only objects whose own definition embeds the one returned here.
+  // The cast is safe: only objects of type `Self` list the delegating definition in their `embeds`, so the evaluator
+  // never calls its methods with any other object.
   const narrow = (self: ScriptObject): Self => self as Self;
   return {
     goType: definition.goType,
@@ -35,7 +36,8 @@ export function delegated<Self extends ScriptObject>(
       return definition.help ?? {};
     },
     embeds: (definition.embeds ?? []).map((embedded) => delegated(embedded, target, after)),
-    // Node files add to these tables as they load, so the tables must not be read until a script is evaluated.
+    // These are getters, because each node's file adds to `properties` and `chainMethods` as it loads. They must not be
+    // read until a script is evaluated.
     get properties() {
       return mapped(definition.properties, property);
     },

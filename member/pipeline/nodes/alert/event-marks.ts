@@ -66,7 +66,7 @@ export class EventMarks {
     block.addRow(rows.seconds[row] ?? 0, rows.nanos[row] ?? 0, tags.id, group);
   }
 
-  /** Returns false if a field does not fit into the block. */
+  /** Returns false if one of the row's fields has a different type in the block's earlier rows. */
   private writeFields(block: RowsBuilder, rows: Rows, row: number, mark: EventMark): boolean {
     for (const { name, column } of rows.fields) {
       if (this.overwritten.has(name) || !isPresent(column, row)) continue;

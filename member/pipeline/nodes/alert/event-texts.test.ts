@@ -64,7 +64,7 @@ test.each([
 ])('after a query without tags%s, their map is %s', (node, expected) => {
   const { world, run } = scripted(`batch|query('SELECT v FROM db.rp.m').every(1m).period(1m)${node}
     |alert()${publish}.info(lambda: TRUE).details('{{ json .Tags }}')`);
-  // Some nodes hold a batch back until the next one arrives.
+  // Send two batches, because some nodes hold a batch back until the next one arrives.
   for (const timeNs of [1_000_000_000n, 2_000_000_000n]) {
     const points = { timesNs: [timeNs], fields: [{ name: 'v', values: [1] }] };
     run.collectBatch(0, { name: 'm', tags: {}, byName: false, timeNs, ...points });

@@ -18,7 +18,7 @@ import { boolValue, durationValue, intValue, nilValue, stringValue } from '../..
 import type { GlobalHandler } from '../../environment.ts';
 import type { AlertNode } from './alert.ts';
 
-/** A handler that a script is still defining. */
+/** A handler defined in a script, such as `.slack()`. It collects the options that the script sets on it. */
 export class InlineHandler implements ScriptObject {
   readonly definition: ObjectDefinition;
   readonly alert: AlertNode;
@@ -79,7 +79,9 @@ function scriptValue(type: ScriptField['type'], value: JsonValue | undefined): S
   return type === 'bool' ? boolValue(value === true) : stringValue(typeof value === 'string' ? value : '');
 }
 
-/** The node's own handlers, plus the global handlers for any kind it doesn't already have. */
+/**
+ * The node's own handlers, plus one for each service configured with `global = true` that the node doesn't already use.
+ */
 export function inlineSpecs(
   own: readonly Pick<InlineHandler, 'kind' | 'options'>[],
   globals: readonly GlobalHandler[],
@@ -96,8 +98,8 @@ export function inlineSpecs(
 }
 
 /**
- * Builds the alert node methods that add handlers. Each handler inherits the properties and methods of the definition
- * returned by `embedded`.
+ * Builds the alert node's methods that add handlers, such as `.slack()`. `embedded` returns the alert node's
+ * definition. Each handler inherits from it, so a script can go on setting alert properties after a handler.
  */
 export function handlerMethods(
   embedded: () => ObjectDefinition,

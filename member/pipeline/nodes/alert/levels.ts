@@ -22,7 +22,10 @@ export class Levels {
     this.resets = resets;
   }
 
-  /** As in Kapacitor 1.5.4, a reset expression is ignored if its level has no expression. */
+  /**
+   * As in Kapacitor 1.5.4, a reset expression such as `warnReset` is ignored unless the matching level (`warn`) has an
+   * expression too.
+   */
   static compile(node: AlertNode, world: LambdaWorld): Result<Levels, string> {
     const levels: (Condition | undefined)[] = [undefined];
     const resets: (Condition | undefined)[] = [undefined];
@@ -67,7 +70,10 @@ export class Levels {
     return this.firstHolding(current, 0, row, onError);
   }
 
-  /** Returns the highest level in the range whose expression is true, or 0 if there is none. */
+  /**
+   * Checks the levels from `start` down to, but not including, `stop`. Returns the first whose expression is true, or 0
+   * if there is none.
+   */
   private firstHolding(start: LevelRank, stop: LevelRank, row: number, onError: OnLevelError): LevelRank {
     for (let level = start; level > Math.max(0, stop); level--) {
       const condition = this.levels[level];

@@ -1,4 +1,7 @@
-/** Shared by the three autoscale nodes: their common properties, and the machine that decides how to scale. */
+/**
+ * Shared by the three autoscale nodes: their common properties, and the runtime code (`Machine`) that decides how to
+ * scale.
+ */
 import { err, ok } from '../../../base/result.ts';
 import type { Result } from '../../../base/result.ts';
 import type { LambdaNode } from '../../../tick/syntax/node.ts';
@@ -30,7 +33,7 @@ export abstract class AutoscaleNode extends PipelineNode {
   }
 
   abstract readonly system: ScalingSystem;
-  /** The node's purpose, as stated in the error message if the task can't start. */
+  /** The words that fill the gap in `cannot use the … client`, the error if the task can't start. */
   protected abstract readonly purpose: string;
   /** The TICKscript property name for `resourceName`, as it appears in Kapacitor 1.5.4's error messages. */
   protected abstract readonly nameProperty: string;

@@ -51,7 +51,10 @@ class K8sAutoscaleNode extends AutoscaleNode {
     return `invalid Kind, must be 'deployments', 'replicasets' or 'replicationcontrollers', got ${this.scaledKind}`;
   }
 
-  /** As in Kapacitor 1.5.4, the configured namespace is used only for discovery. */
+  /**
+   * Without a namespace in the script, this uses `default`. As in Kapacitor 1.5.4, the namespace in the configuration
+   * file applies only to discovery.
+   */
   override resource(name: string): ScaledResource {
     return { namespace: this.namespace === '' ? 'default' : this.namespace, kind: this.scaledKind, name };
   }

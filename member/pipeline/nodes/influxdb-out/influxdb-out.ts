@@ -252,7 +252,7 @@ class InfluxdbOutMachine extends Machine {
   }
 }
 
-/** Quotes an identifier only if necessary, as InfluxQL does. */
+/** Puts an InfluxQL identifier in double quotes, and escapes any backslashes, quotes and newlines in it. */
 function quotedName(name: string): string {
   return `"${name.replaceAll(/[\\"]/g, '\\$&').replaceAll('\n', '\\n')}"`;
 }

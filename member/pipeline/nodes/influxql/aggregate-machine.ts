@@ -37,7 +37,7 @@ export class AggregateMachine extends GroupMachine {
   private readonly node: InfluxqlNode;
   private readonly aggregate: Aggregate;
   private readonly collecting = new GroupStates<Collecting>();
-  /** The name of each group's first batch. All of the group's results use this name. */
+  /** The measurement name of each group's first batch. All of the group's results use this name. */
   private readonly names: (string | undefined)[] = [];
   private readonly values: FieldValues;
   private readonly reduced = new Reduced();
@@ -186,7 +186,10 @@ export class AggregateMachine extends GroupMachine {
     return true;
   }
 
-  /** Adds the selected point with all its fields and tags. Only the field that the function reads is renamed. */
+  /**
+   * Outputs the point that a selector such as `max` has picked, with all its fields and tags. The field that the
+   * selector reads is renamed to the node's `as` name.
+   */
   private addSelected(
     values: FieldValues,
     point: number,

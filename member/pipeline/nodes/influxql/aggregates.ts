@@ -128,7 +128,7 @@ export const distinct = plain(anyType, (values, into) => {
   for (const point of points) into.add(values.cell(point), point);
 });
 
-/** Finds the first point according to the order defined by `precedes`. */
+/** Builds a selector, such as `min` or `last`, which picks the point that `precedes` ranks first. */
 function chosen(precedes: (values: FieldValues, candidate: number, best: number) => boolean): Reduce {
   return (values, into) => {
     let best = 0;

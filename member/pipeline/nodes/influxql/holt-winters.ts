@@ -47,7 +47,7 @@ function reduce(values: FieldValues, into: Reduced, options: HoltWintersOptions)
   const slots = times.map((time) => slotOf(time, intervalNs));
   const first = slots[0] ?? 0n;
   if ((slots.at(-1) ?? 0n) <= first) return;
-  // Points need not be sorted by time.
+  // The points may be out of order, so the last point is not necessarily the latest.
   const span = slots.reduce((furthest, slot) => (slot > furthest ? slot : furthest), first) - first;
   if (span + BigInt(forecasts) >= valueLimit) {
     into.failure = `holtWinters is of at most ${valueLimit} values, got ${span} intervals between the points and ${forecasts} forecasts`;
@@ -83,7 +83,10 @@ function regular(values: FieldValues, slots: readonly bigint[]): number[] {
   return series;
 }
 
-/** The parameters are alpha, beta, gamma, phi, the initial level, the initial trend, and then the seasons. */
+/**
+ * The index of the first seasonal value in the parameter array. Before it come alpha, beta, gamma, phi, the initial
+ * level and the initial trend.
+ */
 const firstSeason = 6;
 
 class Model {
@@ -205,8 +208,8 @@ class Powers {
   private readonly fractions: Float64Array;
   private readonly shifts: Float64Array;
   /**
-   * The base raised to the largest power of two that does not exceed the last requested exponent. It is stored as a
-   * fraction (`factor`) and a binary exponent (`shift`).
+   * `base ** bit`, stored as `factor * 2 ** shift`. `bit` is the highest set bit of the last requested exponent: for
+   * example, 8 for exponent 13.
    */
   private factor = 0;
   private shift = 0;

@@ -10,7 +10,7 @@ interface Row {
   readonly value: number;
 }
 
-/** The points of a batch. `v` is always a multiple of 0.25, or an integer. */
+/** The points of a batch. The field `v` is either an integer or a float that is a multiple of 0.25. */
 type Batch = readonly SeriesPoint[];
 /** Computes the expected result for a batch. If `time` is undefined, the batch's timestamp applies. */
 type Way = (batch: Batch) => readonly { readonly time?: number; readonly value: number }[];
@@ -21,7 +21,7 @@ const total = (numbers: readonly number[]): number => numbers.reduce((sum, value
 const single =
   (way: (batch: Batch) => number): Way =>
   (batch) => [{ value: way(batch) }];
-/** Selects the point that is first in the given order. */
+/** Selects the point that comes first when the batch is sorted with `order`. */
 const chosen =
   (order: (a: SeriesPoint, b: SeriesPoint) => number): Way =>
   (batch) =>
@@ -78,7 +78,7 @@ const aggregates: Readonly<Record<string, Way>> = {
   "bottom(1, 'v', 'core')": extremes(1, 1, 'core'),
 };
 
-/** If several points have the same value, any of them may be selected. */
+/** The percentiles to test. The test does not check which point is selected if several have the same value. */
 const percents = [0, 1, 10, 25, 50, 75.5, 90, 99, 100];
 
 /** Nodes that compute each row from the preceding points in the same batch or stream group. */

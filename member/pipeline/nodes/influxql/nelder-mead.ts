@@ -1,6 +1,6 @@
 /**
- * The downhill simplex method. It takes the same steps in the same order as InfluxDB 1.1, so that it finds the same
- * parameters. `objective` may modify its argument.
+ * Minimizes `objective` with the Nelder-Mead (downhill simplex) method. It takes the same steps in the same order as
+ * InfluxDB 1.1, so that both find the same parameters. `objective` may modify its argument.
  */
 export function minimize(
   objective: (at: number[]) => number,

@@ -3,8 +3,8 @@ import type { Cell } from '../../../tick/lambda/column.ts';
 /** A sentinel for results that aren't tied to a point. They get the batch's timestamp. */
 export const noPoint = -1;
 /**
- * A sentinel for results whose timestamp is the Unix epoch when `usePointTimes` is set, such as those of `sum`. This
- * matches Kapacitor 1.5.4.
+ * A sentinel for results such as those of `sum`. With `usePointTimes` they get the timestamp 0 (the Unix epoch), as in
+ * Kapacitor 1.5.4.
  */
 export const epochPoint = -2;
 /** A sentinel for results that have their own timestamp, stored in `timesNs`. */
@@ -14,7 +14,7 @@ export const ownTime = -3;
 export class Reduced {
   count = 0;
   readonly values: Cell[] = [];
-  /** The point's index in the `FieldValues`, or one of the constants above. */
+  /** For each result, the index of its point in the `FieldValues`, or `noPoint`, `epochPoint` or `ownTime`. */
   readonly points: number[] = [];
   /** Timestamps for results marked `ownTime`, in nanoseconds since 1970. */
   readonly timesNs: bigint[] = [];

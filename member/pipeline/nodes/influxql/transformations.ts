@@ -83,7 +83,8 @@ class Difference implements Transformer {
   }
 
   /**
-   * Returns each result only once. A point with the same timestamp as the previous one is ignored, so it has no result.
+   * Returns the latest difference, but only once. That way, a point that `add` ignored (because it has the same
+   * timestamp as the previous one) does not repeat the previous result.
    */
   result(): TransformedPoint | undefined {
     const { current, previous } = this;

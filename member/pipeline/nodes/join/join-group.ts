@@ -95,9 +95,10 @@ export class JoinGroup {
   }
 
   /**
-   * Returns the index of the first set before `end` that is at or after `time` and has no value from this parent. Among
-   * sets with the same timestamp, those that already have a value from the parent come first. This is a binary search
-   * because a large tolerance can give thousands of sets the same timestamp.
+   * Returns the index of the first set with timestamp `time` that has no value from parent `source` yet, or `end` if
+   * there is none. `end` is the index where later timestamps begin. Binary search works because each parent fills the
+   * sets of one timestamp in order. It is needed because a large tolerance can give thousands of sets the same
+   * timestamp.
    */
   private placeFree(source: number, time: Time, end: number): number {
     const { sets } = this;

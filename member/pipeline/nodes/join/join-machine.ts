@@ -23,7 +23,7 @@ export class JoinMachine extends Machine {
   /** The dimensions in `on()`, in two variants: one for parents grouped by measurement and one for the rest. */
   private readonly common: Readonly<Record<'plain' | 'byName', Dimensions>>;
   /**
-   * For groups that are not split by measurement, maps each group to its counterpart with only the common dimensions.
+   * Maps each group to the coarser group that has only the `on()` dimensions. Not used when grouping by measurement.
    */
   private readonly commonGroups = new GroupStates<Group>();
   private readonly output: RowOutput;
@@ -33,7 +33,7 @@ export class JoinMachine extends Machine {
   private readonly grid: TimeGrid;
   /** The last rounded timestamp. It is reused, because consecutive points usually have the same timestamp. */
   private lastTime: Time = { seconds: 0, nanos: 0 };
-  /** The group whose join sets are being emitted. */
+  /** The group whose joined points or batches are being emitted. */
   private emitting: Group;
   private readonly emit = (set: JoinSet): void => this.emitJoined(set);
 
@@ -204,8 +204,8 @@ export class JoinMachine extends Machine {
       fields.points[source] = point;
       if (point === undefined) continue;
       taken++;
-      // As in Kapacitor 1.5.4, the first point found determines which fields are filled in for all missing points in
-      // the batch.
+      // As in Kapacitor 1.5.4, every missing point in this batch is filled in with the field names of the first point
+      // found.
       fields.like ??= point;
     }
     return taken;

@@ -2,11 +2,11 @@ import type { KeptPoint } from '../../engine/kept-points.ts';
 import { areEqual, isEarlier } from './join-group.ts';
 import type { Joinable, Time } from './join-group.ts';
 
-/** A value and the parent that sent it, before it is assigned to a group. */
+/** A point or batch that has arrived from the parent node `source`, and has not been added to a join set yet. */
 export interface Arrival {
   readonly source: number;
   readonly value: Joinable;
-  /** The number of the group that the value arrived in. */
+  /** The number that identifies the value's group, as grouped by its parent node. */
   readonly group: number;
 }
 
@@ -14,11 +14,11 @@ export interface Arrival {
 export type Deliver = (group: number, source: number, value: Joinable) => void;
 
 interface Waiting {
-  /** The values whose groups have extra dimensions beyond the common ones. */
+  /** Values that are grouped by more tags than `on()` lists, such as by `dc` and `host` with `on('dc')`. */
   specific: Arrival[];
   /**
-   * The values whose groups have only the common dimensions. Each is joined with every value in `specific` that has the
-   * same timestamp.
+   * Values that are grouped only by the tags that `on()` lists. Each is joined with every value in `specific` that has
+   * the same timestamp.
    */
   general: Arrival[];
   readonly marks: Map<number, Time>;
@@ -36,7 +36,10 @@ export class JoinOn {
     this.deliver = deliver;
   }
 
-  /** Handles an incoming value. `common` is the number of its group when only the common dimensions are used. */
+  /**
+   * Handles an incoming value. `common` is the number of the group it would be in if it were grouped only by the tags
+   * that `on()` lists.
+   */
   arrive(arrival: Arrival, common: number, isSpecific: boolean): void {
     this.reported.add(arrival.source);
     const haveAllReported = this.reported.size === this.parents;
@@ -64,8 +67,8 @@ export class JoinOn {
     let low: Time | undefined;
     for (let source = 0; source < this.parents; source++) {
       const mark = waiting.marks.get(source);
-      // Calculated as in Kapacitor 1.5.4: a parent with no timestamp yet resets the result to undefined, but the next
-      // parent's timestamp then overwrites it.
+      // Take the earliest of the parents' timestamps, with a quirk from Kapacitor 1.5.4: a parent that has no timestamp
+      // yet resets `low`, so only the parents after it count.
       if (low === undefined || mark === undefined || isEarlier(mark, low)) low = mark;
     }
     return low;

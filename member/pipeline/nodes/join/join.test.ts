@@ -154,7 +154,7 @@ a|join(b).as('a', 'b').on('host')|httpPost('http://collector/o')`);
   });
 });
 
-/** Splits the points into batches of up to `size` points from a single host. */
+/** Splits one host's points into batches of exactly `size` points. Leftover points are dropped. */
 function batches(points: readonly Sent[], size: number): Sent[][] {
   const whole = Math.floor(points.length / size);
   return Array.from({ length: whole }, (_, i) => points.slice(i * size, (i + 1) * size));

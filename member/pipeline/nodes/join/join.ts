@@ -79,7 +79,7 @@ function fillOf(value: ScriptValue): Result<Fill, string> {
       return ok({ type: 'float', value: value.value });
     case 'string':
       if (value.value === 'none') return ok('none');
-      // A column of nulls has no type.
+      // `fill('null')` gives no hint of a field type, so the filled values get the type `missing`.
       return value.value === 'null' ? ok({ type: 'missing', value: 0 }) : err(`unexpected fill option ${value.value}`);
     default:
       return ok('none');

@@ -16,7 +16,10 @@ export interface FieldKind {
   readonly max: number;
   /** Maps each accepted spelling to its value. Spellings are in lower case and have no leading zeros. */
   readonly words: ReadonlyMap<string, number>;
-  /** The pattern for special entries. Its capture group must match an entry in the `words` map. */
+  /**
+   * Matches this field's special entries, such as `15w` or `fri#2`. The captured part (`15`, `fri`) must be a key in
+   * `words`.
+   */
   readonly special: RegExp | undefined;
 }
 

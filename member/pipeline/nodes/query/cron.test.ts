@@ -97,7 +97,7 @@ test.each([
 
 describe('when the clocks change', () => {
   test.each([
-    // When an hour occurs twice, only its second occurrence is used, as in Go.
+    // When an hour occurs twice, only one occurrence is used, as in Go: the second in Berlin, the first in New York.
     ['30 * * * *', '2024-10-26T22:40:00Z', berlin, ['2024-10-26T23:30', '2024-10-27T01:30', '2024-10-27T02:30']],
     ['30 * * * *', '2024-11-03T04:40:00Z', newYork, ['2024-11-03T05:30', '2024-11-03T07:30', '2024-11-03T08:30']],
     // If the clocks skip the scheduled time, the run happens an hour later (or an hour earlier west of Greenwich).

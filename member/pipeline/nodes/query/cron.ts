@@ -77,14 +77,17 @@ export class CronExpression {
       const found = this.nextClock(clock + 1000);
       if (found === undefined) return undefined;
       const instant = this.instantOf(found);
-      // When the clocks go forward, the instant may be in the past. In that case Kapacitor 1.5.4 sends queries in a
-      // tight loop.
+      // When the clocks go forward, a skipped local time may convert to an instant that has already passed. Keep
+      // searching in that case. (Kapacitor 1.5.4 doesn't, and sends queries in a tight loop.)
       if (instant > afterMs) return instant;
       clock = found;
     }
   }
 
-  /** Converts a local time, given as if it were UTC, to an instant. */
+  /**
+   * Converts a local clock time to milliseconds since 1970. `clockMs` encodes the local date and time as if the zone
+   * were UTC.
+   */
   private instantOf(clockMs: number): number {
     return clockMs - this.zone(clockMs - this.zone(clockMs));
   }

@@ -82,7 +82,8 @@ test('aligned queries end at multiples of their interval, minus the offset', () 
   passTo(14_000);
   world.selects[0]?.receiver.done(null);
   const ends = world.selects.map(({ statement }) => Date.parse(statement.slice(-21, -1)) / 1000 + 1);
-  // The end times must be multiples of 7 s, counted from the beginning of year 1.
+  // The end times must be multiples of 7 s, counted from Go's zero time (1 January of year 1), which is 62,135,596,800
+  // s before 1970.
   expect(ends.map((end) => (end + 62_135_596_800) % 7)).toEqual([0, 0]);
   expect(ends[1]).toBe((ends[0] ?? 0) + 7);
 });

@@ -12,8 +12,9 @@ const trueWords: ReadonlySet<string> = new Set(['1', 't', 'T', 'TRUE', 'true', '
 const falseWords: ReadonlySet<string> = new Set(['0', 'f', 'F', 'FALSE', 'false', 'False']);
 
 /**
- * Converts a loaded value to the type of its default. Error messages match Kapacitor 1.5.4. An integer parsed from a
- * string becomes a normal integer, whereas Kapacitor 1.5.4 gives it a type that no lambda can read.
+ * Converts a value from a sideload file to the type of the default value given in the script. Error messages match
+ * Kapacitor 1.5.4. An integer parsed from a string becomes a normal integer, whereas Kapacitor 1.5.4 gives it a type
+ * that no lambda can read.
  */
 export function converted(value: Exclude<SideloadValue, null>, type: ValueType): Result<Cell, string> {
   if (typeof value === 'string') return fromText(value, type);

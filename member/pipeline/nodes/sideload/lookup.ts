@@ -10,7 +10,9 @@ export function lookUp(files: SideloadFiles, order: readonly string[], key: stri
   return null;
 }
 
-/** Keys are treated as paths, as in Kapacitor 1.5.4: `a//b` is `a/b`, and `a/../b` is `b`. */
+/**
+ * Normalizes a key as if it were a file path, as Kapacitor 1.5.4 does: `a//b` becomes `a/b`, and `a/../b` becomes `b`.
+ */
 export function cleanPath(path: string): string {
   const isRooted = path.startsWith('/');
   const kept: string[] = [];

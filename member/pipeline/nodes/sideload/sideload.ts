@@ -104,12 +104,15 @@ type Problem = readonly [message: string, error: string, ...fields: readonly (re
 /** The values for all points with the same tags. */
 interface Loaded {
   /**
-   * The loaded values, in the same order as the node's fields. Undefined if the file search order could not be
-   * determined.
+   * The loaded values, in the same order as the node's fields. Undefined if a path template in `.order()` failed to
+   * render for these tags.
    */
   readonly values: readonly Cell[] | undefined;
   readonly tags: TagSet;
-  /** These problems are reported for every point, not just the first. */
+  /**
+   * Problems that occurred while loading. They are cached too, so that they are reported for every point with these
+   * tags.
+   */
   readonly problems: readonly Problem[];
 }
 

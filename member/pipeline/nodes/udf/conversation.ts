@@ -80,7 +80,7 @@ export class UdfConversation {
 
   // ---- messages to the function ----
 
-  /** Requests only the UDF's description. */
+  /** Asks the UDF to describe itself (the `info` request), without initializing it. */
   askInfo(at: UdfInstant): void {
     this.begin(at);
     this.phase = 'asked';
@@ -106,7 +106,7 @@ export class UdfConversation {
     return true;
   }
 
-  /** Stops sending, but still processes the UDF's messages. */
+  /** Stops sending to the UDF, but still processes the messages that come from it. */
   end({ nowMs }: UdfInstant): void {
     if (this.phase === 'over') return;
     this.phase = 'ending';

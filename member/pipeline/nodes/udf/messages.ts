@@ -1,4 +1,7 @@
-/** The information about options and edges that a member exchanges with a user-defined function. */
+/**
+ * What a member and a user-defined function tell each other during setup: the function's options, and whether it takes
+ * and produces streams or batches.
+ */
 
 /** The names used in error messages, ordered by their numeric value in the protocol. */
 export const optionTypes = ['BOOL', 'INT', 'DOUBLE', 'STRING', 'DURATION'] as const;

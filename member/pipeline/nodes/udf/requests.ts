@@ -60,7 +60,7 @@ export function writeEnd(writer: BinaryWriter, { name, group, tags, seconds, nan
   });
 }
 
-/** Empty strings are omitted, because they are the default. */
+/** Omits an empty string, because that is protobuf's default for a missing field. */
 function writeText(writer: BinaryWriter, field: number, text: string): void {
   if (text !== '') writeField(writer, field, text);
 }
@@ -103,8 +103,9 @@ export class PointWriter {
   }
 
   /**
-   * Writes a stream point, or a batch point if `batchGroup` is given. Batch points contain less information, as in
-   * Kapacitor 1.5.4. If the point has a value that the protocol does not support, writes nothing and returns false.
+   * Writes a stream point, or a batch point if `batchGroup` is given. Batch points omit the measurement, database,
+   * retention policy and dimensions, as in Kapacitor 1.5.4. If the point has a value that the protocol does not
+   * support, writes nothing and returns false.
    */
   write(rows: Rows, row: number, batchGroup?: Group): boolean {
     const { writer } = this;

@@ -120,7 +120,7 @@ const optionFields: Fields<OptionMessage> = {
   [sized(2)]: (into, reader) => reader.nested(into.types, typesFields),
 };
 
-/** The protocol allows either one number per field or several packed into one field. */
+/** Protobuf can encode a list of numbers in two ways: as one field per number, or packed into a single field. */
 const typesFields: Fields<number[]> = {
   [varint(1)]: (into, reader) => into.push(reader.uint32()),
   [sized(1)]: (into, reader) => {
@@ -171,7 +171,7 @@ function newPoint(): UdfPoint {
   return { timeNs: 0n, ...texts, byName: false, dimensions: [], tags: {}, fields: new Map() };
 }
 
-/** Field 5 holds the group as a string. It is ignored because the dimensions and tags determine the group. */
+/** Protobuf field 5, the group as a string, is ignored because the dimensions and tags determine the group. */
 const pointFields: Fields<UdfPoint> = {
   [varint(1)]: (point, reader) => (point.timeNs = BigInt(reader.int64())),
   [sized(2)]: (point, reader) => (point.name = reader.string()),
@@ -209,7 +209,7 @@ function readTag(reader: FieldReader, tags: Record<string, string>): void {
   setOwn(tags, key, String(value));
 }
 
-/** If a point has several values for a field, the last type in this list wins, as in Kapacitor 1.5.4. */
+/** If a UDF sends the same field with several types, the type that is last in this list wins, as in Kapacitor 1.5.4. */
 const precedence: readonly ValueType[] = ['string', 'int', 'float', 'bool'];
 
 function putField({ fields }: UdfPoint, type: ValueType, { key, value }: Entry): void {

@@ -74,7 +74,7 @@ test('everything that waits is sent once and in order, and the count of waiting 
           expected.push('begin', ...values, 'end');
         } else {
           input.addRows(rows, selected, selected.length, pipe);
-          // The caller reuses its selection array.
+          // Overwrite the array, as a real caller may, to check that `addRows` doesn't rely on it later.
           selected.fill(0);
           expected.push(...values);
         }

@@ -47,7 +47,7 @@ export class UdfInput {
     this.queue.push(this.rowMessages(added));
     if (connection !== undefined) this.write(connection);
     if (added.next === added.count) return;
-    // The selection belongs to the caller, so it is copied.
+    // Some rows must wait. Copy their indexes, because the caller may reuse the `selected` array.
     added.selected = selected.slice(added.next, count);
     added.count -= added.next;
     added.next = 0;

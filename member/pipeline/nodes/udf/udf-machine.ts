@@ -134,7 +134,10 @@ export class UdfMachine extends Machine {
     return { nowMs: clock.monotonicMs(), wallNs: clock.wallNs() };
   }
 
-  /** Whether new data is accepted. It is dropped if the task has stopped or is stopping. */
+  /**
+   * Whether to accept new data. False if the task has stopped or is stopping. If too many points are queued, this fails
+   * the task and returns false.
+   */
   private takes(): boolean {
     if (this.connection === undefined || this.isFinished) return false;
     if (this.input.waiting <= waitingLimit) return true;

@@ -61,7 +61,7 @@ export class UdfOutput {
         return true;
       },
     };
-    // Within a batch, point messages carry no name.
+    // Points in a batch carry no measurement name, so they take it from the message that began the batch.
     const block =
       begin === undefined
         ? this.rows.rowWith(point.name, fields, point.database, point.retentionPolicy)
@@ -78,8 +78,8 @@ export class UdfOutput {
   }
 
   /**
-   * As in Kapacitor 1.5.4, the name, tags and timestamp come from the end message, but the begin message says whether
-   * the batch is grouped by name.
+   * As in Kapacitor 1.5.4, the batch's name, tags and timestamp come from the UDF's end-of-batch message. Only `byName`
+   * (grouping by measurement) comes from its begin-batch message.
    */
   private endBatch({ byName }: UdfMark, { name, tags: record, timeNs }: UdfMark): void {
     this.begin = undefined;

@@ -4,17 +4,17 @@ import { BinaryReader, WireType, type BinaryWriter } from '@bufbuild/protobuf/wi
 /** Maps each field of a message to the function that reads it. The keys come from `varint`, `fixed64` and `sized`. */
 export type Fields<Message> = Readonly<Record<number, (into: Message, reader: FieldReader) => unknown>>;
 
-/** The key of a field that contains an integer or a boolean. */
+/** The protobuf tag (field number plus wire type) for a field that contains an integer or a boolean. */
 export function varint(field: number): number {
   return field * 8 + WireType.Varint;
 }
 
-/** The key of a field that contains a float. */
+/** The protobuf tag for a field that contains a float. */
 export function fixed64(field: number): number {
   return field * 8 + WireType.Bit64;
 }
 
-/** The key of a field that contains text, bytes or a message. */
+/** The protobuf tag for a field that contains text, bytes or a message. */
 export function sized(field: number): number {
   return field * 8 + WireType.LengthDelimited;
 }

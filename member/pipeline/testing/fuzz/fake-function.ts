@@ -131,7 +131,7 @@ export class FakeFunction implements UdfConnection {
     if (this.hasLeft) return;
     this.waiting.push(new Uint8Array(bytes));
     this.waitingBytes += bytes.length;
-    // The UDF now owns the array. Overwriting the contents reveals whether the member is still using the array.
+    // The member must not use the array after writing it. Overwrite it, so that any later use shows up as garbage.
     bytes.fill(0xff);
     this.planTake();
   }

@@ -14,7 +14,10 @@ import type { FuzzFunction, Quirk } from './fuzz-function.ts';
 import { RunRecord } from './run-record.ts';
 
 export class FakeFunctions implements UdfPort {
-  /** A hash of the member's messages. Two runs have the same hash if they sent the same messages in the same order. */
+  /**
+   * A hash of all messages sent to the UDFs. Two runs have the same hash if they sent the same messages in the same
+   * order.
+   */
   digest = 0;
   /** Number of points and batches that UDFs received. */
   heardItems = 0;

@@ -32,7 +32,10 @@ function optionCall(draw: Draw, { name, types }: FunctionOption): string {
   return `.${called}${name.slice(1)}(${args.join(', ')})`;
 }
 
-/** Generates a literal of the given type. Variables and other numeric types are covered by the tests of other nodes. */
+/**
+ * Generates a literal of exactly the given type. Passing a variable, or a number of another type, is already tested
+ * with other nodes.
+ */
 function argument(draw: Draw, type: UdfOptionType): string {
   switch (type) {
     case 'BOOL':

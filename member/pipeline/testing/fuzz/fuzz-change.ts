@@ -63,7 +63,10 @@ export function changedPoint(point: FunctionPoint, changes: readonly Change[]): 
   return made;
 }
 
-/** Applies only the changes that make sense for a batch, which has fewer properties than a point. */
+/**
+ * Modifies a batch's begin or end marker. A marker has fewer properties than a point, so changes that don't apply are
+ * skipped.
+ */
 export function changedMark(mark: FunctionMark, changes: readonly Change[]): FunctionMark {
   const made = { ...mark, tags: new Map(mark.tags) };
   for (const change of changes) {

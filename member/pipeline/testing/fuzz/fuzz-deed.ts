@@ -1,6 +1,6 @@
 /**
- * An action that a fake UDF performs at the wrong moment. It always violates the protocol, even if the message is
- * well-formed. Actions can be serialized as JSON.
+ * A way for a fake UDF to misbehave. Each one violates the protocol, even if its message is well-formed, because it
+ * comes at the wrong moment. These actions can be serialized as JSON.
  */
 import { messageField } from '../../nodes/udf/messages.ts';
 import type { Draw } from './draw.ts';

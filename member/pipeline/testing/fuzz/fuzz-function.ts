@@ -23,7 +23,10 @@ export interface FunctionOption {
 }
 
 export type Quirk =
-  /** For each received point, emits one point per list of changes, with those changes applied. */
+  /**
+   * For each point it receives, the UDF emits one modified copy per entry in `points`. Each entry lists the changes to
+   * make to that copy.
+   */
   | { readonly kind: 'makes'; readonly points: readonly (readonly Change[])[] }
   /** Returns the points this many times. */
   | { readonly kind: 'repeats'; readonly times: number }
@@ -42,9 +45,12 @@ export type Quirk =
   | { readonly kind: 'ignores'; readonly request: 'init' | 'restore' | 'snapshot' | 'keepalive' }
   /** The UDF's response to a request for a snapshot. */
   | { readonly kind: 'keeps'; readonly snapshot: readonly number[] }
-  /** The error that the UDF exits with after its input has ended. Null means that it never exits. */
+  /** After its input has ended, the UDF exits with this error. If `error` is null, the UDF never exits. */
   | { readonly kind: 'ends'; readonly error: string | null }
-  /** Performs an action on the nth event of a given kind, counting from 1. */
+  /**
+   * The UDF performs `deed` the `nth` time that the moment `at` occurs, counting from 1: for example, on its third
+   * point.
+   */
   | { readonly kind: 'does'; readonly at: Moment; readonly nth: number; readonly deed: Deed };
 
 export const moments = ['init', 'restore', 'snapshot', 'keepalive', 'point', 'begin', 'end', 'finish'] as const;

@@ -107,7 +107,10 @@ function composed(draw: Draw, kind: Kind, depth: number): string {
   }
 }
 
-/** Generates a call that must fail cleanly: it has more than four arguments, an unknown function or a wrong type. */
+/**
+ * One time in ten, generates a call that is probably invalid (too many arguments, an unknown function or a wrong type)
+ * and must then fail cleanly. Otherwise generates a plain comparison.
+ */
 function oddCall(draw: Draw, sub: (kind: Kind) => string): string {
   if (!draw.chance(0.1)) return `(${sub('float')} > ${sub('float')})`;
   const args = draw.list(0, 6, () => sub(draw.pick(['float', 'int', 'string', 'bool'] as const)));

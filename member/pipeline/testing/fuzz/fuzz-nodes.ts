@@ -6,7 +6,7 @@ import * as value from './fuzz-values.ts';
 
 export type EdgeKind = 'stream' | 'batch';
 
-/** A node's call and its properties. Each begins with its operator (`|`, `@` or `.`). */
+/** One node in a generated script, as text: the call (`|window()` or `@udf()`) and its properties (`.period(1s)`). */
 export interface Link {
   readonly call: string;
   readonly properties: readonly string[];
@@ -16,7 +16,7 @@ export interface Link {
 export interface Place {
   readonly draw: Draw;
   readonly edge: EdgeKind;
-  /** Variables that hold nodes with the same edge type. */
+  /** Script variables that hold earlier nodes with the same edge type, for use as arguments to `join` or `union`. */
   readonly others: readonly string[];
   /** A number unique to this node within the script. */
   readonly serial: number;
@@ -395,7 +395,7 @@ export const nodeShapes: readonly NodeShape[] = [
   autoscale('ec2Autoscale', (draw) => [`.groupName(${value.text(draw)})`]),
 ];
 
-/** Names of nodes, repeated according to their weight. */
+/** Each node shape, repeated `weight` times, so that a uniform random pick respects the weights. */
 const weighted = nodeShapes.flatMap((shape) => Array.from({ length: shape.weight ?? 1 }, () => shape));
 
 export function randomLink(at: Omit<Place, 'arity'>): { readonly link: Link; readonly gives: EdgeKind | 'nothing' } {

@@ -7,7 +7,7 @@ import { randomLink } from './fuzz-nodes.ts';
 import type { EdgeKind, Link } from './fuzz-nodes.ts';
 import * as value from './fuzz-values.ts';
 
-/** A statement of the form `var name = from|…`. If the name is empty, no variable is declared. */
+/** A statement of the form `var <name> = <from>|<link>|<link>…`. If `name` is empty, no variable is declared. */
 export interface Statement {
   readonly name: string;
   readonly from: string;

@@ -29,8 +29,8 @@ export interface FuzzResult {
 
 const dbrps = [{ db: 'db', rp: 'rp' }];
 /**
- * Maximum number of wake-ups each time the clock advances. After that, the clock jumps to the end, because scripts may
- * use microsecond intervals.
+ * Maximum number of timer wake-ups each time the test advances the clock. After that many, the clock jumps straight to
+ * the target time. Otherwise, a script with microsecond intervals would take far too long.
  */
 const wakesPerPass = 300;
 /** How long processing may continue after the last input. */
@@ -195,7 +195,7 @@ class Player {
       const receiver = selects[this.answered++]?.receiver;
       for (const line of lines) receiver?.line(line);
       receiver?.done(error);
-      // When a query finishes, a queued one starts immediately and needs a response too.
+      // Each response can start another queued query, so the loop needs a limit.
       if (this.answered > 20) break;
     }
   }
@@ -272,7 +272,7 @@ class Player {
     this.close();
     this.isFinished = false;
     this.answered = this.world.selects.length;
-    // The store returns the snapshot as plain JSON.
+    // The snapshot has been through JSON, as it would in the real store, so it needs a cast.
     const given = snapshot as ReturnType<PipelineRun['snapshot']>;
     const started = start(this.definition, this.world, this.functions, given);
     assert(started.ok, `what started once starts again: ${started.ok ? '' : started.error}`);

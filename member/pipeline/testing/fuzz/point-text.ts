@@ -13,14 +13,14 @@ import type { Rows } from '../../engine/rows.ts';
 import { emptyPoint } from '../../nodes/udf/testing/function-messages.ts';
 import type { FunctionMark, FunctionPoint, FunctionValue } from '../../nodes/udf/testing/function-messages.ts';
 
-// ---- in messages ----
+// ---- Points and batches in a UDF's messages ----
 
 export function pointText(point: FunctionPoint, group: string): string {
   const { name, database, retentionPolicy } = point;
   return text([name, database, retentionPolicy, group, innerText(point)]);
 }
 
-/** Converts a batch to text, using the properties in its end message. */
+/** Converts a batch to text. Its name, tags and time come from the UDF message that ends the batch. */
 export function batchText(
   { name, tags, timeNs: time }: FunctionMark,
   group: string,
@@ -52,7 +52,10 @@ export function groupOfBatch({ name, tags }: FunctionMark, byName: boolean): str
 
 const typeOrder = ['string', 'bigint', 'number', 'boolean'];
 
-/** If a name has values of several types, keeps the type that comes last in `typeOrder`, as in 1.5.4. */
+/**
+ * If a point has several fields with the same name but different types, keeps the one whose type comes last in
+ * `typeOrder`, as in 1.5.4.
+ */
 function onePerName(fields: FunctionPoint['fields']): ReadonlyMap<string, FunctionValue> {
   const one = new Map<string, FunctionValue>();
   for (const [key, value] of fields) {
@@ -76,7 +79,7 @@ function text(of: unknown): string {
   return JSON.stringify(of).replaceAll(/\\ud[89a-f]../g, '\ufffd');
 }
 
-// ---- on edges ----
+// ---- Points and batches on pipeline edges ----
 
 /** The timestamp as a 64-bit number. Out-of-range values wrap around. */
 function timeText(seconds: number, nanos: number): string {

@@ -29,9 +29,14 @@ export interface ClusterApi {
   remove(id: string): Promise<Result<{ readonly undelivered: number; readonly wasTold: boolean }, OperationError>>;
   /** Rotates the cluster's keys. Returns the members that are not using the new keys yet. */
   rotateKeys(): Promise<Result<readonly string[], OperationError>>;
-  /** Names of the data that was set aside when a member was added or this one was removed (rules D9, D11). */
+  /**
+   * Names of the data that is no longer used but was saved: handlers whose ID was already taken when their member
+   * joined (rule D9), and the handlers and topic states from before this member was removed (rule D11).
+   */
   setAside(): Promise<readonly string[]>;
-  /** Problems that do not stop the member (rules D4, D6, D28). */
+  /**
+   * Problems that do not stop the member, such as members having different cluster-wide settings (rules D4, D6, D28).
+   */
   warnings(): readonly string[];
   traffic(): ClusterTraffic;
   readonly observations: {
@@ -41,7 +46,8 @@ export interface ClusterApi {
 }
 
 /**
- * Maximum amount of data to buffer for a slow reader before the stream is closed. The reader can resume with `after`.
+ * Maximum amount of data to buffer for a slow reader before the stream is closed. The reader can reconnect and use the
+ * `after` parameter to resume where it left off.
  */
 const backlogLimitBytes = 8 * 1024 * 1024;
 

@@ -54,8 +54,8 @@ export function replyOf<T>(result: Result<T, ApiError>, show: (value: T) => Plai
 }
 
 /**
- * One page of a list, with the default fields unless the request specifies others. Each object's properties are in byte
- * order. An unknown field causes an error only if the list is not empty.
+ * One page of a list, with the default fields unless the request specifies others. Each object's properties are sorted
+ * by name. Requesting an unknown field is an error only if the page is not empty.
  */
 export function listPage<T extends { readonly id: string }>(
   exchange: Exchange,

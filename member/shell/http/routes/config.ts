@@ -22,7 +22,8 @@ export interface ConfigApi {
   /** Undefined if the section does not exist or can't be overridden. */
   section(name: string): readonly ConfigElement[] | undefined;
   /**
-   * Resolves when the change has been stored and is active. `element` is undefined for a path without a trailing slash.
+   * Resolves when the change has been stored and is active. `element` is the part of the URL after `/config/SECTION/`.
+   * It is undefined if no slash follows the section's name.
    */
   update(
     path: { readonly section: string; readonly element: string | undefined },

@@ -13,7 +13,10 @@ interface Metric {
   readonly name: string;
   readonly type: 'counter' | 'gauge';
   readonly help: string;
-  /** The statistic and value that the metric is read from, and an optional divisor. */
+  /**
+   * Where the metric comes from: a statistic's name, the key of one of its values, and optionally a number to divide
+   * that value by.
+   */
   readonly from: readonly [statistic: string, value: string, divisor?: number];
 }
 

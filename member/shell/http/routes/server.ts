@@ -46,8 +46,8 @@ export function serverRoutes(api: ServerApi): readonly Route[] {
 }
 
 /**
- * Adds two patterns that are not routes: `/` for unknown paths, which return 404, and the preview path, which the
- * server rewrites. Both are listed with every method.
+ * Lists the routes plus two catch-all patterns: `/` for unknown paths, which return 404, and `/kapacitor/v1preview/`,
+ * which the server rewrites to `v1`. Both are listed with every HTTP method.
  */
 function allRoutes(api: ServerApi): readonly (readonly [string, readonly string[]])[] {
   return [...api.routes(), ['/', methods], [`${previewPath}/`, methods]];

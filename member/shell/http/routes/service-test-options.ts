@@ -33,7 +33,10 @@ export function wrongTestOption(usualOptions: TestDefaults, given: WireObject): 
   return null;
 }
 
-/** The type of an option's value, as named in error messages. Null is treated as a list. */
+/**
+ * The type of an option's value, as named in error messages. Null counts as a list, because empty default lists are
+ * given as null.
+ */
 function kindOf(value: WireValue | undefined): string {
   if (value === null || value === undefined || Array.isArray(value)) return 'a list';
   if (typeof value === 'object') return 'an object';

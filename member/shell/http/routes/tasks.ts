@@ -88,7 +88,7 @@ function scriptRoutes(
   ];
 }
 
-/** The routes for all active outputs, such as `/tasks/ID/NAME`. These appear in the route listing. */
+/** The path (`/tasks/ID/NAME`) of every `httpOut` node in a running task. These appear in the API's list of routes. */
 export function outputRoutes(api: TaskApi): readonly string[] {
   const { runner } = api.view;
   return runner

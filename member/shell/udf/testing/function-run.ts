@@ -1,6 +1,6 @@
 /**
- * Runs scripts with real UDFs. Programs are bundled into a folder and started by the service, and the scripts receive
- * line protocol.
+ * Runs TICKscripts with a real user-defined function (UDF). The UDF program is bundled into a temporary folder and
+ * started by `UdfService`. Tests feed points to the script as line protocol.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -123,7 +123,7 @@ export class FunctionRun {
     return this.run.snapshot();
   }
 
-  /** What was posted under a label, in order. */
+  /** The bodies that the script has posted to URLs whose last path segment is `label`, in order. */
   posted(label: string): readonly unknown[] {
     return this.world.posts.filter((post) => post.label === label).map(({ body }) => body);
   }

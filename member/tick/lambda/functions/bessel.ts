@@ -1,6 +1,6 @@
 /**
- * Bessel functions of the first and second kind for integer orders, accurate to about 12 digits, with Go's special
- * values.
+ * Bessel functions of the first and second kind for integer orders, accurate to about 12 digits. Special cases such as
+ * 0, NaN and infinity give the same results as in Go.
  */
 
 const eulerGamma = 0.5772156649015329;
@@ -148,7 +148,10 @@ function nearY1(x: number): number {
   return (2 / Math.PI) * ((Math.log(x / 2) + eulerGamma - 1) * besselJ(1, x) + sum - besselJ(0, x) / x);
 }
 
-/** Bessel functions of the first kind for all significant orders. For tiny x, orders 2 and above are negligible. */
+/**
+ * Returns J0(x), J1(x), J2(x), … until the values become negligible. For tiny x the array is empty, because callers
+ * read only orders 2 and above, which are then negligible.
+ */
 function ordersFor(x: number): Float64Array {
   return x < 1e-8 ? new Float64Array(0) : downwards(x, 2);
 }

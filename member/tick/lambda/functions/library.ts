@@ -17,15 +17,18 @@ import * as text from './text-functions.ts';
 export interface Signature {
   readonly args: readonly ValueType[];
   readonly kernel: Kernel;
-  /** A faster kernel that takes whole seconds. Set only if the result does not depend on fractions of a second. */
+  /**
+   * A faster kernel that takes the time in whole seconds instead of nanoseconds. Set only for functions such as `hour`,
+   * whose result does not depend on fractions of a second.
+   */
   readonly onSeconds?: Kernel;
 }
 
 export interface FunctionDefinition {
   readonly signatures: readonly Signature[];
   /**
-   * Returns the error for arguments that match no signature. Type checking rejects most such calls earlier, with a
-   * different message. Undefined means that the call still works and uses the last signature.
+   * Returns the error for arguments that match no signature, or undefined to accept them anyway and use the last
+   * signature. Type checking rejects most such calls before this is reached, with a different message.
    */
   refuse(types: readonly ValueType[]): string | undefined;
 }

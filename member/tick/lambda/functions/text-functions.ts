@@ -115,7 +115,7 @@ export function trimSuffix(text: string, suffix: string): string {
   return suffix !== '' && text.endsWith(suffix) ? text.slice(0, -suffix.length) : text;
 }
 
-/** Converts to upper case one character at a time, so that no character expands to two. */
+/** Converts to upper case one character at a time, as Go does. JavaScript alone would turn `ß` into `SS`. */
 export function toUpper(text: string): string {
   return isAscii(text) ? text.toUpperCase() : Array.from(text, upperOf).join('');
 }

@@ -6,7 +6,7 @@ import { parseGoDuration } from '../../../../member/base/duration.ts';
 import type { Measurement } from '../../../../electron/contract/configuration.ts';
 
 export interface ClusterSettings {
-  /** A redundancy of 0 means all members. */
+  /** The number of owners per topic. 0 means that every member is an owner. */
   readonly redundancy: number;
   readonly delayMs: number;
   readonly gossipIntervalMs: number;
@@ -55,7 +55,10 @@ export interface Prediction {
   readonly owners: number;
   readonly suspectedAfterMs: number;
   readonly deadAfterMs: number;
-  /** Null if there is only one owner. The alert is then delayed until that owner restarts. */
+  /**
+   * How long the second owner takes to deliver an alert when the first has crashed. Null if the topic has only one
+   * owner; the alert then waits until that owner restarts.
+   */
   readonly secondDeliversAfterMs: number | null;
   readonly latestDeliveryMs: number | null;
   readonly newsWithinMs: number;

@@ -6,7 +6,10 @@ import { StatusGlyph } from '../../../ui/glyphs.tsx';
 import { Icon } from '../../../ui/icon.tsx';
 import { predict, type ClusterSettings } from './predictions.ts';
 
-/** One sentence describing what the settings would change or, during a measurement, the current step. */
+/**
+ * One sentence that says what the new settings would change. While a measurement is running, it shows the progress
+ * instead.
+ */
 export function WhatIfStory({
   running,
   settings,
