@@ -26,3 +26,12 @@ test('a byte order mark at the beginning is part of the text', () => {
   const texts = new RecentTexts();
   expect(texts.read(Uint8Array.of(0xef, 0xbb, 0xbf, 0x61), 0, 4)).toBe('\ufeffa');
 });
+
+test('a text is not confused with a cached text whose character codes equal its bytes', () => {
+  const texts = new RecentTexts();
+  // These two texts share a place in the cache.
+  for (const text of ['aÃ©1035', 'aé1035']) {
+    const buffer = new TextEncoder().encode(text);
+    expect(texts.read(buffer, 0, buffer.length)).toBe(text);
+  }
+});
