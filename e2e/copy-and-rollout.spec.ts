@@ -1,5 +1,5 @@
 /**
- * `kapacitor-lab copy` and `rollout` support the same workflow as the window: copy a cluster, change the copy, and roll
+ * `kapacitor-lab copy` and `rollout` support the same workflow as the app: copy a cluster, change the copy, and roll
  * the change out to the source cluster.
  */
 import { writeFileSync } from 'node:fs';

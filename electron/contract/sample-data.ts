@@ -50,8 +50,8 @@ export function incidentAt(spans: readonly IncidentSpan[], second: number): Inci
 }
 
 /**
- * Switches a host's sample data to a shape, such as a spike, at second `from`. Incidents planned after that are
- * dropped.
+ * Makes a host's sample data follow a pattern, such as a spike, starting at `from` (in seconds). This replaces any
+ * incidents that were scheduled for later.
  */
 export function withShape(spans: readonly IncidentSpan[], chosen: Shape, from: number): IncidentSpan[] {
   const begun = shapeIncidents[chosen];

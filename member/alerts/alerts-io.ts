@@ -88,7 +88,7 @@ export type AlertsEvent =
    * A request from a peer. Respond with an `acknowledge` output that has the same token. `message` has been validated.
    */
   | { readonly kind: 'request'; readonly from: MemberId; readonly token: number; readonly message: PeerRequest }
-  /** The result of a `send` output. */
+  /** The peer's response to a request that the core sent with `send`, or the reason why the call failed. */
   | { readonly kind: 'answer'; readonly from: MemberId; readonly token: number; readonly message: CallResult }
   | { readonly kind: 'members'; readonly view: MembersView }
   /** All handlers that are defined on topics, as opposed to inline in a task's script. Replaces the previous list. */

@@ -1,5 +1,5 @@
 /**
- * The field types for the configuration schema. Each field has a type, a default, the allowed values, and a help text.
+ * The field types for the configuration schema. Each field has a type, a default, a set of allowed values, and help text.
  * TypeScript infers a section's type from its fields.
  */
 import { parseGoDuration } from './duration.ts';

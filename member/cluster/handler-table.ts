@@ -45,7 +45,7 @@ export class HandlerTable {
     return this.entries().flatMap(({ definition }) => (definition === null ? [] : [definition]));
   }
 
-  /** A hash that is equal on members with the same entries. It ignores which members have acknowledged a tombstone. */
+  /** Members with the same entries produce the same hash, regardless of who has acknowledged a tombstone. */
   digest(): string {
     this.#digest ??= digest(
       this.entries().map(
