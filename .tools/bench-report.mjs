@@ -59,7 +59,7 @@ export function reportOf(report) {
   );
   const { cpus, node, load } = report.machine;
   return [
-    `${cpus} cores, Node ${node}, load average ${load[0].toFixed(1)} at the start, ${report.runs} runs a side, alternately.`,
+    `${cpus} cores, Node ${node}, load average ${load[0].toFixed(1)} at the start, ${report.runs} runs of each program, taking turns.`,
     '',
     '| | figure | gate | goal | ratio (min..max) | original | member | |',
     '| --- | --- | --: | --: | --: | --: | --: | --- |',
