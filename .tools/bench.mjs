@@ -33,7 +33,7 @@ const jsonFile = take('json');
 const [begin, end] = ['<!-- measured: begin -->\n', '<!-- measured: end -->'];
 // Check the document before starting, because the benchmark takes a long time.
 if (document !== null && !hasMarks(document)) {
-  console.error(`bench: ${document} is no document with the marks ${begin.trim()} and ${end}`);
+  console.error(`bench: ${document} does not exist, or lacks the markers ${begin.trim()} and ${end}`);
   process.exit(2);
 }
 const all = args.indexOf('--all');
