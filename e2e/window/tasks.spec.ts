@@ -86,7 +86,7 @@ test('underlines an error where `kapacitor define` finds it, with its text, and 
   await lab.page.getByRole('option', { name: /^window/ }).click();
   await expect(lab.tasks.editor(id)).toContainText('|window()');
   await lab.tasks.editor(id).getByText('from', { exact: true }).hover();
-  await expect(lab.page.getByText('Chooses the points that a stream task reads.')).toBeVisible();
+  await expect(lab.page.getByText('Selects the points that a stream task reads.')).toBeVisible();
   await lab.page.getByRole('button', { name: 'Discard changes' }).click();
 });
 

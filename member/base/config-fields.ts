@@ -183,11 +183,11 @@ export const addressOrEmpty: Check<string> = (value) => (value === '' ? null : b
 /** TLS options for clients: the same four keys in every section that makes connections. */
 export const tlsClient = {
   'ssl-ca': text("File with the certificate authority that signed the server's certificate."),
-  'ssl-cert': text('File with the certificate that this member shows to the server.'),
+  'ssl-cert': text('File with the certificate that this member presents to the server.'),
   'ssl-key': text('File with the private key of that certificate.'),
   'insecure-skip-verify': bool("Accepts any certificate from the server. Use this only while you're testing.", false, {
     tradeOff: {
-      gain: 'A server with a self-signed certificate works at once.',
+      gain: 'A server with a self-signed certificate works without further setup.',
       price: 'Anyone on the network path can pretend to be that server.',
     },
   }),

@@ -60,13 +60,16 @@ function look(rest: number): void {
   left[0] = lookEvery;
   if (current === undefined) return;
   current.spent += lookEvery - rest;
-  if (isMemoryFull()) throw new TooMuchWork(`${stoppedForMemory}: one step of the task needs the rest`);
+  if (isMemoryFull())
+    throw new TooMuchWork(`${stoppedForMemory}: a single step of the task would use up the remaining memory`);
   const nowMs = clock();
   current.startMs ??= nowMs;
   const { work, spent, startMs } = current;
   const isSlow = (nowMs - startMs) * 1e6 > slowestUnitNs * work && spent > suspiciousPart * work;
   if (spent > work || isSlow)
-    throw new TooMuchWork('stopped, because it took too much work at once: points, groups or strings multiply here');
+    throw new TooMuchWork(
+      'stopped, because it took too much work at once: the script creates too many points, groups or strings',
+    );
 }
 
 /** Runs a function with its own budget, regardless of how much the caller has left. */

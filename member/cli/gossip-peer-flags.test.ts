@@ -59,9 +59,9 @@ describe("gossip-peer's flags", () => {
     [['-watch', '5'], 'invalid value "5" for flag -watch: not a duration'],
     [['-compress=maybe'], 'invalid value "maybe" for flag -compress: not a boolean'],
     [['-key', 'abc'], 'key: not 16, 24 or 32 bytes in hex or base64'],
-    [['-log', 'loud'], 'log: unknown mode "loud"; allowed are none, json and stderr'],
+    [['-log', 'loud'], 'log: unknown mode "loud"; use none, json or stderr'],
     [['-advertise', 'x'], 'advertise: "x" is not host:port'],
-    [['-name', ''], 'name: needed'],
+    [['-name', ''], 'name: must be set'],
     [['-meta', 'x'.repeat(513)], 'meta: longer than 512 bytes'],
     [['stray'], 'unexpected argument: stray'],
   ])('%j is refused', (args, error) => {

@@ -49,15 +49,15 @@ const flagTable: readonly (readonly [name: string, kind: FlagKind, help: string]
   ['trace', 'boolean', 'print every packet sent and every stream dialled, in hex'],
   ['watch', 'duration', 'print changes of members’ states, checked at this interval (default 0s: off)'],
   ['protocol', 'count', 'protocol version to speak'],
-  ['tcp-timeout', 'duration', 'stream time-out'],
+  ['tcp-timeout', 'duration', 'stream timeout'],
   ['indirect-checks', 'count', 'members asked for an indirect probe'],
   ['retransmit-mult', 'count', 'retransmit multiplier'],
   ['suspicion-mult', 'count', 'suspicion multiplier'],
-  ['suspicion-max-mult', 'count', 'maximum suspicion time-out multiplier'],
+  ['suspicion-max-mult', 'count', 'maximum suspicion timeout multiplier'],
   ['push-pull-interval', 'duration', 'full sync interval'],
   ['probe-interval', 'duration', 'probe interval'],
-  ['probe-timeout', 'duration', 'probe time-out'],
-  ['disable-tcp-pings', 'boolean', 'no fallback ping over a stream'],
+  ['probe-timeout', 'duration', 'probe timeout'],
+  ['disable-tcp-pings', 'boolean', 'disable the fallback ping over a stream'],
   ['awareness-max', 'count', 'awareness maximum multiplier'],
   ['gossip-interval', 'duration', 'gossip interval'],
   ['gossip-nodes', 'count', 'gossip fan-out'],
@@ -92,12 +92,12 @@ export function parseGossipPeerFlags(args: readonly string[]): Result<GossipPeer
   const keys = parseKeys(text('key'));
   const log = text('log', 'none');
   const meta = new TextEncoder().encode(text('meta'));
-  if (text('name') === '') return err('name: needed');
+  if (text('name') === '') return err('name: must be set');
   if (count('port', 0) > 65_535) return err('port: not between 0 and 65535');
   if (!advertise.ok) return advertise;
   if (!keys.ok) return keys;
   if (log !== 'none' && log !== 'json' && log !== 'stderr')
-    return err(`log: unknown mode "${log}"; allowed are none, json and stderr`);
+    return err(`log: unknown mode "${log}"; use none, json or stderr`);
   if (meta.length > limits.metaBytes) return err(`meta: longer than ${limits.metaBytes} bytes`);
   return ok({
     name: text('name'),

@@ -246,7 +246,7 @@ class GossipPeer {
     if (!this.#gossip.core.members().some((member) => member.name === name)) {
       this.#fail('cut', `no member "${name}"`);
     } else if (direction !== 'in' && direction !== 'out' && direction !== 'both') {
-      this.#fail('cut', `direction "${direction}": in, out or both`);
+      this.#fail('cut', `direction "${direction}": must be in, out or both`);
     } else {
       this.#cuts.set(name, { isIn: direction !== 'out', isOut: direction !== 'in' });
       this.#applyCuts();

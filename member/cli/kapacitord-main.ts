@@ -15,19 +15,19 @@ const usage = `Usage: kapacitord [command] [flags]
   user       Adds, changes and lists the users of the API.
   meta       Runs a stand-in for the meta service of InfluxDB Enterprise, to try [auth] meta-addr.
   version    Prints the version.
-  help       Help on a command.
+  help       Shows help for a command.
 `;
 
 const commandUsage: Readonly<Record<string, string>> = {
   run: `Usage: kapacitord run [flags]
 
-  -config FILE       configuration; else KAPACITOR_CONFIG_PATH, ~/.kapacitor/kapacitor.conf, /etc/kapacitor/kapacitor.conf
+  -config FILE       config file; default: KAPACITOR_CONFIG_PATH, ~/.kapacitor/kapacitor.conf, /etc/kapacitor/kapacitor.conf
   -hostname NAME     overrides hostname
-  -pidfile FILE      write the process ID there
+  -pidfile FILE      write the process ID to this file
   -log-file FILE     overrides [logging] file
   -log-level LEVEL   overrides [logging] level (debug, info, error)
-  -cpuprofile FILE   write a CPU profile there at the end
-  -memprofile FILE   write a heap snapshot there at the end
+  -cpuprofile FILE   write a CPU profile to this file on exit
+  -memprofile FILE   write a heap snapshot to this file on exit
 `,
   config: `Usage: kapacitord config [-config FILE] [-hostname NAME]
 
@@ -38,10 +38,10 @@ Prints the effective configuration as TOML: defaults, then the file, then the en
        kapacitord user remove NAME [-config FILE]
        kapacitord user list [-config FILE]
 
-Who may use the API of this member while [http] auth-enabled is on and no meta service is set. It asks for the password,
-or reads it from standard input. Changes take effect in a running member at once.
+Manages who may use this member's API while [http] auth-enabled is on and no meta service is set. Prompts for the
+password, or reads it from standard input. Changes take effect immediately, even in a running member.
 
-  -permissions LIST  what the user may do, separated by commas; without it everything:
+  -permissions LIST  what the user may do, separated by commas (default: everything):
                        KapacitorAPI         tasks, topics, handlers and everything except the two below; handlers
                                             can run commands
                        KapacitorConfigAPI   change the configuration
@@ -50,7 +50,7 @@ or reads it from standard input. Changes take effect in a running member at once
   meta: `Usage: kapacitord meta [-port 8091]
 
 Stands in for the meta service of InfluxDB Enterprise, to try [auth] meta-addr. It listens on 127.0.0.1 and forgets its
-users when it stops. Create a user for the API of members, as you would there:
+users when it stops. Create an API user as you would with the real service:
 
   curl 127.0.0.1:8091/user -d '{"action":"create","user":{"name":"alice","password":"changeit"}}'
   curl 127.0.0.1:8091/user \\
@@ -109,7 +109,7 @@ async function main(args: readonly string[]): Promise<void> {
       const port = Number(parse('meta', rest, { port: 'text' }).text.get('port') ?? 8091);
       const standIn = await startMetaStandIn({ port, bcryptCost: 10 });
       if (!standIn.ok) throw new Failure(1, standIn.error);
-      process.stdout.write(`the stand-in for a meta service listens on ${standIn.value.address}\n`);
+      process.stdout.write(`the stand-in meta service is listening on ${standIn.value.address}\n`);
       return;
     }
     case 'version':

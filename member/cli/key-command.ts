@@ -7,7 +7,7 @@ export const keyCommand: Command = {
   help: [
     'Replaces the keys that secure calls and gossip between members.',
     '',
-    '  key rotate    Makes new keys and hands them to all members. The cluster keeps working meanwhile. The old keys',
+    '  key rotate    Creates new keys and sends them to all members. The cluster keeps working meanwhile. The old keys',
     '                are accepted until every member uses the new ones. First remove members you do not know.',
   ].join('\n'),
   async run(context, args) {
@@ -22,7 +22,7 @@ export const keyCommand: Command = {
 export function rotatedText(waitingFor: readonly string[]): string {
   if (waitingFor.length === 0) return 'All members use the new keys. The old ones are no longer accepted.\n';
   return (
-    `Made new keys. The old ones are accepted until these members have answered: ${waitingFor.join(', ')}. ` +
+    `Created new keys. The old ones are accepted until these members have answered: ${waitingFor.join(', ')}. ` +
     'Start them, or remove them with kapacitorctl member remove.\n'
   );
 }

@@ -18,7 +18,7 @@ async function main(): Promise<number> {
     if (!hasPassed(test)) failed++;
     process.stdout.write(isJson ? `${JSON.stringify(jsonOf(test))}\n` : textOf(test));
   }
-  if (count === 0) throw new Error(`there are no tests in ${folder}: their names end with .test.yml`);
+  if (count === 0) throw new Error(`there are no tests in ${folder}: test file names must end with .test.yml`);
   if (!isJson)
     process.stdout.write(`\n${amount(count, 'test')}, ${failed === 0 ? 'all passed' : `${failed} failed`}\n`);
   return failed === 0 ? 0 : 1;

@@ -37,13 +37,11 @@ export async function changeUsers(
 export async function userCommand({ words, permissions, config, out, readPassword }: UserCommand): Promise<void> {
   const [action = '', name = '', ...surplus] = words;
   if (!['add', 'password', 'remove', 'list'].includes(action))
-    throw new Failure(
-      1,
-      `user: the word after it must be add, password, remove or list, not ${JSON.stringify(action)}`,
-    );
+    throw new Failure(1, `user: the subcommand must be add, password, remove or list, not ${JSON.stringify(action)}`);
   if (surplus.length > 0 || (action === 'list') !== (name === ''))
     throw new Failure(1, `user ${action} takes ${action === 'list' ? 'no name' : 'one name'}`);
-  if (permissions !== undefined && action !== 'add') throw new Failure(1, 'user: -permissions belongs to user add');
+  if (permissions !== undefined && action !== 'add')
+    throw new Failure(1, 'user: -permissions can only be used with user add');
   const path = usersFile(config);
   const users = granted(readUserFile(path));
   const held = users.find((user) => user.name === name);
@@ -118,7 +116,7 @@ async function readPassword(name: string): Promise<string> {
   if (!process.stdin.isTTY) return (await readAll(process.stdin)).replace(/\r?\n$/, '');
   const first = await ask(`Password for ${name}: `);
   if ((await ask('Once more: ')) === first) return first;
-  throw new Failure(1, 'the two passwords differ');
+  throw new Failure(1, 'the passwords do not match');
 }
 
 function ask(question: string): Promise<string> {

@@ -122,7 +122,7 @@ export class Adder {
   /** Aborts all `member add` operations, because this member has left its cluster. */
   abort(): void {
     for (const adding of this.#addings)
-      this.#error(adding, 'conflict', 'this member was removed from its cluster meanwhile');
+      this.#error(adding, 'conflict', 'this member was removed from its cluster in the meantime');
   }
 
   #hello(adding: Adding): void {
@@ -189,7 +189,7 @@ export class Adder {
       return this.#error(
         adding,
         'conflict',
-        `member at ${adding.address} does not agree about its membership: try again`,
+        `member at ${adding.address} disagrees with this member about its membership: try again`,
       );
     adding.phase = 'sync';
     const request = {

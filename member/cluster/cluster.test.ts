@@ -89,8 +89,8 @@ describe('a single member', () => {
       delegateCurrent: 0,
     };
     const offered = { name: b.id, host: '127.0.0.1', port: 1, versions, incarnation: 1, status: 'alive' } as const;
-    expect(a.up.vetoGossip({ ...offered, meta: new Uint8Array() })).toBe('it has no metadata of a member');
-    expect(a.up.vetoGossip({ ...offered, name: 'peer-1', meta: a.meta })).toBe('it has no metadata of a member');
+    expect(a.up.vetoGossip({ ...offered, meta: new Uint8Array() })).toBe('it has no member metadata');
+    expect(a.up.vetoGossip({ ...offered, name: 'peer-1', meta: a.meta })).toBe('it has no member metadata');
     expect(a.up.vetoGossip({ ...offered, meta: b.meta })).toBe(`it belongs to cluster ${b.up.identity.clusterId}`);
     expect(a.up.vetoGossip({ ...offered, meta: a.meta })).toBeNull();
   });

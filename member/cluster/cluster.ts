@@ -231,7 +231,7 @@ export class Cluster implements Core<ClusterEvent, ClusterOutput> {
   vetoGossip(offered: OfferedMember): string | null {
     const { identity, membership, options } = this.#context;
     const metadata = decodeMetadata(offered.meta);
-    if (!isUuid(offered.name) || metadata === undefined) return 'it has no metadata of a member';
+    if (!isUuid(offered.name) || metadata === undefined) return 'it has no member metadata';
     if (metadata.clusterId !== identity.clusterId) return `it belongs to cluster ${metadata.clusterId}`;
     if (metadata.epoch <= membership.removedEpoch(memberId(offered.name))) return 'it was removed';
     const versions = findVersionMismatch(options.versions, metadata.profile.versions);
@@ -437,5 +437,5 @@ export class Cluster implements Core<ClusterEvent, ClusterOutput> {
 }
 
 const openToStrangers =
-  'the RPC service is reachable from outside and [rpc] join-secret is empty, so every member can add this one to its ' +
+  'the RPC service is reachable from outside and [rpc] join-secret is empty, so any member can add this one to its ' +
   'cluster, until it has tasks or handlers or an hour has passed';

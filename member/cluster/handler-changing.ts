@@ -93,7 +93,7 @@ export class HandlerChanger {
 
   abort(): void {
     for (const changing of this.#changings) {
-      const message = 'this member was removed from its cluster meanwhile';
+      const message = 'this member was removed from its cluster in the meantime';
       this.#context.fail(changing.request, 'failed', message);
     }
     this.#changings.clear();

@@ -81,7 +81,7 @@ export class KeyRotation {
   abort(): void {
     this.#peers.clear();
     for (const { request } of this.#requests)
-      this.#context.fail(request, 'conflict', 'this member was removed from its cluster meanwhile');
+      this.#context.fail(request, 'conflict', 'this member was removed from its cluster in the meantime');
     this.#requests.clear();
   }
 

@@ -67,7 +67,7 @@ describe('D29: metadata in gossip', () => {
       profile: { ...typical.profile, rpc: long, api: long.replace('9091', '9092x') + long },
     });
     expect(refused.ok ? '' : refused.error).toContain(
-      '512 are allowed: shorten the advertised addresses (kapacitor-1:9090, long-name.',
+      'but the limit is 512: shorten the advertised addresses (kapacitor-1:9090, long-name.',
     );
   });
 

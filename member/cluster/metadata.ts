@@ -48,7 +48,7 @@ export function encodeMetadata({ clusterId, epoch, revision, profile }: Metadata
   const encoded = writer.done();
   if (encoded.length <= metadataLimitBytes) return ok(encoded);
   const addresses = [profile.gossip, profile.rpc, profile.api].join(', ');
-  const size = `the metadata of this member takes ${encoded.length} bytes, ${metadataLimitBytes} are allowed`;
+  const size = `the metadata of this member takes ${encoded.length} bytes, but the limit is ${metadataLimitBytes}`;
   return err(`${size}: shorten the advertised addresses (${addresses}) or the roles`);
 }
 

@@ -145,15 +145,15 @@ export class PeerHealth {
 
 function describeSilence(rpc: string): string {
   return (
-    `the RPC service at ${rpc} can't be reached from here, while gossip reaches that member: alerts come late or twice; ` +
+    `the RPC service at ${rpc} can't be reached from here, although gossip reaches that member: alerts may arrive late or twice; ` +
     'let members connect to this port over TCP'
   );
 }
 
 function describeAddress(rpc: string, member: MemberId, who: string): string {
   return (
-    `the address ${rpc} belongs to member ${member}, but leads to ${who} from here: alerts come late or twice; ` +
-    'set hostname to a name that leads to it from every host'
+    `the address ${rpc} belongs to member ${member}, but leads to ${who} from here: alerts may arrive late or twice; ` +
+    'set hostname to a name that resolves to that member on every host'
   );
 }
 

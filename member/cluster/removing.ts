@@ -218,7 +218,7 @@ export class Remover {
       if (isSelf) removing.phase = 'spreading';
       else {
         this.#removings.delete(removing);
-        this.#context.fail(removing.request, 'conflict', 'this member was removed from its cluster meanwhile');
+        this.#context.fail(removing.request, 'conflict', 'this member was removed from its cluster in the meantime');
       }
     }
   }

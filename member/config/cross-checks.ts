@@ -52,7 +52,7 @@ function httppost({ httppost }: MemberConfig): string | null {
     for (const kind of ['alert-template', 'row-template'] as const) {
       const file = element[`${kind}-file`];
       const place = `[[httppost]] ${JSON.stringify(element.endpoint)} ${kind}-file`;
-      if (file !== '' && element[kind] !== '') return `${place}: must be empty together with ${kind}`;
+      if (file !== '' && element[kind] !== '') return `${place}: must be empty when ${kind} is set`;
       if (file !== '' && !file.startsWith('/')) return `${place} = ${JSON.stringify(file)}: must be an absolute path`;
     }
   }
@@ -105,7 +105,7 @@ function kubernetes({ kubernetes }: MemberConfig): string | null {
       continue;
     }
     for (const key of ['api-servers', 'token', 'ca-path', 'namespace'] as const)
-      if (element[key].length > 0) return `${name} ${key}: must be empty together with in-cluster = true`;
+      if (element[key].length > 0) return `${name} ${key}: must be empty when in-cluster = true`;
   }
   return null;
 }
@@ -116,9 +116,9 @@ function influxdb({ influxdb }: MemberConfig): string | null {
   const enabled = influxdb.filter((element) => element.enabled);
   const defaults = enabled.filter((element) => element.default);
   if (defaults.length > 1)
-    return `[[influxdb]] default: must be true for exactly one enabled element, but it is for ${defaults.length}`;
+    return `[[influxdb]] default: must be true for exactly one enabled element, but it is true for ${defaults.length}`;
   if (enabled.length > 1 && defaults.length === 0)
-    return '[[influxdb]] default: must be true for exactly one of several enabled elements';
+    return '[[influxdb]] default: must be true for exactly one element when several are enabled';
   return null;
 }
 
@@ -131,8 +131,10 @@ function uniqueEndpoints({ httppost }: MemberConfig): string | null {
 
 function mqtt({ mqtt }: MemberConfig): string | null {
   const defaults = mqtt.filter((element) => element.default).length;
-  if (defaults > 1) return `[[mqtt]] default: must be true for one element only, but it is for ${defaults}`;
-  return mqtt.length > 1 && defaults === 0 ? '[[mqtt]] default: must be true for one of several elements' : null;
+  if (defaults > 1) return `[[mqtt]] default: must be true for one element only, but it is true for ${defaults}`;
+  return mqtt.length > 1 && defaults === 0
+    ? '[[mqtt]] default: must be true for one element when there are several'
+    : null;
 }
 
 function license({ enterprise }: MemberConfig): string | null {
@@ -169,15 +171,15 @@ function udf(config: MemberConfig): string | null {
 function namedElements(config: MemberConfig): string | null {
   const { kubernetes } = config;
   if (kubernetes.length > 1 && kubernetes.some(({ id }) => id === ''))
-    return '[[kubernetes]] id = "": must be set for each of several elements';
+    return '[[kubernetes]] id = "": must be set for each element when there are several';
   const all = workspacesOf(config);
   for (const [section] of all) {
     const elements = all.filter(([name]) => name === section).map(([, element]) => element);
     if (elements.length < 2) continue;
     if (elements.some(({ workspace }) => workspace === ''))
-      return `[[${section}]] workspace = "": must be set for each of several elements`;
+      return `[[${section}]] workspace = "": must be set for each element when there are several`;
     if (elements.every((element) => element['default'] !== true))
-      return `[[${section}]] default: must be true for one of several elements`;
+      return `[[${section}]] default: must be true for one element when there are several`;
   }
   return null;
 }

@@ -14,7 +14,7 @@ export function printConfig(config: MemberConfig): string {
     const elements: readonly unknown[] = Array.isArray(value) ? value : [value];
     for (const element of elements) {
       lines.push('');
-      if (!section.hasEffect) lines.push('# Read and checked, but without effect in this version.');
+      if (!section.hasEffect) lines.push('# Read and checked, but has no effect in this version.');
       lines.push(section.repeats ? `[[${name}]]` : `[${name}]`);
       lines.push(...fieldLines(section.fields, element, '  '));
       lines.push(...tableLines(name, section.fields, element));

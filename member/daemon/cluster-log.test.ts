@@ -164,7 +164,7 @@ test("a surviving member's log describes a failover in a few lines", async () =>
   );
   expect(clusterLines(second.member.log()).slice(before)).toEqual([
     'took over an alert',
-    'member does not answer and is suspected',
+    'member is not responding and is now suspect',
     'member is dead',
     'member is back',
   ]);

@@ -69,7 +69,7 @@ test.runIf(canMount)(
     rmSync(join(data, 'fill'));
     await until(async () => JSON.stringify(await warnings()) === '[]');
     expect(await health()).toEqual([200, false]);
-    expect(log()).toContain('everything has been saved again');
+    expect(log()).toContain('saving works again; all changes are saved');
     await api.define({ id: 'x', type: 'stream', script });
     child.kill('SIGTERM');
     expect(await exited).toBe(0);

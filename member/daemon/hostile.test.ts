@@ -66,5 +66,8 @@ test("an event that an endpoint's template can't render counts as a failed attem
 
 test('a task that is too large is refused, not run', async () => {
   const { answers, finding } = await member.play([taskOf(`var t = '${'x'.repeat(2_000_000)}'`), pointsOf(1)]);
-  expect([answers[0], finding]).toEqual([expect.stringMatching(/^400 .*2000010 characters are too long/s), undefined]);
+  expect([answers[0], finding]).toEqual([
+    expect.stringMatching(/^400 .*the script has 2000010 characters/s),
+    undefined,
+  ]);
 });

@@ -40,7 +40,7 @@ test.runIf(canMakeHosts)(
     expect(one.log()).toContain(warning);
     await two.end('SIGTERM');
     await two.start();
-    await until(() => one.log().includes('msg="warning is over"'), Boolean, patienceMs);
+    await until(() => one.log().includes('msg="warning cleared"'), Boolean, patienceMs);
     expect(await warningsOf(one)).toBe('[]');
   },
 );
@@ -62,7 +62,7 @@ test.runIf(canMakeHosts)(
     ).toContain('leads to this member itself from here');
     expect(await warningsOf(two)).toBe('[]');
     one.resolve({ k1: one.address, k2: two.address });
-    await until(() => one.log().includes('msg="warning is over"'), Boolean, patienceMs);
+    await until(() => one.log().includes('msg="warning cleared"'), Boolean, patienceMs);
     expect(await warningsOf(one)).toBe('[]');
   },
 );
@@ -74,5 +74,5 @@ test.runIf(canMakeHosts)("a host whose own name leads to loopback says that othe
   if (one === undefined) throw new Error('one host');
   one.resolve({ k1: '127.0.1.1' });
   await one.start({ KAPACITOR_RPC_JOIN_SECRET: 'f00' });
-  expect(one.log()).toContain("k1 leads to 127.0.1.1 on this host, so the other members can't reach this one");
+  expect(one.log()).toContain("k1 resolves to 127.0.1.1 on this host, so the other members can't reach this one");
 });

@@ -101,6 +101,6 @@ test('an invalid template stops the start, and the error names it', async () => 
     '[[graphite]]\nenabled = true\nbind-address = "127.0.0.1:0"\ntemplates = ["host.cpu"]',
   );
   await expect(members.start(folder)).rejects.toThrow(
-    '[[graphite]] template "host.cpu": must have a part "measurement"',
+    '[[graphite]] template "host.cpu": must have a "measurement" part',
   );
 });

@@ -166,7 +166,7 @@ class Life {
 
   private onSignal(signal: string): void {
     if (this.isEnding) {
-      this.log.info('second signal, stopping at once', ['signal', signal]);
+      this.log.info('second signal, stopping immediately', ['signal', signal]);
       process.exit(1);
     }
     this.log.info('signal received, stopping', ['signal', signal]);
@@ -175,7 +175,7 @@ class Life {
 
   /** Exits immediately, with the same exit status as Kapacitor 1.5.4. */
   private quit(): void {
-    this.log.error('signal received, ending at once', ['signal', 'SIGQUIT']);
+    this.log.error('signal received, exiting immediately', ['signal', 'SIGQUIT']);
     process.exit(2);
   }
 
@@ -189,7 +189,7 @@ class Life {
   private reopenLog(): void {
     const reopened = this.surroundings.reopenLog();
     if (reopened.ok) this.log.info('log file reopened');
-    else this.log.error('the log continues in its old file', ['err', reopened.error]);
+    else this.log.error('still logging to the old file', ['err', reopened.error]);
   }
 
   private async end(): Promise<void> {

@@ -34,7 +34,7 @@ test("the user's certificates are read completely, or the start stops with the c
   expect(read({ 'ssl-ca': cert, 'ssl-cert': cert, 'ssl-key': key })).toEqual(['ca', 'cert', 'key']);
   expect(read({ 'ssl-ca': cert })).toBe('[rpc] ssl-cert, ssl-key: set all of ssl-ca, ssl-cert, ssl-key, or none');
   expect(read({ 'ssl-ca': cert, 'ssl-cert': cert, 'ssl-key': strange })).toBe(
-    `[rpc] ssl-key = ${strange}: it is not the key of ssl-cert`,
+    `[rpc] ssl-key = ${strange}: this key does not match ssl-cert`,
   );
   expect(read({ 'ssl-ca': cert, 'ssl-cert': join(folder, 'none'), 'ssl-key': key })).toContain('ssl-cert = ');
 });

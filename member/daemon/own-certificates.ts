@@ -20,7 +20,7 @@ export function readOwnCertificates({ rpc }: Pick<MemberConfig, 'rpc'>): Result<
   try {
     const certificates = { ca: read('ssl-ca'), cert: read('ssl-cert'), key: read('ssl-key') };
     const isOfKey = new X509Certificate(certificates.cert).checkPrivateKey(createPrivateKey(certificates.key));
-    return isOfKey ? ok(certificates) : err(`[rpc] ssl-key = ${rpc['ssl-key']}: it is not the key of ssl-cert`);
+    return isOfKey ? ok(certificates) : err(`[rpc] ssl-key = ${rpc['ssl-key']}: this key does not match ssl-cert`);
   } catch (error) {
     return err(`[rpc] ${reading} = ${rpc[reading]}: ${errorText(error)}`);
   }

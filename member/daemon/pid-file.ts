@@ -9,7 +9,7 @@ function writePid(path: string): void {
     writeFileSync(path, `${process.pid}`);
   } catch (error) {
     if (!(error instanceof Error && 'code' in error && error.code === 'ENOSPC')) throw error;
-    process.stderr.write(`run: the pid file ${path} stays empty: ${error.message}\n`);
+    process.stderr.write(`run: cannot write the pid file ${path}, so it is left empty: ${error.message}\n`);
   }
 }
 

@@ -31,7 +31,7 @@ test('warns while the join secret is the text of the shipped configuration', () 
 });
 
 test("warns if a member of a cluster can't be reached because its own name leads to loopback", () => {
-  const warning = "kapacitor-1 leads to 127.0.1.1 on this host, so the other members can't reach this one";
+  const warning = "kapacitor-1 resolves to 127.0.1.1 on this host, so the other members can't reach this one";
   expect(mistakes({ secret: 'f00', host: '127.0.1.1' })).toContain(warning);
   expect(mistakes({ secret: '', host: '127.0.1.1', isInCluster: true })).toContain(warning);
 });

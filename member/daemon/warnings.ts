@@ -67,14 +67,14 @@ export function setUpMistakes({ config, addresses, gossip }: SetUp, isInCluster:
   // The placeholder secret from resources/server/kapacitor.conf.
   if (secret === 'CHANGE ME')
     mistakes.push(
-      '[rpc] join-secret is still "CHANGE ME", which everybody can guess: set it to the same random text on all members ' +
+      '[rpc] join-secret is still "CHANGE ME", which anyone can guess: set it to the same random text on all members ' +
         'and restart them',
     );
   const named = parseListenAddress(addresses.gossip);
   const { host } = gossip.advertise;
   if ((isInCluster || secret !== '') && named.ok && !isLoopback(named.value.host) && isLoopback(host))
     mistakes.push(
-      `${named.value.host} leads to ${host} on this host, so the other members can't reach this one: correct /etc/hosts ` +
+      `${named.value.host} resolves to ${host} on this host, so the other members can't reach this one: correct /etc/hosts ` +
         'and restart this member',
     );
   return mistakes;

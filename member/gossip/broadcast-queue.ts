@@ -72,7 +72,7 @@ export class BroadcastQueue {
    * shortest and oldest.
    */
   prune(retained: number): readonly BroadcastToken[] {
-    assert(retained >= 0, 'a queue cannot retain less than nothing');
+    assert(retained >= 0, 'the number of broadcasts to retain must not be negative');
     this.#sort();
     return tokensOf(this.#entries.splice(retained));
   }

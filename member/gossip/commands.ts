@@ -34,7 +34,7 @@ export function handleCommand(state: GossipState, request: number, command: Goss
       return;
     case 'set-keys': {
       const { encryption } = state.envelope;
-      assert(encryption !== null, 'a member that does not encrypt has no keys');
+      assert(encryption !== null, 'this member has no keys because encryption is off');
       state.envelope.encryption = createEncryption(command.keys, encryption.aesGcm, state.settings.protocolVersion);
       replyOk(state, request, { kind: 'done' });
       return;

@@ -145,7 +145,7 @@ function dispatch(state: GossipState, input: GossipInput): void {
 }
 
 function start(state: GossipState): void {
-  assert(state.startedMs === never, 'a gossip machine starts once');
+  assert(state.startedMs === never, 'a gossip machine must be started only once');
   const { settings, nowMs } = state;
   state.startedMs = nowMs;
   state.nextProbeMs = nextTick(state, settings.probeIntervalMs);

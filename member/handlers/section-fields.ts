@@ -10,13 +10,13 @@ export const global = {
 export const globalWithState = {
   ...global,
   'state-changes-only': bool('With `global`: sends an alert only when its level changes.', false, {
-    tradeOff: { gain: 'Far fewer messages.', price: 'Nobody is reminded of a problem that lasts.' },
+    tradeOff: { gain: 'Far fewer messages.', price: 'Nobody is reminded of an ongoing problem.' },
   }),
 } as const;
 
 /** Fields for services that support several workspaces. */
 export const workspace = {
-  default: bool('Alerts that name no workspace go to this one.'),
+  default: bool('Alerts that do not specify a workspace go to this one.'),
   workspace: text('A name of your choice. Scripts and handlers refer to it.'),
 } as const;
 

@@ -61,7 +61,7 @@ export function parseBatch(line: string): Result<QueriedBatch, string> {
   const batch = parseObject(line);
   if (batch === undefined) return err(`invalid recording: not a batch: ${line.slice(0, 100)}`);
   const time = parseRfc3339(textOf(batch['tmax']));
-  if (time === undefined) return err(`invalid recording: no time of a batch: ${line.slice(0, 100)}`);
+  if (time === undefined) return err(`invalid recording: a batch has no valid time: ${line.slice(0, 100)}`);
   const tags = tagsOf(batch['tags']);
   const columns = new Map<string, QueriedValue[]>();
   const timesNs: bigint[] = [];
@@ -70,7 +70,7 @@ export function parseBatch(line: string): Result<QueriedBatch, string> {
   for (const [index, point] of listOf(batch['points']).entries()) {
     const pointNs = isObject(point) ? parseRfc3339(textOf(point['time'])) : undefined;
     if (!isObject(point) || pointNs === undefined)
-      return err(`invalid recording: no time of point ${index} of a batch`);
+      return err(`invalid recording: point ${index} of a batch has no valid time`);
     timesNs.push(pointNs);
     const own = tagsOf(point['tags']);
     const isOwn = Object.keys(own).length > 0;

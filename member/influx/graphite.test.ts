@@ -53,10 +53,10 @@ test.each<[string, string, Partial<GraphiteSettings>, string]>([
 });
 
 test.each<[string, Partial<GraphiteSettings>, string]>([
-  ['a', {}, 'must be a name, a value and, if known, a time'],
+  ['a', {}, 'must be a name, a value and an optional time'],
   ['a b 1', {}, 'value "b" must be a number'],
   ['a 1 99999999999', {}, 'time 99999999999 is out of range (1901 to 2038)'],
-  ['a 1', { templates: ['host.cpu'] }, 'template "host.cpu": must have a part "measurement"'],
+  ['a 1', { templates: ['host.cpu'] }, 'template "host.cpu": must have a "measurement" part'],
   ['a 1', { templates: ['a b c d'] }, 'template "a b c d": must be [filter] template [tag=value,…]'],
   ['a 1', { templates: ['measurement', 'measurement*'] }, 'two templates have the filter ""'],
   ['a 1', { tags: ['region'] }, 'tag "region" must be name=value'],

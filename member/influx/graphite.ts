@@ -74,7 +74,7 @@ export class GraphiteReader {
   read(line: string, nowNs: bigint): Result<LinePoint | null, string> {
     const [name = '', valueText, timeText, ...others] = line.trim().split(/\s+/);
     if (name === '') return ok(null);
-    if (valueText === undefined || others.length > 0) return err('must be a name, a value and, if known, a time');
+    if (valueText === undefined || others.length > 0) return err('must be a name, a value and an optional time');
     if (/^[+-]?nan$/i.test(valueText)) return ok(null);
     const value = readNumber(valueText);
     if (value === undefined) return err(`value ${JSON.stringify(valueText)} must be a number`);
@@ -146,10 +146,10 @@ function readTemplate(text: string): Result<{ readonly filter: string; readonly 
   const [pattern = '', filter = '', ...others] = words.toReversed();
   if (others.length > 0) return wrong('must be [filter] template [tag=value,…]');
   const parts = pattern.split('.');
-  if (!parts.includes('measurement') && !parts.includes('measurement*')) return wrong('must have a part "measurement"');
+  if (!parts.includes('measurement') && !parts.includes('measurement*')) return wrong('must have a "measurement" part');
   if (parts.includes('measurement*') && parts.includes('field*'))
     return wrong('only one of "measurement*" and "field*" can take the rest of a name');
-  if (parts.filter((part) => part === 'field').length > 1) return wrong('"field" can stand only once');
+  if (parts.filter((part) => part === 'field').length > 1) return wrong('"field" may appear only once');
   const isFilter = filter === '' || filter.split('.').every((part) => part === '*' || /^[^*]+$/.test(part));
   if (!isFilter) return wrong('parts of the filter must be a string or "*"');
   const tags = readTags(tagsText?.split(',') ?? []);

@@ -84,7 +84,7 @@ const define = (script: string | Program, options: DefineOptions): ReturnType<De
   const nodes = walkOrder(graph);
   const depth = depthOf(nodes);
   if (depth > longestChain) {
-    const message = `${depth} nodes follow one another: at most ${longestChain} are allowed`;
+    const message = `the script chains ${depth} nodes: at most ${longestChain} are allowed`;
     return err({ kind: 'script', message, line: 0, char: 0 });
   }
   for (const node of nodes) {

@@ -26,7 +26,7 @@ describe('refused when defined', () => {
       `|window().periodCount(9223372036854775807).everyCount(1)`,
       'periodCount must be from 1 to 100000000, got 9223372036854775807',
     ],
-    [`|window().period(1s).every(1s)|top(-1, 'v')`, 'the number of points of top must not be negative, got -1'],
+    [`|window().period(1s).every(1s)|top(-1, 'v')`, 'the number of points for top must not be negative, got -1'],
     [`|alert().history(9223372036854775807)`, 'history must be at most 1000000, got 9223372036854775807'],
   ])('%s', (nodes, message) => {
     expect(definePipeline(from + nodes)).toMatchObject({ ok: false, error: { message } });
@@ -70,7 +70,7 @@ describe('an error that the node counts', () => {
       [
         'holtWinters3',
         'failed to aggregate batch',
-        'holtWinters is of at most 2000 values, got 1000000 intervals between the points and 3 forecasts',
+        'holtWinters can handle at most 2000 values, but got 1000000 intervals between the points and 3 forecasts',
       ],
     ]);
   });

@@ -237,7 +237,7 @@ export function watchDeaths(world: SimWorld, ledger: Ledger, isQuiet: () => bool
     if (isTroubled(target.name) || target.process.state !== 'running') return;
     // This is a violation even if the observer was frozen. The messages that it missed during the freeze are no reason
     // to declare another member dead.
-    ledger.violate(6, `${observer.name} declared ${target.name} dead, which was well`);
+    ledger.violate(6, `${observer.name} declared ${target.name} dead, although it was healthy`);
   };
 }
 

@@ -24,7 +24,7 @@ export async function foundCluster(
     let isDone = false;
     world.track(adder.member.handlers.create(spec), ({ ok }) => (isDone = ok));
     await world.run(5_000, () => isDone);
-    if (!isDone) ledger.violate(0, `${adder.name} could not make handler ${spec.topic}/${spec.id}`);
+    if (!isDone) ledger.violate(0, `${adder.name} could not create handler ${spec.topic}/${spec.id}`);
   }
   await world.run(500);
 }

@@ -50,7 +50,7 @@ export class Scheduler {
       this.#removeFirst();
       if (next.isCancelled) continue;
       this.#stepsNow = next.atMs > this.#nowMs ? 0 : this.#stepsNow + 1;
-      assert(this.#stepsNow < standstillSteps, `time stands still at ${this.#nowMs} ms`);
+      assert(this.#stepsNow < standstillSteps, `simulated time is stuck at ${this.#nowMs} ms`);
       this.#nowMs = next.atMs;
       next.run();
       return true;

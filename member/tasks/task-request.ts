@@ -84,7 +84,7 @@ function readDbrps(value: WireValue | undefined): Result<readonly Dbrp[], ApiErr
     const db = isWireObject(item) ? (item['db'] ?? '') : null;
     const rp = isWireObject(item) ? (item['rp'] ?? '') : null;
     if (typeof db !== 'string' || typeof rp !== 'string') {
-      return err(badRequest('invalid JSON: each of dbrps must be {"db": text, "rp": text}'));
+      return err(badRequest('invalid JSON: each entry in dbrps must be {"db": text, "rp": text}'));
     }
     dbrps.push({ db, rp });
   }

@@ -120,15 +120,15 @@ test('refuses a chain of nodes that is too long for the stack', () => {
   const half = "|eval(lambda: 1.0).as('v')".repeat(130);
   expect(definePipeline(`var a = ${source}${half}\na${half}`)).toMatchObject({
     ok: false,
-    error: { message: '262 nodes follow one another: at most 250 are allowed' },
+    error: { message: 'the script chains 262 nodes: at most 250 are allowed' },
   });
 });
 
 test.each([
-  [`${source}.groupBy('${'x'.repeat(70_000)}')`, 'names of dimensions may have 65535 characters together, not 70000'],
+  [`${source}.groupBy('${'x'.repeat(70_000)}')`, 'dimension names may total at most 65535 characters, not 70000'],
   [
     `${source}|httpPost('http://h').header('a', '${'x'.repeat(70_000)}')`,
-    'headers may have 16384 characters together, not 70001',
+    'headers may total at most 16384 characters, not 70001',
   ],
 ])('refuses what no server or database accepts: %#', (script, message) => {
   expect(definePipeline(script)).toMatchObject({ ok: false, error: { message: expect.stringContaining(message) } });

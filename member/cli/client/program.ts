@@ -117,11 +117,11 @@ function usage(program: Program): string {
     program.summary,
     '',
     ...lines,
-    `  ${'help'.padEnd(width)}Help on a command.`,
+    `  ${'help'.padEnd(width)}Shows help for a command.`,
     '',
     'Options:',
-    '  -url URL      URL of the member (http or https), else KAPACITOR_URL, else http://localhost:9092',
-    '  -skipVerify   do not verify the certificate of an https URL, else KAPACITOR_UNSAFE_SSL',
+    '  -url URL      URL of the member (http or https); default: KAPACITOR_URL, then http://localhost:9092',
+    '  -skipVerify   do not verify the certificate of an https URL; default: KAPACITOR_UNSAFE_SSL',
   ].join('\n');
 }
 

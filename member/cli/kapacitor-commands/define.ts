@@ -24,7 +24,7 @@ export const define: Command = {
     '',
     '  -tick FILE      TICKscript of the task.',
     '  -dbrp DB.RP     Database and retention policy the task reads; repeat for several. Quotes allow dots: "my.db"."rp".',
-    '  -template ID    Makes the task from a template instead of a script; -vars FILE gives its variables as JSON.',
+    '  -template ID    Creates the task from a template instead of a script; -vars FILE gives its variables as JSON.',
     '  -file FILE      A .json or .yaml task file with id, template-id, dbrps and vars; other flags are ignored.',
     '  -no-reload      Does not restart an enabled task; the change takes effect at its next start.',
   ].join('\n'),
@@ -97,7 +97,7 @@ function fromFile(context: CommandContext, path: string, id: string): JsonObject
   const file = readObjectFile(context, path);
   const named = textOf(file, 'id');
   if (named !== '' && named !== id)
-    throw failed(`${path}: its id ${JSON.stringify(named)} is not the given ${JSON.stringify(id)}`);
+    throw failed(`${path}: its id ${JSON.stringify(named)} does not match the given ID ${JSON.stringify(id)}`);
   const { 'template-id': template, dbrps, vars, script, type } = file;
   return Object.fromEntries(
     Object.entries({ 'template-id': template, dbrps, vars, script, type }).filter(
@@ -127,7 +127,7 @@ async function find(context: CommandContext, path: string): Promise<JsonObject |
 
 export const defineTemplate: Command = {
   usage: 'define-template ID -tick FILE [-type stream|batch]',
-  help: 'Creates or updates a template. Its tasks change at once.',
+  help: 'Creates or updates a template. Its tasks are updated immediately.',
   async run(context, args) {
     const [id, ...rest] = args;
     if (id === undefined || id.startsWith('-'))

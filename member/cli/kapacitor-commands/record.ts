@@ -60,7 +60,7 @@ export const record: Command = {
     '  record batch  -task ID -start T|-past D [-stop T]     the results of its queries for a time range',
     '  record query  -query Q -type stream|batch [-cluster]  the result of one query',
     '',
-    '  -no-wait           print the ID at once',
+    '  -no-wait           print the ID without waiting',
     '  -recording-id ID   the ID for the recording',
   ].join('\n'),
   async run(context, args) {

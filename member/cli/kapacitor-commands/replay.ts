@@ -16,8 +16,8 @@ export const replay: Command = {
   help: [
     'Plays a recording into a private copy of a task, and prints the ID of the replay.',
     '',
-    '  -real-clock   at the pace of the recording, else as fast as possible',
-    '  -rec-time     with the times of the recording, else shifted so that the first point is now',
+    '  -real-clock   replay at the recorded pace (default: as fast as possible)',
+    '  -rec-time     keep the recorded times (default: shift them so that the first point is now)',
   ].join('\n'),
   async run(context, args) {
     const flags = flagsOf(args, { recording: 'text' });

@@ -16,7 +16,7 @@ export const level: Command = {
 
 export const stats: Command = {
   usage: 'stats general|ingress',
-  help: 'Prints figures of the member: general ones, or points received per database and measurement.',
+  help: "Prints the member's statistics: general ones, or points received per database and measurement.",
   async run(context, args) {
     const [kind] = args;
     if (kind === undefined) throw failed('no kind given: it must be general or ingress');
@@ -73,7 +73,7 @@ export const vars: Command = {
 
 export const backup: Command = {
   usage: 'backup FILE',
-  help: 'Writes a consistent copy of the store of the member to a file.',
+  help: "Writes a consistent copy of the member's store to a file.",
   async run(context, args) {
     const [path] = args;
     if (path === undefined) throw failed('no file given');

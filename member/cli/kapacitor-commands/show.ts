@@ -115,7 +115,7 @@ export const showTemplate: Command = {
 
 export const showTopicHandler: Command = {
   usage: 'show-topic-handler TOPIC ID',
-  help: 'Prints a handler of a topic.',
+  help: 'Prints a topic handler.',
   async run(context, args) {
     const [topic, id, ...surplus] = args;
     if (topic === undefined || id === undefined) throw badArguments('a topic and a handler ID are required');

@@ -74,8 +74,7 @@ export function rangeOf(
   past: string | undefined,
   stop: string | undefined,
 ): Range {
-  if (start !== undefined && past !== undefined)
-    throw failed('-start and -past are both given: only one of the two is allowed');
+  if (start !== undefined && past !== undefined) throw failed('-start and -past cannot be used together');
   const end = stop === undefined ? new Date(context.nowMs()).toISOString() : rfc3339(stop, 'stop');
   if (start !== undefined) return { start: rfc3339(start, 'start'), stop: end };
   if (past === undefined) throw failed('one of -start and -past must be given');

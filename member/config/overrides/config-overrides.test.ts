@@ -73,7 +73,7 @@ test('passwords in URLs and headers are hidden, and are kept if a client sends t
   });
   expect(plan('httppost/example', { set: { url: 'http://me:[REDACTED]@other' } }, state)).toMatchObject({
     ok: false,
-    error: { status: 400, message: expect.stringContaining('write the password itself') as string },
+    error: { status: 400, message: expect.stringContaining('enter the actual password') as string },
   });
 });
 

@@ -45,5 +45,7 @@ export function fillHidden(given: WireValue, held: WireValue | undefined): Resul
     return value;
   };
   const filled = fill(given, held);
-  return isComplete ? ok(filled) : err(`write the password itself: ${hidden} only means that it has not changed`);
+  return isComplete
+    ? ok(filled)
+    : err(`enter the actual password: ${hidden} is only a placeholder for an unchanged one`);
 }

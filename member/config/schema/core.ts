@@ -32,12 +32,14 @@ export const top = {
   data_dir: text('The folder in which this member keeps everything that must survive a restart.', '', {
     check: (value) => (value === '' ? 'the path of the folder for the state of this member' : null),
   }),
-  'skip-config-overrides': bool('Ignores what was changed through the API. Helps if such a change does harm.'),
+  'skip-config-overrides': bool(
+    'Ignores configuration changes made through the API. Use it to recover from a bad change.',
+  ),
   'default-retention-policy': text('The retention policy of points that arrive without one.'),
 } as const;
 
 export const http = {
-  'bind-address': text('The address and port of the HTTP API. Without a host it listens on all.', ':9092', {
+  'bind-address': text('The address and port of the HTTP API. Without a host, it listens on all interfaces.', ':9092', {
     check: bindAddress,
   }),
   'auth-enabled': bool('Asks everyone who uses the API for a name and password.', false, {
@@ -47,15 +49,15 @@ export const http = {
     'Logs each request to the API. Members of a cluster leave out successful writes and monitoring.',
     true,
     {
-      tradeOff: { gain: 'You see who asked for what.', price: 'A busy member writes a lot.' },
+      tradeOff: { gain: 'You see who asked for what.', price: 'A busy member writes a large log.' },
     },
   ),
   'write-tracing': bool('Has no effect here. The statistics of each task count what it receives.'),
-  'pprof-enabled': bool('Lets profilers read from the API where this member spends its time.', false, {
-    tradeOff: { gain: 'You can find out why a member is slow.', price: 'Nobody needs a login for these pages.' },
+  'pprof-enabled': bool('Serves profiling data through the API, to show where this member spends its time.', false, {
+    tradeOff: { gain: 'You can find out why a member is slow.', price: 'These pages are open without a login.' },
   }),
   'https-enabled': bool('Serves the API with TLS. Needs a certificate.', false, {
-    tradeOff: { gain: 'Nobody can read along on the network.', price: 'Clients must trust the certificate.' },
+    tradeOff: { gain: 'Nobody can eavesdrop on the network.', price: 'Clients must trust the certificate.' },
   }),
   'https-certificate': text('File with the certificate of the API, in PEM.', '/etc/ssl/kapacitor.pem'),
   'https-private-key': text('File with its private key. Empty if the certificate file contains it too.'),
@@ -82,22 +84,28 @@ export const tls = {
 
 export const configOverride = {
   enabled: bool('Allows changes to the configuration through the API, without a restart.', true, {
-    tradeOff: { gain: 'Alert services can be changed while the member runs.', price: 'The file no longer tells all.' },
+    tradeOff: {
+      gain: 'Alert services can be changed while the member runs.',
+      price: 'The file no longer shows the whole configuration.',
+    },
   }),
 } as const;
 
 export const logging = {
   file: text('Where the log goes: `STDERR`, `STDOUT` or the path of a file.', 'STDERR'),
   // Any text is accepted, as in Kapacitor 1.5.4. `loadConfig` warns about unknown levels.
-  level: text('The least important lines that are still written: `DEBUG`, `INFO` or `ERROR`.', 'DEBUG', {
+  level: text('The lowest level that is logged: `DEBUG`, `INFO` or `ERROR`.', 'DEBUG', {
     choices: ['DEBUG', 'INFO', 'ERROR'],
     tradeOff: { gain: 'A higher level keeps the log short.', price: 'Details are missing when you look for a cause.' },
   }),
 } as const;
 
 export const load = {
-  enabled: bool('Defines the tasks, templates and handlers of a folder at each start.', false, {
-    tradeOff: { gain: 'Definitions can live in version control.', price: 'Changes through the API are undone again.' },
+  enabled: bool('Loads tasks, templates and handlers from a folder at each start.', false, {
+    tradeOff: {
+      gain: 'Definitions can live in version control.',
+      price: 'The next load overwrites changes made through the API.',
+    },
   }),
   dir: text('The folder with `tasks`, `templates` and `handlers`. Must be an absolute path.', './load'),
 } as const;
@@ -120,10 +128,13 @@ export const storage = {
 
 export const deadman = {
   global: bool('Adds a deadman switch to every task. It alerts when a task gets too little data.', false, {
-    tradeOff: { gain: 'You notice data that stops.', price: 'A host that was switched off raises an alert too.' },
+    tradeOff: {
+      gain: 'You notice when data stops arriving.',
+      price: 'A host that was switched off raises an alert too.',
+    },
   }),
   threshold: float('Alerts when the points per interval are at or below this number.', 0, {
-    tradeOff: { gain: 'You notice data that becomes sparse.', price: 'A quiet night can raise an alert.' },
+    tradeOff: { gain: 'You notice when data becomes sparse.', price: 'A quiet night can raise an alert.' },
   }),
   interval: duration('How often the points are counted.', '10s', {
     tradeOff: { gain: 'Short gaps raise no alert.', price: 'You learn later that data has stopped.' },
@@ -137,10 +148,10 @@ export const deadman = {
 
 export const alert = {
   'persist-topics': bool('Remembers the level of each alert across restarts.', true, {
-    tradeOff: { gain: 'After a restart, no alert is sent again.', price: 'Each change of a level is written to disk.' },
+    tradeOff: { gain: 'After a restart, no alert is sent again.', price: 'Each level change is written to disk.' },
   }),
   redundancy: int(
-    'How many members own a topic and can deliver its alerts. 0 means all. The highest value in the cluster counts.',
+    'How many members own a topic and can deliver its alerts. 0 means all. The highest value in the cluster applies.',
     0,
     {
       check: notNegative,
@@ -151,7 +162,7 @@ export const alert = {
     },
   ),
   'delay-per-member': duration(
-    'How long each owner has to handle an event before the next one takes over. The longest value in the cluster counts.',
+    'How long each owner has to handle an event before the next one takes over. The longest value in the cluster applies.',
     '10s',
     {
       check: positiveDuration,
@@ -166,9 +177,12 @@ export const alert = {
     tradeOff: { gain: 'Less traffic between members.', price: 'A missed change stays unnoticed for longer.' },
   }),
   // Our own option (rule D18): how long to retry a failed handler. 0 means no retries, as in Kapacitor 1.5.4.
-  'handler-retry-for': duration('How long a failed handler is tried again. 0 means one attempt only.', '0s', {
+  'handler-retry-for': duration('How long a failed handler is retried. 0 means one attempt only.', '0s', {
     check: notNegativeDuration,
-    tradeOff: { gain: 'Alerts arrive although their receiver was down.', price: 'Some of them arrive very late.' },
+    tradeOff: {
+      gain: 'Alerts arrive even if their receiver was down for a while.',
+      price: 'Some of them arrive very late.',
+    },
   }),
   // Our own options, for a lab's inbox. If set, all handlers and `httpPost` nodes send their requests there instead of
   // to their targets. Empty means off.
@@ -188,17 +202,20 @@ export const cluster = {
   roles: list('What this member does in the cluster. There is only one role.', ['worker'], {
     check: (roles) => (roles.length === 1 && roles[0] === 'worker' ? null : '["worker"], the only role there is'),
   }),
-  'gossip-members': int('To how many members news is passed at a time. 0 means 3.', 0, {
+  'gossip-members': int('How many members receive each round of gossip. 0 means 3.', 0, {
     check: notNegative,
-    tradeOff: { gain: 'News reaches a large cluster in fewer rounds.', price: 'More packets while something happens.' },
+    tradeOff: {
+      gain: 'Updates reach a large cluster in fewer rounds.',
+      price: 'More packets while the cluster changes.',
+    },
   }),
-  'gossip-interval': duration('How often news is passed on. 0 means 200ms.', '0s', {
+  'gossip-interval': duration('How often updates are gossiped. 0 means 200ms.', '0s', {
     check: notNegativeDuration,
-    tradeOff: { gain: 'Fewer packets while something happens.', price: 'Members learn of changes later.' },
+    tradeOff: { gain: 'Fewer packets while the cluster changes.', price: 'Members learn of changes later.' },
   }),
   'gossip-sync-interval': duration('How often two members compare everything they know. 0 means 30s.', '0s', {
     check: notNegativeDuration,
-    tradeOff: { gain: 'Less traffic in a large cluster.', price: 'A member that missed some news learns it later.' },
+    tradeOff: { gain: 'Less traffic in a large cluster.', price: 'A member that missed an update catches up later.' },
   }),
   // Our own options (rule D28). `gossip-key` is an AES key of 16, 24 or 32 bytes, in hex or base64. If it is empty, the
   // key is derived from the cluster's key. `gossip-label` is the label that the memberlist protocol puts on all gossip.
@@ -227,7 +244,7 @@ export const rpc = {
 
 export const enterprise = {
   'registration-enabled': bool('Has no effect here. Members need no registration.'),
-  'registration-server-url': text('Has no effect here. No server of the vendor is ever called.'),
+  'registration-server-url': text("Has no effect here. The vendor's servers are never contacted."),
   'license-key': secret('Not needed. Accepted so that existing files work.'),
   'license-path': text('Not needed. But if the file is named and cannot be read, the member may not join a cluster.'),
 } as const;
@@ -239,19 +256,22 @@ export const auth = {
   }),
   'bcrypt-cost': int('How much work it takes to check a password. 0 means 10.', 10, {
     check: (cost) => (cost === 0 || (cost >= 4 && cost <= 31) ? null : '4 to 31, or 0'),
-    tradeOff: { gain: 'Stolen password hashes are harder to crack.', price: 'Each step doubles the time of a login.' },
+    tradeOff: {
+      gain: 'Stolen password hashes are harder to crack.',
+      price: 'Each step doubles the time a login takes.',
+    },
   }),
   'meta-addr': text('The meta service of InfluxDB Enterprise that knows the users, as host:port.', '', {
     check: addressOrEmpty,
   }),
   'meta-use-tls': bool('Connects to the meta service with TLS.'),
   'meta-ca': text("File with the authority that signed the meta service's certificate."),
-  'meta-cert': text('File with the certificate that this member shows to the meta service.'),
+  'meta-cert': text('File with the certificate that this member presents to the meta service.'),
   'meta-key': text('File with the private key of that certificate.'),
   'meta-insecure-skip-verify': bool('Accepts any certificate from the meta service.', false, {
     tradeOff: {
-      gain: 'A self-signed certificate works at once.',
-      price: 'Someone else can pretend to know your users.',
+      gain: 'A self-signed certificate works without further setup.',
+      price: 'An attacker can impersonate the meta service.',
     },
   }),
   // Introduced in version 1.6: an admin login for the meta service, if it requires one.
@@ -268,7 +288,7 @@ export const auth = {
 
 export const influxdb = {
   enabled: bool('Connects to this InfluxDB: for subscriptions, queries and writing results.'),
-  default: bool('Tasks use this InfluxDB if their script names none.'),
+  default: bool('Tasks use this InfluxDB if their script does not specify one.'),
   name: text('The name that scripts use for this InfluxDB.', 'default', {
     check: (name) => (/^[-._\p{L}0-9]+$/u.test(name) ? null : 'letters, digits, ".", "-" and "_"'),
   }),
@@ -279,7 +299,7 @@ export const influxdb = {
   username: text('The user for queries and subscriptions. It must be an administrator to create subscriptions.'),
   password: secret('The password of that user.'),
   ...tlsClient,
-  timeout: duration('How long to wait for an answer. 0 means without a limit.', '0s', {
+  timeout: duration('How long to wait for an answer. 0 means no limit.', '0s', {
     check: notNegativeDuration,
     tradeOff: { gain: 'Slow queries still succeed.', price: 'A server that hangs holds up its tasks for longer.' },
   }),
@@ -299,11 +319,11 @@ export const influxdb = {
   'udp-buffer': int('How many packets may wait to be read.', 1000, {
     check: notNegative,
     ...zeroIsDefault,
-    tradeOff: { gain: 'Short peaks lose no data.', price: 'More memory.' },
+    tradeOff: { gain: 'No data is lost during short bursts.', price: 'Uses more memory.' },
   }),
   'udp-read-buffer': int("The size of the system's receive buffer in bytes. 0 leaves it to the system.", 0, {
     check: notNegative,
-    tradeOff: { gain: 'The system drops fewer packets.', price: 'More memory outside the process.' },
+    tradeOff: { gain: 'The system drops fewer packets.', price: 'Uses more memory outside the process.' },
   }),
   'startup-timeout': duration('How long the member tries to reach InfluxDB when it starts.', '5m0s', {
     check: notNegativeDuration,
@@ -319,7 +339,7 @@ export const influxdb = {
     check: ofLists,
   }),
   'excluded-subscriptions': map(
-    'The databases to get no data from, each with its retention policies.',
+    'The databases to exclude, each with its retention policies.',
     { _kapacitor: ['autogen'] },
     { check: ofLists },
   ),
@@ -337,17 +357,17 @@ export const stats = {
   }),
   'stats-interval': duration('How often statistics are written.', '10s', {
     check: positiveDuration,
-    tradeOff: { gain: 'Fewer points.', price: 'Short problems stay invisible.' },
+    tradeOff: { gain: 'Fewer points.', price: 'Brief problems go unnoticed.' },
   }),
   database: text('The database for statistics.', '_kapacitor'),
   'retention-policy': text('Its retention policy.', 'autogen'),
-  'timing-sample-rate': float('Which part of all node runs is timed, from 0 to 1.', 0.1, {
+  'timing-sample-rate': float('The fraction of node runs that are timed, from 0 to 1.', 0.1, {
     check: (rate) => (rate >= 0 && rate <= 1 ? null : '0 to 1'),
-    tradeOff: { gain: 'More exact times.', price: 'Each measurement costs a little time.' },
+    tradeOff: { gain: 'More accurate timings.', price: 'Each measurement costs a little time.' },
   }),
   'timing-movavg-size': int('How many measured runs the shown average covers.', 1000, {
     check: (size) => (size >= 1 ? null : '1 or more'),
-    tradeOff: { gain: 'A calmer figure.', price: 'It follows a change more slowly.' },
+    tradeOff: { gain: 'A steadier average.', price: 'It follows a change more slowly.' },
   }),
 } as const;
 

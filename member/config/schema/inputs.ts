@@ -17,7 +17,7 @@ import {
   type Check,
 } from '../../base/config-fields.ts';
 
-const buffering = { gain: 'Short peaks lose no data.', price: 'More memory.' } as const;
+const buffering = { gain: 'No data is lost during short bursts.', price: 'Uses more memory.' } as const;
 const batching = { gain: 'Fewer and larger batches cost less time.', price: 'Points reach the tasks later.' } as const;
 const database = 'The database that the points belong to. Tasks choose their data by it.';
 const retentionPolicy = 'The retention policy that the points belong to.';
@@ -39,7 +39,7 @@ export const collectd = {
   'retention-policy': text(retentionPolicy),
   'batch-size': int('How many points form a batch.', 5000),
   'batch-pending': int('How many batches may wait.', 10),
-  'batch-timeout': duration('How long a batch waits to be full.', '10s'),
+  'batch-timeout': duration('How long to wait for a batch to fill.', '10s'),
   'read-buffer': int(readBuffer),
   typesdb: text("The file with collectd's data types.", '/usr/share/collectd/types.db'),
 } as const;
@@ -54,8 +54,8 @@ export const opentsdb = {
   certificate: text('File with the certificate for TLS.', '/etc/ssl/influxdb.pem'),
   'batch-size': int('How many points form a batch.', 1000),
   'batch-pending': int('How many batches may wait.', 5),
-  'batch-timeout': duration('How long a batch waits to be full.', '1s'),
-  'log-point-errors': bool('Writes points that cannot be read to the log.', true),
+  'batch-timeout': duration('How long to wait for a batch to fill.', '1s'),
+  'log-point-errors': bool('Logs points that cannot be parsed.', true),
 } as const;
 
 export const graphite = {
@@ -66,7 +66,7 @@ export const graphite = {
   'retention-policy': text(retentionPolicy),
   'batch-size': int('How many points form a batch.', 5000, { ...zeroIsDefault, tradeOff: batching }),
   'batch-pending': int('How many batches may wait.', 10, { ...zeroIsDefault, tradeOff: buffering }),
-  'batch-timeout': duration('How long a batch waits to be full.', '1s', { ...zeroIsDefault, tradeOff: batching }),
+  'batch-timeout': duration('How long to wait for a batch to fill.', '1s', { ...zeroIsDefault, tradeOff: batching }),
   'consistency-level': text('Has no meaning in Kapacitor.', 'one', zeroIsDefault),
   templates: list('How the parts of a metric name become measurement, tags and field.'),
   tags: list('Tags that every point gets, such as `region=eu`.'),
@@ -77,7 +77,7 @@ export const graphite = {
 /** Marks an option that must not be empty even if its element is disabled, as in Kapacitor 1.5.4. */
 const always = { check: notEmpty } as const;
 const discovery = {
-  enabled: bool('Looks for targets here.'),
+  enabled: bool('Discovers targets with this service.'),
   id: text('A name of your choice. Scrapers refer to it.', '', always),
 } as const;
 const refresh = 'How often the list of targets is read again.';
@@ -100,7 +100,7 @@ export const scraper = {
   rp: text(retentionPolicy, '', always),
   scheme: text('`http` or `https`.', 'http'),
   'metrics-path': text('The path of the metrics on each target.', '/metrics'),
-  params: map('Parameters for the address of each target.', undefined, { check: ofLists }),
+  params: map('URL parameters for each target.', undefined, { check: ofLists }),
   'scrape-interval': duration('How often each target is read.', '1m0s'),
   'scrape-timeout': duration('How long to wait for a target.', '10s'),
   username: text('The user for the targets.'),
@@ -108,7 +108,7 @@ export const scraper = {
   ...tlsClient,
   'ssl-server-name': text(serverName),
   'bearer-token': secret('A token for the targets, instead of user and password.'),
-  'proxy-url': text('The proxy on the way to the targets.', '', { emptyIsNull: true }),
+  'proxy-url': text('The proxy used to reach the targets.', '', { emptyIsNull: true }),
   'discoverer-id': text('The ID of the section that finds the targets.'),
   'discoverer-service': text('The kind of that section, such as `consul`.'),
   blacklist: list('Targets that are never read.'),
@@ -128,7 +128,7 @@ export const consul = {
   ...discovery,
   address: text('The address of Consul.', '127.0.0.1:8500', { check: (address) => notEmpty(address.trim()) }),
   token: secret('The token for Consul.'),
-  datacenter: text('The data centre to look in. Empty means that of the server.'),
+  datacenter: text("The data centre to look in. Empty means the server's own."),
   'tag-separator': text(tagSeparator, ','),
   scheme: text('`http` or `https`.', 'http'),
   username: text('The user for Consul.'),
@@ -153,7 +153,7 @@ export const ec2 = {
   ...discovery,
   enabled: bool('Lets tasks scale groups of machines on Amazon EC2.'),
   id: text('A name of your choice. Scripts refer to it.', '', always),
-  region: text('The region of Amazon, such as `eu-west-1`.', '', always),
+  region: text('The AWS region, such as `eu-west-1`.', '', always),
   'access-key': text('The ID of the access key.'),
   'secret-key': secret('The secret part of the access key.'),
   profile: text("The profile in Amazon's credentials file, instead of a key."),
@@ -210,7 +210,7 @@ export const staticDiscovery = {
 export const triton = {
   ...discovery,
   account: text('Your Triton account.'),
-  'dns-suffix': text('The end of the DNS names of its machines.'),
+  'dns-suffix': text('The DNS suffix of its machines.'),
   endpoint: text('The address of the discovery service.'),
   port: int(targetPort, 9163),
   'refresh-interval': duration(refresh, '1m0s'),
@@ -226,7 +226,7 @@ export const kubernetes = {
   'api-servers': list("The addresses of the cluster's API, if this member runs outside."),
   token: secret('The token for the API.'),
   'ca-path': text("File with the authority that signed the API's certificate."),
-  namespace: text('The namespace for scripts that name none.'),
+  namespace: text('The default namespace for scripts.'),
   resource: text('The kind of targets to find: `node`, `pod`, `service` or `endpoint`.', '', {
     ...choiceOf('', 'node', 'pod', 'service', 'endpoint'),
   }),

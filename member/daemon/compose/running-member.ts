@@ -31,7 +31,7 @@ import { topicsApi } from './topics-api.ts';
 
 const metadataTimeoutMs = 1_000;
 const tooManyStates =
-  'topics hold more alert IDs than fit into memory, so the state of the oldest ones is forgotten: give the member more memory, or use IDs that repeat';
+  'topics hold more alert IDs than fit in memory, so the state of the oldest ones is discarded: give the member more memory, or use IDs that repeat';
 
 /**
  * How long shutdown waits for the other members to be notified. Members that miss the notification detect the shutdown
@@ -115,7 +115,7 @@ export class RunningMember implements Member {
     return new Promise((resolve) => {
       this.#cluster.command({ kind: 'add-member', rpc: rpcAddress }, (result) => {
         if (!result.ok) return resolve(err(operationError(result.error)));
-        assert(result.value.kind === 'added', 'adding a member reports an added member');
+        assert(result.value.kind === 'added', 'add-member must return an added result');
         const { member, wasAlreadyThere, handlersSetAside } = result.value;
         resolve(ok({ view: this.clusterView(), member, wasAlreadyThere, handlersSetAside }));
       });
@@ -126,7 +126,7 @@ export class RunningMember implements Member {
     return new Promise((resolve) => {
       this.#cluster.command({ kind: 'remove-member', id }, (result) => {
         if (!result.ok) return resolve(err(operationError(result.error)));
-        assert(result.value.kind === 'removed', 'removing a member reports a removed member');
+        assert(result.value.kind === 'removed', 'remove-member must return a removed result');
         const { wasTold, undelivered } = result.value;
         resolve(ok({ note: removalNote, wasTold, undelivered }));
       });
@@ -137,7 +137,7 @@ export class RunningMember implements Member {
     return new Promise((resolve) => {
       this.#cluster.command({ kind: 'rotate-keys' }, (result) => {
         if (!result.ok) return resolve(err(operationError(result.error)));
-        assert(result.value.kind === 'keys-rotated', 'replacing the keys reports replaced keys');
+        assert(result.value.kind === 'keys-rotated', 'a key rotation must report that the keys were replaced');
         resolve(ok(result.value.waitingFor));
       });
     });
@@ -245,7 +245,7 @@ export class RunningMember implements Member {
 
   #metadata(): Uint8Array {
     const meta = this.#cluster.core.metadata();
-    assert(meta.ok, 'metadata that fitted at the start still fits');
+    assert(meta.ok, 'metadata that fit at startup must still fit');
     return meta.value;
   }
 

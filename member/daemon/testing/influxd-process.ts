@@ -66,7 +66,7 @@ export async function startInfluxd(httpOptions = ''): Promise<InfluxdProcess> {
 async function launch(config: string, url: string): Promise<ReturnType<typeof spawn>> {
   const child = spawn('influxd', ['-config', config], { stdio: 'ignore' });
   for (let attempt = 0; attempt < 200; attempt++) {
-    if (child.exitCode !== null) throw new Error(`influxd ended with ${child.exitCode}`);
+    if (child.exitCode !== null) throw new Error(`influxd exited with code ${child.exitCode}`);
     const status = await fetch(`${url}/ping`).then(
       (response) => response.status,
       () => 0,

@@ -10,12 +10,12 @@ export const compoundPartOverhead = 2;
 export const compoundHeaderOverhead = 2;
 
 export function writeCompound(parts: readonly Uint8Array[]): Uint8Array {
-  assert(parts.length <= 0xff, `compound of ${parts.length} parts: one byte counts them`);
+  assert(parts.length <= 0xff, `compound of ${parts.length} parts: the count must fit in one byte`);
   const sink = new ByteSink();
   sink.byte(typeByte.compound);
   sink.byte(parts.length);
   for (const part of parts) {
-    assert(part.length > 0 && part.length < 0x1_0000, `compound part of ${part.length} bytes`);
+    assert(part.length > 0 && part.length < 0x1_0000, `compound part of ${part.length} bytes is too long`);
     sink.bigEndian(part.length, 2);
   }
   for (const part of parts) sink.append(part);

@@ -35,10 +35,10 @@ export const aggregate: HandlerKind = {
   },
   form: handlerForm(schema, {
     title: 'Summary',
-    about: ({ topic }) => `sums up for ${textOf(topic)}`,
+    about: ({ topic }) => `aggregates into ${textOf(topic)}`,
     labels: {
       topic: { label: 'Topic', help: 'It gets one event for each interval.' },
-      id: 'ID of the event',
+      id: 'Event ID',
       interval: 'Interval',
       message: 'Message',
     },

@@ -24,7 +24,7 @@ export const discord = alertService({
       url: secret('The webhook of the Discord channel.', '', urlWhenEnabled),
       timestamp: bool('Adds the time of the event to the message.'),
       username: text('The name of the sender. Empty means the name of the webhook.'),
-      'avatar-url': text('The picture of the sender.'),
+      'avatar-url': text("The sender's avatar."),
       'embed-title': text('The title of the message.'),
       ...globalWithState,
       ...tlsClient,
@@ -45,8 +45,8 @@ export const discord = alertService({
     labels: {
       username: 'Shown as',
       'embed-title': 'Title',
-      'avatar-url': { label: 'URL of the avatar', isRare: true },
-      workspace: { label: 'Workspace', help: 'Empty uses the default one.', isRare: true },
+      'avatar-url': { label: 'Avatar URL', isRare: true },
+      workspace: { label: 'Workspace', help: 'Leave empty to use the default.', isRare: true },
     },
   },
   script: {
@@ -55,8 +55,8 @@ export const discord = alertService({
     help: {
       discord: ['Sends a message to Discord.', '.discord()'],
       workspace: ['The configured workspace to use.', ".workspace('ops')"],
-      username: ['The name that the message shows.', ".username('Kapacitor')"],
-      avatarURL: ['The picture that the message shows.', ".avatarURL('https://example.com/k.png')"],
+      username: ['The sender name shown with the message.', ".username('Kapacitor')"],
+      avatarURL: ['The picture shown with the message.', ".avatarURL('https://example.com/k.png')"],
       embedTitle: ['The title above the message.', ".embedTitle('CPU')"],
     },
     create: script.withoutArguments,

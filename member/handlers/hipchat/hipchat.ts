@@ -16,7 +16,7 @@ export const hipchat = alertService({
       ...enabled,
       url: text('The address of HipChat.', '', urlWhenEnabled),
       token: secret('The token for HipChat.'),
-      room: text('The room for alerts that name none.'),
+      room: text('The default room for alerts.'),
       ...globalWithState,
     },
     overridable,

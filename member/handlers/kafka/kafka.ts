@@ -41,7 +41,7 @@ export const kafka = alertService({
     labels: {
       cluster: { label: 'Cluster', help: 'The ID of a [[kafka]] section.' },
       topic: 'Kafka topic',
-      template: { label: 'Template of the message', isRare: true },
+      template: { label: 'Message template', isRare: true },
     },
   },
   script: {

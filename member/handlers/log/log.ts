@@ -45,8 +45,8 @@ export const log: HandlerKind = {
     name: 'log',
     goType: '*pipeline.LogHandler',
     help: {
-      log: ['Writes the event to a file, one line of JSON each.', ".log('/tmp/alerts.log')"],
-      filePath: ['The file, with its whole path.', ".filePath('/tmp/alerts.log')"],
+      log: ['Writes the event to a file, as one line of JSON.', ".log('/tmp/alerts.log')"],
+      filePath: ['The absolute path of the file.', ".filePath('/tmp/alerts.log')"],
       mode: ['The permissions of the file.', '.mode(0644)'],
     },
     create: script.withText('path'),

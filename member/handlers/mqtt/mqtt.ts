@@ -17,7 +17,7 @@ export const mqtt = alertService({
     {
       ...enabled,
       name: text('A name of your choice. Scripts and handlers refer to it.', '', always),
-      default: bool('Alerts that name no broker go to this one.'),
+      default: bool('Alerts that do not specify a broker go to this one.'),
       url: text('The address of the broker, such as `tcp://broker:1883`.', '', urlWhenEnabled),
       ...tlsClient,
       'client-id': text('The name under which this member logs in. Each member needs its own.'),
@@ -42,7 +42,7 @@ export const mqtt = alertService({
       topic: 'MQTT topic',
       qos: 'Quality of service',
       retained: 'The broker keeps the last message',
-      'broker-name': { label: 'Broker', help: 'Empty uses the default one.', isRare: true },
+      'broker-name': { label: 'Broker', help: 'Leave empty to use the default.', isRare: true },
     },
   },
   script: {

@@ -16,11 +16,11 @@ export const opsgenie = alertService({
     {
       ...enabled,
       'api-key': secret('The API key of the integration.', '', needed),
-      teams: list('The teams for alerts that name none.'),
-      recipients: list('The people for alerts that name none.'),
+      teams: list('The default teams for alerts.'),
+      recipients: list('The default recipients for alerts.'),
       url: text('The address of OpsGenie.', 'https://api.opsgenie.com/v1/json/alert', alwaysUrl),
       recovery_url: text(
-        'The address for alerts that are over.',
+        'The address for alerts that have recovered.',
         'https://api.opsgenie.com/v1/json/alert/note',
         alwaysUrl,
       ),
@@ -36,8 +36,8 @@ export const opsgenie = alertService({
     goType: '*pipeline.OpsGenieHandler',
     help: {
       opsGenie: ['Sends the event to OpsGenie, with the old API.', '.opsGenie()'],
-      teams: ['The teams to tell.', ".teams('ops')"],
-      recipients: ['The people to tell.', ".recipients('anna')"],
+      teams: ['The teams to notify.', ".teams('ops')"],
+      recipients: ['The people to notify.', ".recipients('anna')"],
     },
     create: script.withoutArguments,
     properties: { teams: script.list('teams-list'), recipients: script.list('recipients-list') },

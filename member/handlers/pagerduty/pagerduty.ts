@@ -28,7 +28,7 @@ export const pagerduty = alertService({
   form: {
     title: 'PagerDuty v1',
     about: () => 'PagerDuty incident',
-    labels: { 'service-key': { label: 'Service key', help: 'Empty uses the one in the configuration.' } },
+    labels: { 'service-key': { label: 'Service key', help: 'Leave empty to use the configured one.' } },
   },
   script: {
     name: 'pagerDuty',

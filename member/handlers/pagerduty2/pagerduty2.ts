@@ -32,7 +32,7 @@ export const pagerduty2 = alertService({
     title: 'PagerDuty',
     about: () => 'PagerDuty incident',
     labels: {
-      'routing-key': { label: 'Routing key', help: 'Empty uses the one in the configuration.' },
+      'routing-key': { label: 'Routing key', help: 'Leave empty to use the configured one.' },
       links: { label: 'Links', isRare: true },
     },
   },

@@ -36,7 +36,7 @@ export const pushover = alertService({
       title: 'Title',
       sound: { label: 'Sound', isRare: true },
       url: { label: 'Link', isRare: true },
-      'url-title': { label: 'Text of the link', isRare: true },
+      'url-title': { label: 'Link text', isRare: true },
     },
   },
   script: {
@@ -45,7 +45,7 @@ export const pushover = alertService({
     help: {
       pushover: ['Sends a message to Pushover.', '.pushover()'],
       userKey: ['The user or group that gets the message.', ".userKey('…')"],
-      device: ['The device that shows it. Without it, all.', ".device('phone')"],
+      device: ['The device that shows the message. Defaults to all devices.', ".device('phone')"],
       title: ['The title of the message.', ".title('CPU')"],
       uRL: ['A link under the message.', ".URL('https://example.com/cpu')"],
       uRLTitle: ['The text of the link.', ".URLTitle('Dashboard')"],

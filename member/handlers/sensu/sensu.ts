@@ -19,7 +19,7 @@ export const sensu = alertService({
       ...enabled,
       addr: text('The address of the Sensu client, as host:port.', '', needed),
       source: text('The sender that Sensu shows.', 'Kapacitor'),
-      handlers: list('The Sensu handlers for alerts that name none.'),
+      handlers: list('The default Sensu handlers for alerts.'),
     },
     overridable,
   ),

@@ -17,7 +17,7 @@ export const slack = alertService({
       ...enabled,
       ...workspace,
       url: secret('The webhook of the Slack workspace.', '', urlWhenEnabled),
-      channel: text('The channel for alerts that name none, such as `#alerts`.'),
+      channel: text('The default channel for alerts, such as `#alerts`.'),
       username: text('The name of the sender.'),
       'icon-emoji': text('The emoji beside the sender, such as `:fire:`.'),
       ...globalWithState,
@@ -41,7 +41,7 @@ export const slack = alertService({
       channel: 'Channel',
       username: 'Shown as',
       'icon-emoji': 'Icon',
-      workspace: { label: 'Workspace', help: 'Empty uses the default one.', isRare: true },
+      workspace: { label: 'Workspace', help: 'Leave empty to use the default.', isRare: true },
     },
   },
   script: {
@@ -51,8 +51,8 @@ export const slack = alertService({
       slack: ['Sends a message to Slack.', ".slack()\n    .channel('#ops')"],
       workspace: ['The configured workspace to use.', ".workspace('ops')"],
       channel: ['The channel or person, such as #ops or @anna.', ".channel('#ops')"],
-      username: ['The name that the message shows.', ".username('Kapacitor')"],
-      iconEmoji: ['The picture that the message shows.', ".iconEmoji(':fire:')"],
+      username: ['The sender name shown with the message.', ".username('Kapacitor')"],
+      iconEmoji: ['The picture shown with the message.', ".iconEmoji(':fire:')"],
     },
     create: script.withoutArguments,
     properties: {

@@ -18,9 +18,9 @@ import * as option from '../options.ts';
 import * as script from '../script.ts';
 import { always, enabled, globalWithState, overridable } from '../section-fields.ts';
 
-const address: Check<string> = (value) => (value === '' || value.includes('@') ? null : 'a mail address');
+const address: Check<string> = (value) => (value === '' || value.includes('@') ? null : 'an email address');
 const addresses: Check<readonly string[]> = (values) =>
-  values.every((value) => value.includes('@')) ? null : 'a list of mail addresses';
+  values.every((value) => value.includes('@')) ? null : 'a list of email addresses';
 
 export const smtp = alertService({
   kind: 'smtp',
@@ -34,8 +34,8 @@ export const smtp = alertService({
       username: text('The user for the mail server.'),
       password: secret('The password of that user.'),
       'no-verify': tlsClient['insecure-skip-verify'],
-      from: text('The sender of the mails.', '', { check: address, ...needed }),
-      to: list('Who gets alerts that name no receiver.', undefined, { check: addresses }),
+      from: text('The sender of the emails.', '', { check: address, ...needed }),
+      to: list('The default recipients for alerts.', undefined, { check: addresses }),
       'idle-timeout': duration('How long an unused connection stays open.', '30s', { check: notNegativeDuration }),
       ...globalWithState,
     },
@@ -47,14 +47,14 @@ export const smtp = alertService({
   form: {
     title: 'Mail',
     about: ({ to }) => (listOf(to).length === 0 ? 'mail' : `mail to ${listOf(to).map(textOf).join(', ')}`),
-    labels: { to: { label: 'To', help: 'Empty uses the addresses in the configuration.' } },
+    labels: { to: { label: 'To', help: 'Leave empty to use the configured addresses.' } },
   },
   script: {
     name: 'email',
     goType: '*pipeline.EmailHandler',
     help: {
-      email: ['Sends a mail. The message is its subject, and the details are its text.', ".email('ops@example.com')"],
-      to: ['Adds addresses that get the mail.', ".to('ops@example.com')"],
+      email: ['Sends an email. The message is its subject, and the details are its body.', ".email('ops@example.com')"],
+      to: ['Adds recipients.', ".to('ops@example.com')"],
     },
     create: script.list('to'),
     properties: {

@@ -34,7 +34,7 @@ export const snmptrap = alertService({
     'trap-oid': option.text(),
     'data-list': option.list(option.group({ oid: option.text(), type: option.text(), value: option.text() })),
   },
-  form: { title: 'SNMP trap', labels: { 'trap-oid': 'OID of the trap', 'data-list': 'Data' } },
+  form: { title: 'SNMP trap', labels: { 'trap-oid': 'Trap OID', 'data-list': 'Data' } },
   script: {
     name: 'snmpTrap',
     goType: '*pipeline.SNMPTrapHandler',
@@ -43,7 +43,7 @@ export const snmptrap = alertService({
         'Sends an SNMP trap with this OID.',
         ".snmpTrap('1.3.6.1.2.1.1')\n    .data('1.3.6.1.2.1.1.7', 's', '{{ .Message }}')",
       ],
-      trapOid: ['The OID of the trap.', ".trapOid('1.3.6.1.2.1.1')"],
+      trapOid: ['The trap OID.', ".trapOid('1.3.6.1.2.1.1')"],
       data: ['Adds a value: its OID, its type and the value.', ".data('1.3.6.1.2.1.1.7', 's', '{{ .Message }}')"],
     },
     create: script.withText('trap-oid'),

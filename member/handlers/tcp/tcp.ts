@@ -35,7 +35,7 @@ export const tcp: HandlerKind = {
     name: 'tcp',
     goType: '*pipeline.TcpHandler',
     help: {
-      tcp: ['Sends the event as JSON to an address by TCP.', ".tcp('localhost:5000')"],
+      tcp: ['Sends the event as JSON to an address over TCP.', ".tcp('localhost:5000')"],
       address: ['Host and port.', ".address('localhost:5000')"],
     },
     create: script.withText('address'),

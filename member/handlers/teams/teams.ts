@@ -24,14 +24,14 @@ export const teams = alertService({
   options: { 'channel-url': option.secret() },
   form: {
     title: 'Microsoft Teams',
-    labels: { 'channel-url': { label: 'URL of the channel', help: 'Empty uses the one in the configuration.' } },
+    labels: { 'channel-url': { label: 'Channel URL', help: 'Leave empty to use the configured one.' } },
   },
   script: {
     name: 'teams',
     goType: '*pipeline.TeamsHandler',
     help: {
       teams: ['Sends a message to Microsoft Teams.', '.teams()'],
-      channelURL: ['The URL of the channel, instead of the configured one.', ".channelURL('https://…')"],
+      channelURL: ['The channel URL, instead of the configured one.', ".channelURL('https://…')"],
     },
     create: script.withoutArguments,
     properties: { channelURL: script.text('channel-url') },

@@ -17,7 +17,7 @@ export const victorops = alertService({
     {
       ...enabled,
       'api-key': secret('The API key of the integration.'),
-      'routing-key': text('The team for alerts that name none.'),
+      'routing-key': text('The default team for alerts.'),
       url: text(
         'The address of VictorOps.',
         'https://alert.victorops.com/integrations/generic/20131114/alert',
@@ -40,7 +40,7 @@ export const victorops = alertService({
     goType: '*pipeline.VictorOpsHandler',
     help: {
       victorOps: ['Sends the event to VictorOps.', '.victorOps()'],
-      routingKey: ['Who gets it, instead of the configured key.', ".routingKey('ops')"],
+      routingKey: ['The routing key to use instead of the configured one.', ".routingKey('ops')"],
     },
     create: script.withoutArguments,
     properties: { routingKey: script.text('routing-key') },

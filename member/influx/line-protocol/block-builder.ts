@@ -78,7 +78,7 @@ export class BlockBuilder {
   }
 
   finish(database: string, retentionPolicy: string): Block {
-    assert(this.rows > 0, 'a block has rows');
+    assert(this.rows > 0, 'a block must have at least one row');
     const fields: Field[] = [];
     this.used.sort((a, b) => a - b);
     for (const index of this.used) {

@@ -363,7 +363,7 @@ describe('a hostile body uses no more memory than allowed, and the next body is 
     const answer = parsed(lines(many, () => 'bad'));
     expect(answer.length).toBeLessThan(300_000);
     expect(answer).toMatch(/^unable to parse 'bad': missing fields\n/);
-    expect(answer).toMatch(/the remaining \d+ bytes were not read after so many errors$/);
+    expect(answer).toMatch(/the remaining \d+ bytes were skipped because there were too many errors$/);
   });
 
   test('measurements with many fields keep all values', () => {

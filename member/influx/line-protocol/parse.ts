@@ -449,7 +449,9 @@ export class LineProtocolParser {
     this.errors.push(text);
     this.errorsLength += text.length;
     if (this.errorsLength < errorsLimit || this.position >= this.buffer.length) return;
-    this.errors.push(`the remaining ${this.buffer.length - this.position} bytes were not read after so many errors`);
+    this.errors.push(
+      `the remaining ${this.buffer.length - this.position} bytes were skipped because there were too many errors`,
+    );
     this.position = this.buffer.length;
   }
 

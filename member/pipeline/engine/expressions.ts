@@ -158,7 +158,7 @@ export class Expressions {
       const place = earlier[i] ?? -1;
       const result = place < 0 ? undefined : results[place]?.column;
       const column = this.input.column(name, rows, selected, count, result);
-      if (column === mixed) throw new Error('rows that differ were not taken apart');
+      if (column === mixed) throw new Error('rows with mixed types must be split before evaluation');
       columns[i] = column;
       if (column === result || column.type === 'missing' || name === 'time') continue;
       setField(references, name, column);

@@ -45,7 +45,7 @@ export function checkDimensions(
     else if (value.value === '') return 'dimensions cannot not be the empty string';
     else length += value.value.length;
   }
-  if (length > longestKey) return `names of dimensions may have ${longestKey} characters together, not ${length}`;
+  if (length > longestKey) return `dimension names may total at most ${longestKey} characters, not ${length}`;
   if (hasStar && dimensions.length > 1) return "cannot group by both '*' and named dimensions.";
   if (!hasStar && excluded.length > 0) return "exclude requires '*'";
   return undefined;

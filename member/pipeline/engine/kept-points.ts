@@ -47,7 +47,7 @@ export function rehouse(points: Iterable<KeptPoint>): void {
       settle();
       builder = new RowsBuilder(point.rows);
       const isCopied = builder.copyRow(point.rows, point.row, groupOf(point));
-      assert(isCopied, 'a row fits into an empty block');
+      assert(isCopied, 'a row must fit into an empty block');
     }
     moved.push(point);
   }

@@ -61,7 +61,7 @@ export class RowOutput extends RowsCollector {
     if (isLike && fields.writeTo(open)) return open;
     const made = this.begin({ name, database, retentionPolicy, tagTable: this.tagTable });
     const isWritten = fields.writeTo(made);
-    assert(isWritten, 'a row fits into an empty block');
+    assert(isWritten, 'a row must fit into an empty block');
     return made;
   }
 }

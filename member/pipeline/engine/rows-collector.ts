@@ -17,7 +17,7 @@ export class RowsCollector {
   add(rows: Rows, row: number, group: number): void {
     if (this.builder?.copyRow(rows, row, group) === true) return;
     const isCopied = this.begin(rows).copyRow(rows, row, group);
-    assert(isCopied, 'a row fits into an empty block');
+    assert(isCopied, 'a row must fit into an empty block');
   }
 
   take(): RowSelection[] {

@@ -81,7 +81,7 @@ export class WindowSegments {
    */
   append({ builder }: Gathering, rows: Rows, row: number): number {
     const isCopied = builder.copyRow(rows, row, 0);
-    assert(isCopied, 'a row fits into a block that takes its like');
+    assert(isCopied, 'a row must fit into a block with the same layout');
     return builder.length - 1;
   }
 

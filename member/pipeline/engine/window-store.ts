@@ -199,14 +199,14 @@ class WindowBatch extends Batch {
 
   override parts(): readonly RowSelection[] {
     if (this.gathered === undefined) {
-      assert(!this.isOver, 'who keeps a batch asks for its parts at once');
+      assert(!this.isOver, 'a node that keeps a batch must read its parts immediately');
       this.gathered = this.store.gather(this.source, this.header.group.number);
     }
     return this.gathered;
   }
 
   override readField(name: string, into: FieldValues): void {
-    assert(!this.isOver, 'who keeps a batch asks for its parts at once');
+    assert(!this.isOver, 'a node that keeps a batch must read its parts immediately');
     this.store.readField(this.source, name, into);
   }
 

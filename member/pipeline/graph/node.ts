@@ -73,5 +73,5 @@ export abstract class PipelineNode implements ScriptObject {
 export function nodeOf(object: ScriptObject): PipelineNode {
   if (object instanceof PipelineNode) return object;
   if ('alert' in object && object.alert instanceof PipelineNode) return object.alert;
-  throw new Error(`${object.definition.goType} is no node`);
+  throw new Error(`${object.definition.goType} is not a node`);
 }

@@ -18,8 +18,8 @@ import { boolField, durationField } from '../graph/own-field.ts';
 const barrierDefinition: ObjectDefinition<BarrierNode> = nodeDefinition({
   goType: '*pipeline.BarrierNode',
   help: {
-    idle: ['Lets time pass after this long without data. Windows and joins after this node then close.', '.idle(10s)'],
-    period: ['Lets time pass this often, even while data arrives.', '.period(10s)'],
+    idle: ['Advances time after this long without data. Windows and joins after this node then close.', '.idle(10s)'],
+    period: ['Advances time at this interval, even while data arrives.', '.period(10s)'],
     delete: ['Also forgets the group, which frees its memory.', '.delete(TRUE)'],
   },
   properties: {
@@ -188,6 +188,6 @@ class BarrierMachine extends Machine {
 }
 
 export const barrierModule = chainMethod('barrier', adding(BarrierNode), [
-  'Lets time pass when no data arrives, so that windows and joins do not wait for ever.',
+  'Advances time when no data arrives, so that windows and joins do not wait forever.',
   '|barrier()\n    .idle(10s)',
 ]);

@@ -14,7 +14,7 @@ const batchDefinition: ObjectDefinition<BatchNode> = nodeDefinition({
   embeds: [anyNode],
   help: {
     query: [
-      'Runs an InfluxQL query again and again, and passes on its result.',
+      'Runs an InfluxQL query on a schedule, and passes on its result.',
       "|query('SELECT mean(usage_idle) FROM telegraf.autogen.cpu')\n    .period(5m)\n    .every(1m)",
     ],
   },

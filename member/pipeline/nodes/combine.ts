@@ -21,9 +21,9 @@ const combineDefinition: ObjectDefinition<CombineNode> = nodeDefinition({
   goType: '*pipeline.CombineNode',
   help: {
     as: ['Names for the combined points. They become prefixes of their fields.', ".as('login', 'request')"],
-    delimiter: ['What stands between the prefix and the name of a field. Without it, a dot.', ".delimiter('.')"],
+    delimiter: ['The separator between the prefix and the field name. Defaults to a dot.', ".delimiter('.')"],
     tolerance: ['Points count as simultaneous if their times differ by less than this.', '.tolerance(1s)'],
-    max: ['Maximum number of combinations for one moment. More are an error.', '.max(1000000)'],
+    max: ['Maximum number of combinations per timestamp. Exceeding it is an error.', '.max(1000000)'],
   },
   properties: {
     as: listOf('string', 'names'),
@@ -213,6 +213,6 @@ function assigned(indexes: readonly number[], matches: readonly (readonly boolea
 }
 
 export const combineModule = chainMethod('combine', addingAll(CombineNode, 'lambda'), [
-  'Combines points of one moment with each other, for example each login with each request.',
+  'Combines points that have the same time, for example each login with each request.',
   `|combine(lambda: "type" == 'login', lambda: TRUE)\n    .as('login', 'other')`,
 ]);

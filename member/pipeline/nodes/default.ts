@@ -22,8 +22,8 @@ import { cellOf } from '../graph/script-values.ts';
 const defaultDefinition: ObjectDefinition<DefaultNode> = nodeDefinition({
   goType: '*pipeline.DefaultNode',
   help: {
-    field: ['Gives points without this field a value.', ".field('load', 0.0)"],
-    tag: ['Gives points without this tag a value.', ".tag('host', 'unknown')"],
+    field: ['Sets this field on points that lack it.', ".field('load', 0.0)"],
+    tag: ['Sets this tag on points that lack it.', ".tag('host', 'unknown')"],
   },
   properties: {
     field: entryOf('any', 'fields'),

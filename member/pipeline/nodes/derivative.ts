@@ -15,9 +15,9 @@ const derivativeDefinition: ObjectDefinition<DerivativeNode> = nodeDefinition({
   goType: '*pipeline.DerivativeNode',
   help: {
     field: ['The field whose change is calculated.', ".field('requests')"],
-    as: ['Name for the result. Without it, the name of the field.', ".as('requests_per_second')"],
-    unit: ['The time for which the rate is given. Without it, one second.', '.unit(1m)'],
-    nonNegative: ['Drops negative rates, which appear when a counter starts again at zero.', '.nonNegative()'],
+    as: ['Name for the result. Defaults to the field name.', ".as('requests_per_second')"],
+    unit: ['The time unit of the rate. Defaults to one second.', '.unit(1m)'],
+    nonNegative: ['Drops negative rates, which appear when a counter resets to zero.', '.nonNegative()'],
   },
   properties: {
     field: textField('field'),

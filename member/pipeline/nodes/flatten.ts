@@ -20,9 +20,9 @@ const flattenDefinition: ObjectDefinition<FlattenNode> = nodeDefinition({
   goType: '*pipeline.FlattenNode',
   help: {
     on: ['The tags whose values become prefixes of the fields.', ".on('host', 'port')"],
-    delimiter: ['What stands between the parts of a new name. Without it, a dot.', ".delimiter('.')"],
+    delimiter: ['The separator between the parts of a new name. Defaults to a dot.', ".delimiter('.')"],
     tolerance: ['Points count as simultaneous if their times differ by less than this.', '.tolerance(1s)'],
-    dropOriginalFieldName: ['Leaves the old name of the field out of the new one.', '.dropOriginalFieldName()'],
+    dropOriginalFieldName: ['Leaves the original field name out of the new one.', '.dropOriginalFieldName()'],
   },
   properties: {
     on: listOf('string', 'tags'),
@@ -132,6 +132,6 @@ class FlattenMachine extends MomentMachine {
 const fieldWork = 100;
 
 export const flattenModule = chainMethod('flatten', adding(FlattenNode), [
-  'Joins points of one moment into one, with tags as part of the names of fields.',
+  'Merges points that have the same time into one, with tag values as part of the field names.',
   "|flatten()\n    .on('host', 'port')",
 ]);

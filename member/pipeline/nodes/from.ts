@@ -24,7 +24,7 @@ const fromDefinition: ObjectDefinition<FromNode> = nodeDefinition({
     database: ['Only points from this database.', ".database('telegraf')"],
     retentionPolicy: ['Only points from this retention policy.', ".retentionPolicy('autogen')"],
     measurement: ['Only points with this measurement.', ".measurement('cpu')"],
-    truncate: ['Cuts times to a multiple of this duration.', '.truncate(1s)'],
+    truncate: ['Truncates times to a multiple of this duration.', '.truncate(1s)'],
     round: ['Rounds times to the nearest multiple of this duration.', '.round(1s)'],
     where: [
       'Only points for which the condition is true. Several conditions must all be true.',
@@ -32,7 +32,7 @@ const fromDefinition: ObjectDefinition<FromNode> = nodeDefinition({
     ],
     groupBy: ['Handles each value of these tags separately. * means all tags.', ".groupBy('host')"],
     groupByMeasurement: ['Also handles each measurement separately.', '.groupByMeasurement()'],
-    from: ['Chooses some of these points again.', "|from()\n    .measurement('cpu')"],
+    from: ['Selects a subset of these points.', "|from()\n    .measurement('cpu')"],
   },
   properties: {
     database: textField('database'),

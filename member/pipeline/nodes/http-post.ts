@@ -25,9 +25,9 @@ const httpPostDefinition: ObjectDefinition<HttpPostNode> = nodeDefinition({
   help: {
     endpoint: ['A URL from the configuration, by its name.', ".endpoint('billing')"],
     header: ['Adds a header to each request.', ".header('X-Source', 'kapacitor')"],
-    captureResponse: ['Adds the fields of the answer to the data. The answer must be JSON.', '.captureResponse()'],
-    codeField: ['Adds a field with the status code of the answer.', ".codeField('status')"],
-    timeout: ['Gives up a request after this time.', '.timeout(10s)'],
+    captureResponse: ['Adds the fields of the response to the data. The response must be JSON.', '.captureResponse()'],
+    codeField: ['Adds a field with the status code of the response.', ".codeField('status')"],
+    timeout: ['The timeout for each request.', '.timeout(10s)'],
   },
   properties: {
     endpoint: method(['string'], (node, [name]) => {
@@ -66,7 +66,7 @@ class HttpPostNode extends PipelineNode {
     if (urls.length === 0 && endpoints.length === 0) return 'must provide url or endpoint';
     if (urls.length > 0 && endpoints.length > 0) return 'only one endpoint and url may be specified';
     const length = [...this.headers].flat().reduce((sum, text) => sum + text.length, 0);
-    if (length > longestHeaders) return `headers may have ${longestHeaders} characters together, not ${length}`;
+    if (length > longestHeaders) return `headers may total at most ${longestHeaders} characters, not ${length}`;
     const isForbidden = [...this.headers.keys()].some((name) => name.toUpperCase() === 'AUTHENTICATE');
     return isForbidden ? "cannot set 'authenticate' header" : undefined;
   }

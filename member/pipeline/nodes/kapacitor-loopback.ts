@@ -20,9 +20,9 @@ const kapacitorLoopbackDefinition: ObjectDefinition<KapacitorLoopbackNode> = nod
   goType: '*pipeline.KapacitorLoopbackNode',
   embeds: [anyNode],
   help: {
-    database: ['The database that the points get.', ".database('telegraf')"],
-    retentionPolicy: ['The retention policy that the points get.', ".retentionPolicy('autogen')"],
-    measurement: ['The measurement that the points get. Without it, they keep theirs.', ".measurement('cpu_by_rack')"],
+    database: ['The database to write to.', ".database('telegraf')"],
+    retentionPolicy: ['The retention policy to write to.', ".retentionPolicy('autogen')"],
+    measurement: ['The measurement to write to. By default, points keep their own.', ".measurement('cpu_by_rack')"],
     tag: ['Adds a tag to each point.', ".tag('kapacitor', 'true')"],
   },
   properties: {
@@ -148,6 +148,6 @@ function writtenType({ type }: Column): FieldType | undefined {
 }
 
 export const kapacitorLoopbackModule = chainMethod('kapacitorLoopback', adding(KapacitorLoopbackNode), [
-  'Gives the data to this member again, for other tasks. Take care not to build a loop.',
+  'Writes the data back to this member for other tasks. Take care not to create a loop.',
   "|kapacitorLoopback()\n    .database('telegraf')\n    .retentionPolicy('autogen')\n    .measurement('cpu_by_rack')",
 ]);

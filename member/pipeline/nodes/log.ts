@@ -18,7 +18,7 @@ const logDefinition: ObjectDefinition<LogNode> = nodeDefinition({
   goType: '*pipeline.LogNode',
   help: {
     level: ['The level of the log lines: DEBUG, INFO, WARN or ERROR.', ".level('ERROR')"],
-    prefix: ['A text in front of each line, to find it again.', ".prefix('after mean')"],
+    prefix: ['A prefix for each line, to make it easy to find.', ".prefix('after mean')"],
   },
   properties: {
     level: textField('level'),

@@ -21,15 +21,15 @@ import { durationField, textField } from '../graph/own-field.ts';
 
 const countDefinition: ObjectDefinition<StateNode> = nodeDefinition({
   goType: '*pipeline.StateCountNode',
-  help: { as: ['Name for the field with the count. Without it, state_count.', ".as('hot_points')"] },
+  help: { as: ['Name for the field with the count. Defaults to state_count.', ".as('hot_points')"] },
   properties: { as: textField('as') },
 });
 
 const durationDefinition: ObjectDefinition<StateNode> = nodeDefinition({
   goType: '*pipeline.StateDurationNode',
   help: {
-    as: ['Name for the field with the duration. Without it, state_duration.', ".as('hot_for')"],
-    unit: ['The unit of the duration. Without it, one second.', '.unit(1m)'],
+    as: ['Name for the field with the duration. Defaults to state_duration.', ".as('hot_for')"],
+    unit: ['The unit of the duration. Defaults to one second.', '.unit(1m)'],
   },
   properties: {
     as: textField('as'),
@@ -141,7 +141,7 @@ class StateMachine extends PointwiseMachine<Tracked> {
 export const stateTrackingModule: NodeModule = {
   help: {
     stateCount: [
-      'Counts how many points in a row fulfil a condition. Otherwise the count is -1.',
+      'Counts how many points in a row meet a condition. Otherwise the count is -1.',
       `|stateCount(lambda: "idle" < 10)\n    .as('hot_points')`,
     ],
     stateDuration: [

@@ -13,7 +13,7 @@ const streamDefinition: ObjectDefinition<StreamNode> = nodeDefinition({
   goType: '*pipeline.StreamNode',
   embeds: [anyNode],
   help: {
-    from: ['Chooses the points that a stream task reads.', "|from()\n    .measurement('cpu')\n    .groupBy('host')"],
+    from: ['Selects the points that a stream task reads.', "|from()\n    .measurement('cpu')\n    .groupBy('host')"],
   },
   chainMethods: {
     from: method([], (node: StreamNode) => node.link(new FromNode(node.graph))),

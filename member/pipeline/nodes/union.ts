@@ -15,7 +15,7 @@ import { textField } from '../graph/own-field.ts';
 
 const unionDefinition: ObjectDefinition<UnionNode> = nodeDefinition({
   goType: '*pipeline.UnionNode',
-  help: { rename: ['The measurement that all points get.', ".rename('requests')"] },
+  help: { rename: ['The new measurement name for all points.', ".rename('requests')"] },
   properties: {
     rename: textField('rename'),
   },
@@ -181,5 +181,5 @@ export const unionModule = chainMethod(
     for (const other of others) nodeOf(other).link(union);
     return parent.link(union);
   }),
-  ['Puts several parts of the script together into one.', 'cpu\n    |union(mem, disk)'],
+  ['Merges the data from several nodes into one stream.', 'cpu\n    |union(mem, disk)'],
 );

@@ -20,7 +20,7 @@ const windowDefinition: ObjectDefinition<WindowNode> = nodeDefinition({
   goType: '*pipeline.WindowNode',
   help: {
     period: ['How much time each window covers.', '.period(10s)'],
-    every: ['How often a window is passed on. Without it, after each point.', '.every(5s)'],
+    every: ['How often a window is passed on. By default, after each point.', '.every(5s)'],
     periodCount: ['How many points each window has. Use this or period().', '.periodCount(100)'],
     everyCount: ['After how many points a window is passed on.', '.everyCount(10)'],
     align: ['Ends windows at round times: multiples of every().', '.align()'],

@@ -39,7 +39,10 @@ export class Bounds {
   spend(work: number): void {
     this.work += work;
     if (this.work > this.limits.work)
-      throw new PreviewEnded({ kind: 'work', text: `stopped: the nodes dealt with ${this.limits.work} rows` });
+      throw new PreviewEnded({
+        kind: 'work',
+        text: `stopped: the nodes reached the limit of ${this.limits.work} rows`,
+      });
     if (this.work < this.nextLook) return;
     this.nextLook = this.work + rowsPerLook;
     this.look();

@@ -379,7 +379,7 @@ describe('limits', () => {
     expect(outcome).toMatchObject({
       played: 20,
       isComplete: false,
-      notes: [{ kind: 'input', text: 'the sample is larger than a preview takes: the first 20 points are played' }],
+      notes: [{ kind: 'input', text: 'the sample is too large for a preview: only the first 20 points are played' }],
     });
     const shorter = show(`stream|from()|log()`, {
       writes: [{ points: lines(50, (i) => `m v=${i}`) }],
@@ -448,7 +448,7 @@ describe('limits', () => {
     const outcome = preview({ script, type: null, wallNs: startNs }, clock());
     expect(outcome).toMatchObject({
       kind: 'refused',
-      message: 'a preview takes scripts of up to 200 nodes, this one has 302',
+      message: 'a preview supports scripts of up to 200 nodes, but this one has 302',
     });
   });
 });

@@ -88,7 +88,9 @@ function define(
     return err(refusal('script', `the script is a ${definition.type} task, not a ${input.type} task`));
   const { length } = definition.nodeNames;
   if (length > limits.nodes)
-    return err(refusal('script', `a preview takes scripts of up to ${limits.nodes} nodes, this one has ${length}`));
+    return err(
+      refusal('script', `a preview supports scripts of up to ${limits.nodes} nodes, but this one has ${length}`),
+    );
   return ok(definition);
 }
 

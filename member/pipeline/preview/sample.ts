@@ -80,7 +80,7 @@ function linesOf(rows: readonly PreviewRow[]): string {
 }
 
 function cutNote(played: number, what: string): PreviewNote {
-  return { kind: 'input', text: `the sample is larger than a preview takes: the first ${played} ${what} are played` };
+  return { kind: 'input', text: `the sample is too large for a preview: only the first ${played} ${what} are played` };
 }
 
 function firstTime(bodies: readonly WriteBody[]): bigint | undefined {

@@ -44,7 +44,7 @@ export class LiveConfig implements ConfigApi {
     this.isEnabled = base['config-override'].enabled;
     this.effective = base;
     const loaded = loadOverrides(store.rows(overrideTable));
-    for (const row of loaded.unreadable) logger.error('an override cannot be read and is ignored', ['row', row]);
+    for (const row of loaded.unreadable) logger.error('ignoring an unreadable override', ['row', row]);
     this.overrides = loaded.overrides;
     if (base['skip-config-overrides'] || !this.isEnabled) return;
     for (const name of new Set([...loaded.overrides.values()].map(({ section }) => section))) {

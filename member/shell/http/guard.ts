@@ -31,11 +31,11 @@ export function refusal({ allowedOrigins, hosts }: GuardSettings, arrival: Arriv
   if (allowedOrigins.includes('*')) return undefined;
   const { path, host, origin, site } = arrival;
   if (host !== undefined && !forAnyHost.test(path) && !isKnownHost(host, hosts, allowedOrigins))
-    return `host ${host} is not a name of this member; add it to [http] allowed-origins if it should be`;
+    return `host ${host} is not a name of this member; add it to [http] allowed-origins to allow it`;
   if (origin !== undefined)
     return allowedOrigins.includes(origin)
       ? undefined
-      : `origin ${origin} is not allowed; add it to [http] allowed-origins if it should be`;
+      : `origin ${origin} is not allowed; add it to [http] allowed-origins to allow it`;
   return site === 'cross-site' ? 'requests from other web pages are not allowed' : undefined;
 }
 

@@ -52,7 +52,7 @@ function collect(
     const onData = (chunk: Buffer): void => {
       if (size + chunk.length > limitBytes) fail(tooLarge(limitBytes));
       else if (!limits.hold(chunk.length))
-        fail(new BodyError('too many requests send their bodies at the same time; try again later', 503));
+        fail(new BodyError('too many requests are sending their bodies at the same time; try again later', 503));
       else {
         size += chunk.length;
         if (first === undefined) first = chunk;

@@ -144,7 +144,7 @@ async function openAgain(
 ): Promise<Result<PointListener, string>> {
   const opened = await openUdpListener({ host, port }, options);
   if (opened.ok || port === 0) return opened;
-  options.logger.error('the UDP port of the last run is not available; using another one', ['err', opened.error]);
+  options.logger.error('the UDP port from the last run is not available; using another one', ['err', opened.error]);
   return openUdpListener({ host, port: 0 }, options);
 }
 

@@ -64,7 +64,7 @@ export class LoadService {
     this.options = options;
     for (const [key, row] of options.store.rows(loadTable)) {
       const item = itemOfRow(row);
-      if (item === undefined) options.logger.error('a row of the store cannot be read and is ignored', ['row', key]);
+      if (item === undefined) options.logger.error('ignoring an unreadable row in the store', ['row', key]);
       else this.items.set(itemKey(item), item);
     }
   }
@@ -261,7 +261,7 @@ export class LoadService {
   private async orLater(key: string, work: () => Promise<Done>): Promise<Done> {
     const result = await work();
     if (result.ok || !mustWait(result.error)) return result;
-    this.options.logger.info('will be tried again', ['what', key], ['err', result.error]);
+    this.options.logger.info('will retry', ['what', key], ['err', result.error]);
     this.waiting.set(key, work);
     this.scheduleRetry();
     return done;

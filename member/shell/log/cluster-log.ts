@@ -103,7 +103,7 @@ export class ClusterLog {
         return this.warn(observation.reason);
       case 'health-restored':
         this.#warned.delete(observation.reason);
-        return this.#write(info('warning is over', ['warning', observation.reason]));
+        return this.#write(info('warning cleared', ['warning', observation.reason]));
       default:
     }
   }
@@ -117,9 +117,10 @@ export class ClusterLog {
     if (!this.#member.clusterView().members.some(({ id }) => id === member)) return null;
     this.#learnAddresses();
     const who = this.#who(member);
-    if (status === 'alive') return info(previous === 'suspect' ? 'member answers again' : 'member is back', ...who);
+    if (status === 'alive')
+      return info(previous === 'suspect' ? 'member is responding again' : 'member is back', ...who);
     const texts: Record<Exclude<MemberStatus, 'alive'>, Line> = {
-      suspect: info('member does not answer and is suspected', ...who),
+      suspect: info('member is not responding and is now suspect', ...who),
       dead: error('member is dead', ...who),
       left: info('member has stopped', ...who),
     };
@@ -233,7 +234,7 @@ function withCount(line: Line, count: number): Line {
 }
 
 function conflict({ member, ours, theirs }: Of<'address-conflict'>): Line {
-  const message = 'member announces another address: it has moved, or two members have the same ID';
+  const message = 'member announced a different address: it has moved, or two members have the same ID';
   return info(message, ['member', member], ['known', ours], ['announced', theirs]);
 }
 

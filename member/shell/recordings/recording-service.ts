@@ -269,7 +269,7 @@ export class RecordingService implements RecordingApi {
   }
 
   private report(id: string, error: unknown): void {
-    this.options.logger.error('failed to end a recording', ['recording_id', id], ['err', errorText(error)]);
+    this.options.logger.error('failed to finish a recording', ['recording_id', id], ['err', errorText(error)]);
   }
 }
 

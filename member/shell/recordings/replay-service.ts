@@ -182,7 +182,7 @@ export class ReplayService implements ReplayApi {
       if (!written.ok) return err(serverError(written.error));
     }
     const work = this.perform(replay, defined, feed).catch((error: unknown) =>
-      this.options.logger.error('failed to end a replay', ['replay_id', id], ['err', String(error)]),
+      this.options.logger.error('failed to finish a replay', ['replay_id', id], ['err', String(error)]),
     );
     this.working.add(work);
     void work.finally(() => this.working.delete(work));

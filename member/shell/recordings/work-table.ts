@@ -24,7 +24,7 @@ export class WorkTable<T extends Work> {
     for (const [key, row] of options.store.rows(options.table)) {
       const work = options.ofRow(row);
       if (work === undefined) {
-        options.logger.error('a row of the store cannot be read and is ignored', ['row', `${options.table} ${key}`]);
+        options.logger.error('ignoring an unreadable row in the store', ['row', `${options.table} ${key}`]);
         continue;
       }
       this.works.set(work.id, afterShutdown(work));

@@ -12,7 +12,7 @@ import type { JsonValue } from '../../base/store.ts';
 type Values = Readonly<Record<string, unknown>>;
 
 export function encodeMessage({ wire }: Check, message: object): Buffer {
-  assert(typeof wire === 'object' && 'fields' in wire, 'only messages are sent');
+  assert(typeof wire === 'object' && 'fields' in wire, 'only protobuf messages can be encoded or decoded');
   const writer = new BinaryWriter();
   writeFields(writer, wire.fields, message as Values);
   return Buffer.from(writer.finish().buffer);
@@ -20,7 +20,7 @@ export function encodeMessage({ wire }: Check, message: object): Buffer {
 
 /** Throws if the bytes are not a valid message. */
 export function decodeMessage({ wire }: Check, bytes: Uint8Array): Values {
-  assert(typeof wire === 'object' && 'fields' in wire, 'only messages are sent');
+  assert(typeof wire === 'object' && 'fields' in wire, 'only protobuf messages can be encoded or decoded');
   return readFields(new Reader(bytes), wire.fields, bytes.length);
 }
 
@@ -119,7 +119,7 @@ function writeJson(writer: BinaryWriter, value: JsonValue): void {
 const depthLimit = 100;
 
 function readJson(reader: Reader): unknown {
-  if (++reader.depth > depthLimit) throw new Error(`JSON may be nested ${depthLimit} times at most`);
+  if (++reader.depth > depthLimit) throw new Error(`JSON may be nested at most ${depthLimit} levels deep`);
   const { value } = readFields(reader, jsonFields);
   reader.depth--;
   return value;

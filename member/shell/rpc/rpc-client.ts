@@ -80,7 +80,7 @@ export class RpcClient {
     try {
       bytes = method.writeRequest(call.request);
     } catch (error) {
-      const reason = `the call cannot be written: ${errorText(error)}`;
+      const reason = `cannot encode the call: ${errorText(error)}`;
       setImmediate(() => done(err({ kind: 'unreachable', reason, isRejected: true })));
       return;
     }

@@ -160,7 +160,7 @@ class GrpcService implements RpcService {
     try {
       bytes = method.writeResponse(response);
     } catch (error) {
-      const details = `the answer to ${method.path} cannot be written: ${errorText(error)}`;
+      const details = `cannot encode the response to ${method.path}: ${errorText(error)}`;
       this.#onError(details);
       return answer({ code: status.INTERNAL, details });
     }

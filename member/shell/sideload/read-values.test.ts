@@ -107,7 +107,7 @@ test.each([
   [
     '/f/a.yml',
     '~: 1',
-    'failed to unmarshal yaml values "/f/a.yml": error converting YAML to JSON: a key of a map must be a string, a number or a boolean',
+    'failed to unmarshal yaml values "/f/a.yml": error converting YAML to JSON: a map key must be a string, a number or a boolean',
   ],
   [
     '/f/a.yml',

@@ -77,7 +77,7 @@ function notJson(value: unknown): string | undefined {
   if (!(value instanceof Map)) return undefined;
   const isScalar = (key: unknown): boolean => ['string', 'number', 'boolean'].includes(typeof key);
   return firstOf(value, ([key, held]) =>
-    isScalar(key) ? notJson(held) : 'a key of a map must be a string, a number or a boolean',
+    isScalar(key) ? notJson(held) : 'a map key must be a string, a number or a boolean',
   );
 }
 

@@ -56,7 +56,7 @@ test('while the disk is full the member continues and warns, and then everything
   expect([store.warnings(), vi.getTimerCount()]).toEqual([[], 0]);
   expect(lines.map((line) => /msg="([^"]*)"/.exec(line)?.[1])).toEqual([
     'cannot save anything; alerts continue',
-    'everything has been saved again',
+    'saving works again; all changes are saved',
   ]);
 });
 

@@ -114,7 +114,7 @@ export class EnduringStore {
     this.forget(writes, upTo);
     if (this.owed.size > 0) return this.retry();
     this.failure = undefined;
-    this.logger.info('everything has been saved again', ['rows', writes.length]);
+    this.logger.info('saving works again; all changes are saved', ['rows', writes.length]);
   }
 }
 

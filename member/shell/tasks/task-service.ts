@@ -59,7 +59,7 @@ export class TaskService implements TaskApi {
     this.view = options.view;
     const loaded = loadCatalog(store.rows(taskTable), store.rows(templateTable));
     for (const row of loaded.unreadable) {
-      logger.error('a row of the store cannot be read and is ignored', ['row', row]);
+      logger.error('ignoring an unreadable row in the store', ['row', row]);
     }
     this.current = loaded.catalog;
     this.snapshots = new Map(store.rows(snapshotTable));

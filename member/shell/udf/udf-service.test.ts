@@ -171,10 +171,10 @@ describe("invalid options give 1.5.4's errors", () => {
 describe('a failing function ends only its own task', () => {
   const faults: readonly (readonly [string, string | RegExp])[] = [
     ['die', 'average2: process exited unexpectedly: exit status 3'],
-    ['leave', 'average2: UDF ended before its input did'],
+    ['leave', 'average2: UDF exited before the end of its input'],
     ['error', 'average2: does not like 666'],
     ['empty', 'average2: read error: unexpected response message <nil>'],
-    ['orphan', 'average2: read error: a batch of a function that provides a stream'],
+    ['orphan', 'average2: read error: received a batch from a function that provides a stream'],
     ['garbage', /^average2: read error: proto: /],
     [
       'hang',
@@ -199,11 +199,11 @@ describe('a failing function ends only its own task', () => {
     await until(() => service.openCount === 0);
   });
 
-  test('the end of a batch that has not begun, from a function that provides batches', async () => {
+  test('fails if a function ends a batch that never began', async () => {
     const service = await averaging(['--wants', 'batch', '--provides', 'batch', '--fault', 'orphan']);
     const run = new FunctionRun(script('|window().periodCount(1).everyCount(1)'), service);
     run.write('cpu,host=a value=666 1');
-    expect(await run.failure()).toBe('average3: read error: the end of a batch that has not begun');
+    expect(await run.failure()).toBe('average3: read error: received the end of a batch that never began');
   });
 
   test('values that the protocol does not support: a null is skipped, and a point with a duration gives a counted error', async () => {
@@ -233,7 +233,7 @@ describe('a failing function ends only its own task', () => {
     expect(run.run.backlog()).toBeGreaterThan(90_000);
     expect(run.run.error()).toBeNull();
     for (let i = 0; i < 60; i++) run.write(...lines);
-    expect(run.run.error()).toBe('average2: UDF takes points too slowly: more than 500000 wait for it');
+    expect(run.run.error()).toBe('average2: UDF reads points too slowly: more than 500000 are waiting');
     expect(run.run.backlog()).toBe(0);
   });
 
@@ -313,7 +313,7 @@ describe('a socket', () => {
     await third.until(() => third.posted('out').length === 1, 'a point');
     expect(third.posted('out')).toEqual([row('a', 2, [2, 3])]);
     server.kill('SIGKILL');
-    expect(await third.failure()).toBe('average2: UDF ended before its input did');
+    expect(await third.failure()).toBe('average2: UDF exited before the end of its input');
     first.run.close();
   });
 });

@@ -99,7 +99,7 @@ export class UdfService implements UdfPort {
         ready: () => undefined,
         info: (info) => done(ok(info)),
         snapshot: () => undefined,
-        data: () => 'data of a function that was only asked for its info',
+        data: () => 'received data from a function that was only asked for its info',
         odd: (message, error) => logger.error(message, ['udf', name], ['err', error]),
         failed: (reason) => done(err(reason)),
       });

@@ -147,7 +147,7 @@ function createVerify(
   };
   const unable = (reason: string): Identity => {
     logger.error("cannot check the caller's credentials", ['err', reason]);
-    return err({ status: 503, message: 'the users cannot be read now; the log of this member says why' });
+    return err({ status: 503, message: "cannot read the users right now; see this member's log for the cause" });
   };
   return async (name, password) => {
     const found = await source.find(name);

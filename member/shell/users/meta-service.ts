@@ -40,7 +40,7 @@ export function openMetaService(settings: MetaSettings, sender: HttpSender): Res
       if (outcome.status !== 307) return ok(outcome);
       url = outcome.headers['location'] ?? '';
     }
-    return err(`${place} redirects ${path} too often`);
+    return err(`${place} redirected ${path} too many times`);
   };
   const unexpected = (path: string, why: string): Result<never, string> =>
     err(`the meta service ${settings.address} answers ${path} with ${why}`);

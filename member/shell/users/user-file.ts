@@ -29,7 +29,7 @@ export function openUserFile(path: string, logger: Logger): Result<UserFile, str
       revision = current;
       const read = readUserFile(path);
       if (read.ok) users = read.value;
-      else logger.error('the changed users file is not used; the previous users stay valid', ['err', read.error]);
+      else logger.error('ignoring the changed users file; the previous users remain valid', ['err', read.error]);
       return revision;
     },
     find: (name) => Promise.resolve(ok(users.find((user) => user.name === name))),

@@ -16,7 +16,7 @@ export function taskDefinition(document: WireValue): Result<WireObject, string> 
   if (!isWireList(places)) return err('dbrps must be a list of {db, rp}');
   const readPlaces: WireObject[] = [];
   for (const place of places) {
-    if (!isWireObject(place)) return err('each of dbrps must be {db, rp}');
+    if (!isWireObject(place)) return err('each entry in dbrps must be {db, rp}');
     const { db, rp } = folded(place, ['db', 'rp']);
     readPlaces.push({ db: textOf(db ?? '') ?? null, rp: textOf(rp ?? '') ?? null });
   }

@@ -45,7 +45,7 @@ describe('definitions', () => {
     ['x', 'expected template-id, dbrps and vars, got a string'],
     [{ 'template-id': [] }, 'template-id must be a string'],
     [{ dbrps: {} }, 'dbrps must be a list of {db, rp}'],
-    [{ dbrps: [1] }, 'each of dbrps must be {db, rp}'],
+    [{ dbrps: [1] }, 'each entry in dbrps must be {db, rp}'],
     [{ vars: { m: { type: 'int', value: 'x' } } }, 'invalid var m: expected int value for type int'],
     [{ vars: [] }, 'vars must be an object'],
   ])('%j is not a task', (document, error) => {

@@ -78,7 +78,7 @@ export function readScriptTest(content: string): Result<ScriptTest, string> {
   try {
     value = parse(content);
   } catch (error) {
-    return err(`this is not YAML: ${errorText(error)}`);
+    return err(`invalid YAML: ${errorText(error)}`);
   }
   const problem = shape(keys)(value, 'test');
   if (problem !== null || !isObject(value)) return err(problem ?? 'test: expected an object');

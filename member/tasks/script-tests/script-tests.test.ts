@@ -92,7 +92,7 @@ test('says why a script can not run', () => {
 });
 
 test.each([
-  ['script: [', 'this is not YAML: '],
+  ['script: [', 'invalid YAML: '],
   ['script: a.tick', 'test.data: expected a file name, or a list of them'],
   ['{script: a.tick, data: a.lp, alerts: [], var: {}}', 'there is no setting var, only script, data, '],
   [

@@ -60,7 +60,7 @@ class Refusal extends Error {
 function attempt<T>(run: (parser: Parser) => T, script: string): Result<T, ScriptError> {
   if (script.length > longestScript)
     return err({
-      message: `${script.length} characters are too long: at most ${longestScript} are allowed`,
+      message: `the script has ${script.length} characters: at most ${longestScript} are allowed`,
       line: 1,
       char: 1,
     });

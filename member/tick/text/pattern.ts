@@ -32,7 +32,7 @@ function compile(source: string): Pattern | string {
   if (known !== undefined) return known;
   let program: RE2JS;
   if (sizeOf(source) > longestProgram)
-    return `expression too large: at most ${longestProgram} characters are allowed, repetitions written out`;
+    return `expression too large: at most ${longestProgram} characters are allowed after expanding repetitions`;
   try {
     program = RE2JS.compile(source);
   } catch (error) {
@@ -101,7 +101,7 @@ function measured<T>(program: RE2JS, text: string, match: () => T): T {
   if (steps < measuredSteps) return match();
   if (steps > mostSteps)
     throw new TooMuchWork(
-      `stopped, as a text of ${text.length} characters is too long for the regular expression ${program.pattern().slice(0, 100)}`,
+      `stopped, because a string of ${text.length} characters is too long for the regular expression ${program.pattern().slice(0, 100)}`,
     );
   return timed(match);
 }

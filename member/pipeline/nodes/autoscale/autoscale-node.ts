@@ -79,12 +79,12 @@ export abstract class AutoscaleNode extends PipelineNode {
 export const scalingHelp = {
   cluster: ['The cluster to scale, by its name in the configuration.', ".cluster('default')"],
   currentField: [
-    'The field that has the present number of replicas. Without it, the cluster is asked.',
+    'The field that holds the current number of replicas. By default, the cluster is queried.',
     ".currentField('replicas')",
   ],
   max: ['Never scales to more than this.', '.max(20)'],
   min: ['Never scales to less than this.', '.min(2)'],
-  replicas: ['How many replicas are wanted.', '.replicas(lambda: if("load" > 80.0, "replicas" + 1, "replicas"))'],
+  replicas: ['The desired number of replicas.', '.replicas(lambda: if("load" > 80.0, "replicas" + 1, "replicas"))'],
   increaseCooldown: ['Waits this long before it adds replicas again.', '.increaseCooldown(1m)'],
   decreaseCooldown: ['Waits this long before it removes replicas again.', '.decreaseCooldown(5m)'],
 } as const;

@@ -8,7 +8,7 @@ const ec2AutoscaleDefinition: ObjectDefinition<Ec2AutoscaleNode> = nodeDefinitio
   help: {
     ...scalingHelp,
     groupName: ['The name of the scaling group.', ".groupName('web')"],
-    groupNameTag: ['The tag that has the name of the scaling group.', ".groupNameTag('group')"],
+    groupNameTag: ['The tag that holds the name of the scaling group.', ".groupNameTag('group')"],
     outputGroupNameTag: [
       'The tag that gets the name of the scaling group when it changes.',
       ".outputGroupNameTag('ec2')",

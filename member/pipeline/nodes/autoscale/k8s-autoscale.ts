@@ -8,10 +8,10 @@ const k8sAutoscaleDefinition: ObjectDefinition<K8sAutoscaleNode> = nodeDefinitio
   goType: '*pipeline.K8sAutoscaleNode',
   help: {
     ...scalingHelp,
-    namespace: ['The namespace of the resource. Without it, the default one.', ".namespace('production')"],
+    namespace: ['The namespace of the resource. If unset, the default namespace is used.', ".namespace('production')"],
     kind: ['What is scaled: deployments, replicasets or replicationcontrollers.', ".kind('deployments')"],
     resourceName: ['The name of the resource.', ".resourceName('web')"],
-    resourceNameTag: ['The tag that has the name of the resource.', ".resourceNameTag('deployment')"],
+    resourceNameTag: ['The tag that holds the name of the resource.', ".resourceNameTag('deployment')"],
     namespaceTag: ['The tag that gets the namespace when it changes.', ".namespaceTag('namespace')"],
     kindTag: ['The tag that gets the kind when it changes.', ".kindTag('kind')"],
     resourceTag: ['The tag that gets the name of the resource when it changes.', ".resourceTag('resource')"],

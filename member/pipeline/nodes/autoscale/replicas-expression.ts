@@ -52,7 +52,7 @@ export class ReplicasExpression {
     this.setCurrent(row, current);
     this.one[0] = row;
     const columns = this.input.columns(this.program.references, rows, this.one, 1, this.results);
-    if (columns === mixed) throw new Error('one row cannot differ from itself');
+    if (columns === mixed) throw new Error('a single row cannot have mixed types');
     this.run.now = this.clock.wallNs();
     this.run.groups = rows.groups;
     this.failure = '';

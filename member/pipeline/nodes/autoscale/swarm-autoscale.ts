@@ -8,7 +8,7 @@ const swarmAutoscaleDefinition: ObjectDefinition<SwarmAutoscaleNode> = nodeDefin
   help: {
     ...scalingHelp,
     serviceName: ['The name of the service.', ".serviceName('web')"],
-    serviceNameTag: ['The tag that has the name of the service.', ".serviceNameTag('service')"],
+    serviceNameTag: ['The tag that holds the name of the service.', ".serviceNameTag('service')"],
     outputServiceNameTag: [
       'The tag that gets the name of the service when it changes.',
       ".outputServiceNameTag('service')",

@@ -30,7 +30,7 @@ const influxdbOutDefinition: ObjectDefinition<InfluxdbOutNode> = nodeDefinition(
     cluster: ['The InfluxDB to write to, by its name in the configuration.', ".cluster('default')"],
     database: ['The database to write to.', ".database('summaries')"],
     retentionPolicy: ['The retention policy to write to.', ".retentionPolicy('autogen')"],
-    measurement: ['The measurement that the points get. Without it, they keep theirs.', ".measurement('cpu_5m')"],
+    measurement: ['The measurement to write to. By default, points keep their own.', ".measurement('cpu_5m')"],
     writeConsistency: [
       'How many members of an InfluxDB cluster must confirm each write: one, quorum or all.',
       ".writeConsistency('one')",

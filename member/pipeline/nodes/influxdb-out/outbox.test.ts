@@ -129,7 +129,7 @@ describe('the outbox of influxDBOut', () => {
     world.add('a', 10);
     world.reply(away);
     world.add('b', maxHeldPoints - 5);
-    expect(world.told.at(-1)).toBe(`a: more than ${maxHeldPoints} points wait for InfluxDB, lost`);
+    expect(world.told.at(-1)).toBe(`a: more than ${maxHeldPoints} points are waiting for InfluxDB, lost`);
     world.pass(firstRetryMs);
     expect(world.sent.at(-1)).toBe('b');
   });

@@ -130,7 +130,7 @@ export class Outbox {
       const [lost] = index < 0 ? [] : this.waiting.splice(index, 1);
       if (lost === undefined) return;
       this.points -= lost.points;
-      this.port.failed(lost, `more than ${maxHeldPoints} points wait for InfluxDB`, true);
+      this.port.failed(lost, `more than ${maxHeldPoints} points are waiting for InfluxDB`, true);
     }
   }
 }

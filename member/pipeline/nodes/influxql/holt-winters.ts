@@ -50,7 +50,7 @@ function reduce(values: FieldValues, into: Reduced, options: HoltWintersOptions)
   // The points may be out of order, so the last point is not necessarily the latest.
   const span = slots.reduce((furthest, slot) => (slot > furthest ? slot : furthest), first) - first;
   if (span + BigInt(forecasts) >= valueLimit) {
-    into.failure = `holtWinters is of at most ${valueLimit} values, got ${span} intervals between the points and ${forecasts} forecasts`;
+    into.failure = `holtWinters can handle at most ${valueLimit} values, but got ${span} intervals between the points and ${forecasts} forecasts`;
     return;
   }
   const series = regular(values, slots);

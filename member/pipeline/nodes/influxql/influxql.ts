@@ -19,7 +19,7 @@ import type { Transformation } from './transformations.ts';
 const influxqlDefinition: ObjectDefinition<InfluxqlNode> = nodeDefinition({
   goType: '*pipeline.InfluxQLNode',
   help: {
-    as: ['Name for the result. Without it, the name of the function.', ".as('idle')"],
+    as: ['Name for the result. Defaults to the function name.', ".as('idle')"],
     field: ['The field that the function reads.', ".field('usage_idle')"],
     usePointTimes: [
       'Keeps the time of the chosen point. Without it, the result has the time of the window.',
@@ -137,7 +137,7 @@ function extremesMethod(name: 'top' | 'bottom'): MethodDefinition<PipelineNode> 
   return variadicMethod(['int', 'string'], 'string', (parent: PipelineNode, [limit, fieldName], fieldsAndTags) => {
     const aggregate = aggregates.extremes(Number(limit), fieldsAndTags, name);
     const node = link(parent, name, fieldName, 'batch', aggregate);
-    if (limit < 0n) node.problem = `the number of points of ${name} must not be negative, got ${limit}`;
+    if (limit < 0n) node.problem = `the number of points for ${name} must not be negative, got ${limit}`;
     return node;
   });
 }
@@ -145,7 +145,7 @@ function extremesMethod(name: 'top' | 'bottom'): MethodDefinition<PipelineNode> 
 export const influxqlModule: NodeModule = {
   help: {
     count: ['How many points have the field.', "|count('usage_idle')"],
-    distinct: ['Each different value of the field, once.', "|distinct('status')"],
+    distinct: ['The distinct values of the field.', "|distinct('status')"],
     mean: ['The average of the field.', "|mean('usage_idle')\n    .as('idle')"],
     median: ['The middle value of the field.', "|median('duration')"],
     mode: ['The most frequent value of the field.', "|mode('status')"],
@@ -162,8 +162,8 @@ export const influxqlModule: NodeModule = {
       'The points with the smallest values, with these other fields and tags.',
       "|bottom(10, 'usage_idle', 'host')",
     ],
-    elapsed: ['The time since the point before, in this unit.', "|elapsed('usage_idle', 1s)"],
-    difference: ['The difference to the point before.', "|difference('requests')"],
+    elapsed: ['The time since the previous point, in this unit.', "|elapsed('usage_idle', 1s)"],
+    difference: ['The difference from the previous point.', "|difference('requests')"],
     cumulativeSum: ['The sum of all values so far.', "|cumulativeSum('requests')"],
     movingAverage: ['The average of the last values, after each point.', "|movingAverage('usage_idle', 10)"],
     holtWinters: [

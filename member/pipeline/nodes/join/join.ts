@@ -15,12 +15,12 @@ import { JoinMachine } from './join-machine.ts';
 const joinDefinition: ObjectDefinition<JoinNode> = nodeDefinition({
   goType: '*pipeline.JoinNode',
   help: {
-    as: ['Names for the joined parts. They become prefixes of their fields.', ".as('errors', 'requests')"],
-    on: ['The tags that must be equal, if one part has more of them.', ".on('host')"],
-    delimiter: ['What stands between the prefix and the name of a field. Without it, a dot.', ".delimiter('.')"],
+    as: ['Names for the joined inputs. They become prefixes of their fields.', ".as('errors', 'requests')"],
+    on: ['The tags that must be equal, if one input has more tags than the others.', ".on('host')"],
+    delimiter: ['The separator between the prefix and the field name. Defaults to a dot.', ".delimiter('.')"],
     streamName: ['The measurement of the joined points.', ".streamName('error_rate')"],
     tolerance: ['Points count as simultaneous if their times differ by less than this.', '.tolerance(1s)'],
-    fill: ["What to use if one part has no point: a number, 'null' or 'none'.", '.fill(0.0)'],
+    fill: ["What to use if one input has no point: a number, 'null' or 'none'.", '.fill(0.0)'],
   },
   properties: {
     as: listOf('string', 'names'),
@@ -95,7 +95,7 @@ export const joinModule = chainMethod(
     return join;
   }),
   [
-    'Joins points of several parts of the script that have the same time and tags.',
+    'Joins points from several nodes that have the same time and tags.',
     "errors\n    |join(requests)\n        .as('errors', 'requests')",
   ],
 );

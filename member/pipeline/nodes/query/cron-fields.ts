@@ -67,7 +67,7 @@ export function readField(text: string, of: FieldKind): Result<CronField, string
   }
   // If a field matches no value, Kapacitor 1.5.4 either crashes on the first run or sends queries in a tight loop
   // afterwards.
-  if (values.size === 0 && special.length === 0) return err(`${of.name} field: nothing lies in '${text}'`);
+  if (values.size === 0 && special.length === 0) return err(`${of.name} field: '${text}' matches no value`);
   return ok({ values, special, isOpen });
 }
 

@@ -90,7 +90,7 @@ test.each([
   ['* * * * 5#6', "syntax error in day-of-week field: '5#6'"],
   ['* * * * * 2100', "syntax error in year field: '2100'"],
   ['*/0 * * * *', "syntax error in minute field: '*/0'"],
-  ['0 22-2 * * *', "hour field: nothing lies in '22-2'"],
+  ['0 22-2 * * *', "hour field: '22-2' matches no value"],
 ])('refuses %j', (text, error) => {
   expect(CronExpression.parse(text)).toEqual({ ok: false, error });
 });

@@ -28,7 +28,7 @@ const sideloadDefinition: ObjectDefinition<SideloadNode> = nodeDefinition({
   help: {
     source: ['The folder with the files, as a file:// URL.', ".source('file:///etc/kapacitor/hosts')"],
     order: [
-      'The files to look into, one after the other. They may contain tags.',
+      'The files to search, in order. Their paths may contain tags.',
       ".order('host/{{ .host }}.yml', 'default.yml')",
     ],
     field: ['Adds a field from the files. The second value is used if no file has it.', ".field('limit', 90.0)"],

@@ -151,7 +151,7 @@ describe('the conversation', () => {
     expect(torn.heard).toEqual(['failed: read error: unexpected EOF, expected 5 more bytes']);
     const early = new Talk().init().hear(initialized);
     early.conversation.ended(null);
-    expect(early.heard).toEqual(['ready', 'failed: UDF ended before its input did']);
+    expect(early.heard).toEqual(['ready', 'failed: UDF exited before the end of its input']);
   });
 
   test('after the end of its input, the function has a minute to finish, without further requests', () => {
@@ -162,7 +162,7 @@ describe('the conversation', () => {
     talk.hear(keepalive).goTo(119_000);
     expect(talk.heard).toEqual(['ready']);
     talk.goTo(120_000);
-    expect(talk.heard).toEqual(['ready', 'failed: UDF did not end after its input had']);
+    expect(talk.heard).toEqual(['ready', 'failed: UDF did not end after its input was closed']);
   });
 
   test('refuses an edge or an option of an unknown kind', () => {

@@ -140,7 +140,7 @@ export class UdfConversation {
     const whole = this.frames.end();
     if (!whole.ok) this.fail(`read error: ${whole.error}`);
     else if (error !== null) this.fail(error);
-    else if (this.phase !== 'ending') this.fail('UDF ended before its input did');
+    else if (this.phase !== 'ending') this.fail('UDF exited before the end of its input');
     else this.stop();
   }
 
@@ -153,7 +153,7 @@ export class UdfConversation {
     if (nowMs >= this.silenceAt) {
       // If the member itself was suspended, it sent no keepalive request, so the silence is not the UDF's fault.
       const hasAsked = nowMs < this.keepaliveAt + halfMs;
-      if (this.phase === 'ending') this.fail('UDF did not end after its input had');
+      if (this.phase === 'ending') this.fail('UDF did not end after its input was closed');
       else if (hasAsked) this.fail(`keepalive timedout, last keepalive received was: ${goTime(this.lastHeardNs)}`);
       else this.silenceAt = nowMs + halfMs;
     }

@@ -33,7 +33,8 @@ export class FrameReader {
           if (this.sizeBytes === longestVarint) return err('varint overflows a 64-bit integer');
           continue;
         }
-        if (this.size > longestFrameBytes) return err(`message of ${this.size} bytes, at most ${longestFrameBytes}`);
+        if (this.size > longestFrameBytes)
+          return err(`message of ${this.size} bytes exceeds the limit of ${longestFrameBytes}`);
         if (at + this.size > chunk.length) {
           this.frame = new Uint8Array(this.size);
           continue;

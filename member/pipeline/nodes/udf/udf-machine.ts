@@ -141,7 +141,7 @@ export class UdfMachine extends Machine {
   private takes(): boolean {
     if (this.connection === undefined || this.isFinished) return false;
     if (this.input.waiting <= waitingLimit) return true;
-    this.end(`UDF takes points too slowly: more than ${waitingLimit} wait for it`);
+    this.end(`UDF reads points too slowly: more than ${waitingLimit} are waiting`);
     return false;
   }
 

@@ -35,13 +35,13 @@ export class UdfOutput {
   /** Returns an error if the message is not allowed in the current state. */
   take(data: UdfData): string | undefined {
     if (data.kind === 'point') return this.takePoint(data.point);
-    if (this.provides === 'stream') return 'a batch of a function that provides a stream';
+    if (this.provides === 'stream') return 'received a batch from a function that provides a stream';
     if (data.kind === 'begin') {
-      if (this.begin !== undefined) return 'a batch begins before the one in front of it has ended';
+      if (this.begin !== undefined) return 'a batch began before the previous one ended';
       this.begin = data.mark;
       return undefined;
     }
-    if (this.begin === undefined) return 'the end of a batch that has not begun';
+    if (this.begin === undefined) return 'received the end of a batch that never began';
     this.endBatch(this.begin, data.mark);
     return undefined;
   }
@@ -53,7 +53,7 @@ export class UdfOutput {
 
   private takePoint(point: UdfPoint): string | undefined {
     const { begin, groups } = this;
-    if (begin === undefined && this.provides === 'batch') return 'a point outside of a batch';
+    if (begin === undefined && this.provides === 'batch') return 'received a point outside a batch';
     const tags = groups.tags.internRecord(point.tags);
     const fields: FieldSource = {
       writeTo(block) {

@@ -123,7 +123,7 @@ describe('the wire format', () => {
     const reader = new FrameReader();
     expect(reader.feed(Uint8Array.of(0xff, 0xff, 0xff, 0xff, 0x7f), () => true)).toEqual({
       ok: false,
-      error: 'message of 34359738367 bytes, at most 268435456',
+      error: 'message of 34359738367 bytes exceeds the limit of 268435456',
     });
     expect(new FrameReader().feed(new Uint8Array(10).fill(0xff), () => true).ok).toBe(false);
   });

@@ -119,15 +119,15 @@ export class FakeFunction implements UdfConnection {
   // ---- calls from the member ----
 
   hasRoom(): boolean {
-    assert(this.isOpen && !this.isClosed, 'room is asked for while the connection is open');
+    assert(this.isOpen && !this.isClosed, 'hasRoom must only be called on an open connection');
     if (this.waitingBytes < (quirkOf(this.own, 'narrow')?.bytes ?? usualRoomBytes)) return true;
     this.isAwaited = true;
     return false;
   }
 
   write(bytes: Uint8Array): void {
-    assert(this.isOpen, 'nothing is written before the connection is open');
-    assert(!this.hasInputEnded && !this.isClosed, 'nothing is written behind the end');
+    assert(this.isOpen, 'nothing may be written before the connection is open');
+    assert(!this.hasInputEnded && !this.isClosed, 'nothing may be written after the input has ended');
     if (this.hasLeft) return;
     this.waiting.push(new Uint8Array(bytes));
     this.waitingBytes += bytes.length;
@@ -137,13 +137,13 @@ export class FakeFunction implements UdfConnection {
   }
 
   end(): void {
-    assert(this.isOpen && !this.hasInputEnded && !this.isClosed, 'input ends once');
+    assert(this.isOpen && !this.hasInputEnded && !this.isClosed, 'the input must end only once');
     this.hasInputEnded = true;
     this.planTake();
   }
 
   close(): void {
-    assert(!this.isClosed, 'a connection is let go of once');
+    assert(!this.isClosed, 'a connection must be closed only once');
     this.isClosed = true;
     this.nextTakeMs = never;
   }
@@ -183,7 +183,7 @@ export class FakeFunction implements UdfConnection {
       left -= taken.length;
       this.waitingBytes -= taken.length;
       const read = this.frames.feed(taken, (frame) => this.hear(frame));
-      assert(read.ok, 'the member writes whole messages');
+      assert(read.ok, 'the member must write complete messages');
     }
     if (this.hasInputEnded && this.waitingBytes === 0 && !this.isDeaf && !this.isLeaving) this.finish();
     this.send();
@@ -205,22 +205,22 @@ export class FakeFunction implements UdfConnection {
   private answer(request: Exclude<FunctionRequest, { kind: 'info' }>): void {
     switch (request.kind) {
       case 'init':
-        assert(this.nodeId === '' && request.taskId === 'task', 'a function is initialized once');
+        assert(this.nodeId === '' && request.taskId === 'task', 'a function must be initialized only once');
         this.nodeId = request.nodeId;
         this.checkOptions(request.options);
         this.answerOutcome('init');
         return;
       case 'restore':
-        assert(!this.isTidy || this.isReady, 'what is restored is initialized');
+        assert(!this.isTidy || this.isReady, 'a function must be initialized before it is restored');
         this.restored = request.snapshot;
         this.answerOutcome('restore');
         return;
       case 'keepalive':
-        assert(request.timeNs <= this.world.wallNs(), 'a keepalive tells when it was sent');
+        assert(request.timeNs <= this.world.wallNs(), "a keepalive's time must not be in the future");
         if (!this.ignores('keepalive')) this.writer.keepalive(request.timeNs);
         return;
       case 'snapshot':
-        assert(!this.isTidy || this.isReady, 'a function is asked for a snapshot when it is ready');
+        assert(!this.isTidy || this.isReady, 'a function must be ready before a snapshot is requested');
         if (!this.ignores('snapshot')) this.tellSnapshot();
         return;
       case 'begin':
@@ -238,7 +238,7 @@ export class FakeFunction implements UdfConnection {
       const wanted = known?.get(name)?.join();
       assert(
         wanted === types.map((type) => optionTypes[type]).join(),
-        `an option is as the function wants it: ${name}`,
+        `an option must have the types that the function declares: ${name}`,
       );
     }
   }
@@ -264,18 +264,18 @@ export class FakeFunction implements UdfConnection {
   // ---- data ----
 
   private hearMark(kind: 'begin' | 'end', mark: FunctionMark): void {
-    assert(this.own.wants === 'batch', 'batches are for those who want them');
-    assert(!this.isTidy || this.isReady, 'data comes to a function that is ready');
+    assert(this.own.wants === 'batch', 'batches must only go to a function that wants batches');
+    assert(!this.isTidy || this.isReady, 'a function must be ready before it receives data');
     this.lastMark = mark;
     if (kind === 'begin') {
-      assert(this.begin === undefined, 'a batch begins behind the one in front of it');
+      assert(this.begin === undefined, 'a batch must not begin before the previous one has ended');
       this.begin = mark;
       this.points = [];
     } else {
       const { begin } = this;
       const isSame = begin?.name === mark.name && begin.group === mark.group && begin.tags.size === mark.tags.size;
-      assert(begin !== undefined && isSame, 'a batch ends as it began');
-      assert(this.points.length <= begin.size, 'a batch tells how large it is');
+      assert(begin !== undefined && isSame, 'the end of a batch must match its beginning');
+      assert(this.points.length <= begin.size, 'a batch must not exceed its declared size');
       this.begin = undefined;
       this.heard.push(batchText(mark, mark.group, this.points));
     }
@@ -287,8 +287,11 @@ export class FakeFunction implements UdfConnection {
 
   private hearPoint(point: FunctionPoint): void {
     const { begin, own } = this;
-    assert((begin !== undefined) === (own.wants === 'batch'), 'points come in batches or they do not');
-    assert(!this.isTidy || this.isReady, 'data comes to a function that is ready');
+    assert(
+      (begin !== undefined) === (own.wants === 'batch'),
+      'points must be inside a batch if and only if the function wants batches',
+    );
+    assert(!this.isTidy || this.isReady, 'a function must be ready before it receives data');
     this.points.push(point);
     if (begin === undefined) this.heard.push(pointText(point, point.group));
     else if (own.provides === 'stream')

@@ -66,7 +66,7 @@ export class FakeFunctions implements UdfPort {
   endRun(): void {
     assert(
       this.connections.every(({ isClosed }) => isClosed),
-      'behind the end of a run every connection to a function is closed',
+      'every function connection must be closed after a run ends',
     );
     for (const { heard, nodeId, kept } of this.connections) {
       this.heardItems += heard.length;
@@ -87,13 +87,13 @@ export class FakeFunctions implements UdfPort {
       if (isThrough) {
         const restored = connection.restored?.toString() ?? '';
         const kept = this.kept.get(name)?.toString() ?? '';
-        assert(restored === kept, `${name} goes on from what it kept: ${restored} | ${kept}`);
+        assert(restored === kept, `${name} must resume from its snapshot: ${restored} | ${kept}`);
       }
       const children = edges.filter(({ parent }) => parent === name).length;
-      assert(node.values['emitted'] === children * told.length, `${name} counts what it hands on`);
-      checkPrefix(told, record.of(name), true, `${name} hands on what its function makes`);
+      assert(node.values['emitted'] === children * told.length, `${name} must count what it emits`);
+      checkPrefix(told, record.of(name), true, `${name} must emit what its function produces`);
       const given = record.of(edges.find(({ child }) => child === name)?.parent ?? '');
-      checkPrefix(heard, given, isThrough, `the function of ${name} gets what is handed to its node`);
+      checkPrefix(heard, given, isThrough, `the function of ${name} must receive its node's input`);
     }
   }
 

@@ -44,7 +44,7 @@ export function playFuzzCase({ script, functions, steps }: FuzzCase): FuzzResult
   world.udf = own;
   const defined = definePipeline(text, { wallNs: world.wallNs, udfs: infosOf(functions) });
   if (!defined.ok) {
-    assert(defined.error.message !== '', 'a refusal has a message');
+    assert(defined.error.message !== '', 'an error must have a message');
     return { outcome: 'refused', digest: digestOf(defined.error.message), points: 0, functionItems: 0 };
   }
   checkDefinition(defined.value, world.wallNs);
@@ -72,13 +72,16 @@ function start(
 function checkFormat(text: string): void {
   const parsed = parseScript(text);
   if (!parsed.ok) {
-    assert(parsed.error.line >= 1 && parsed.error.char >= 1, `a parser's refusal says where: ${parsed.error.message}`);
+    assert(
+      parsed.error.line >= 1 && parsed.error.char >= 1,
+      `a parse error must have a position: ${parsed.error.message}`,
+    );
     return;
   }
   const formatted = formatProgram(parsed.value);
   const again = parseScript(formatted);
-  assert(again.ok, `what the formatter writes parses: ${again.ok ? '' : again.error.message}`);
-  if (again.ok) assert(formatProgram(again.value) === formatted, 'formatting a second time changes nothing');
+  assert(again.ok, `the formatter's output must parse: ${again.ok ? '' : again.error.message}`);
+  if (again.ok) assert(formatProgram(again.value) === formatted, 'formatting a second time must change nothing');
 }
 
 function checkDefinition(definition: PipelineDefinition, nowNs: bigint): void {
@@ -89,7 +92,7 @@ function checkDefinition(definition: PipelineDefinition, nowNs: bigint): void {
   for (const { ranges } of plans.value) {
     let count = 0;
     for (const range of ranges) {
-      assert(range.stopNs <= nowNs, 'nothing of the future is asked for');
+      assert(range.stopNs <= nowNs, 'a query range must not end in the future');
       if (++count === 50) break;
     }
   }
@@ -161,7 +164,10 @@ class Player {
     this.look();
     const error = this.run.error();
     const isTimeout = /keepalive timedout|did not end after/.test(error ?? '');
-    assert(!isTimeout || this.hasHeld || !this.functions.areDutiful, `nobody was late: ${error}`);
+    assert(
+      !isTimeout || this.hasHeld || !this.functions.areDutiful,
+      `timed out although nothing was delayed: ${error}`,
+    );
     this.close();
     this.look();
     const { posts, publications, writes, selects, logs } = this.world;
@@ -175,7 +181,7 @@ class Player {
     this.run.close();
     this.world.answerAll();
     this.functions.endRun();
-    assert(this.asked === 0, 'a snapshot that was asked for is known when the run has ended');
+    assert(this.asked === 0, 'every requested snapshot must be delivered by the end of the run');
   }
 
   private write(body: Uint8Array, target: string): void {
@@ -214,7 +220,7 @@ class Player {
 
   private nextDeadline(): Millis {
     const due = this.run.nextDeadline();
-    assert(!Number.isNaN(due), 'a deadline is a number');
+    assert(!Number.isNaN(due), 'a deadline must be a number');
     return earliest(due, this.functions.nextDeadline());
   }
 
@@ -223,7 +229,7 @@ class Player {
     this.run.wake(nowMs);
     this.functions.wake(nowMs);
     if (!this.isHolding) this.world.answerAll();
-    assert(this.run.nextDeadline() > nowMs, 'after a wake the next deadline is later');
+    assert(this.run.nextDeadline() > nowMs, 'the next deadline after a wake must be in the future');
   }
 
   private endData(): void {
@@ -235,11 +241,11 @@ class Player {
       if (!this.isHolding) world.answerAll();
       if (this.run.backlog() === 0 || this.run.error() !== null) return;
       const due = this.nextDeadline();
-      assert(due !== never || this.isHolding, 'what is under way is waited for, but not without end');
+      assert(due !== never || this.isHolding, 'pending work must have a deadline');
       if (due > end) break;
       this.wakeAt(Math.max(world.nowMs, due));
     }
-    assert(this.isHolding || !this.functions.areDutiful, 'what is under way ends soon');
+    assert(this.isHolding || !this.functions.areDutiful, 'pending work must finish soon');
   }
 
   private askSnapshot(): void {
@@ -249,16 +255,16 @@ class Player {
 
   private look(): void {
     const stats = this.run.stats();
-    assert(Number.isFinite(stats.throughput), 'throughput is a number');
+    assert(Number.isFinite(stats.throughput), 'throughput must be a finite number');
     for (const { name, values } of stats.nodes) {
       for (const [key, value] of Object.entries(values)) {
-        assert(Number.isFinite(value) && value >= 0, `${key} of ${name} counts: ${value}`);
+        assert(Number.isFinite(value) && value >= 0, `${key} of ${name} must be finite and not negative: ${value}`);
       }
     }
     this.run.dot('attributes');
     this.run.dot('labels');
     for (const name of this.run.httpOutputNames()) this.note(this.run.httpOutput(name));
-    assert(this.run.backlog() >= 0, 'a backlog counts');
+    assert(this.run.backlog() >= 0, 'the backlog must not be negative');
     this.note(stats.nodes.map(({ name, values }) => ({ name, ...values, avg_exec_time_ns: 0 })));
     this.note(stats.edges);
     if (this.run.error() === null) this.functions.check(stats);
@@ -275,7 +281,7 @@ class Player {
     // The snapshot has been through JSON, as it would in the real store, so it needs a cast.
     const given = snapshot as ReturnType<PipelineRun['snapshot']>;
     const started = start(this.definition, this.world, this.functions, given);
-    assert(started.ok, `what started once starts again: ${started.ok ? '' : started.error}`);
+    assert(started.ok, `a task that started once must start again: ${started.ok ? '' : started.error}`);
     if (started.ok) this.run = started.value;
   }
 

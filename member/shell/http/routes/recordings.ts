@@ -91,6 +91,6 @@ async function stop(exchange: Exchange, api: RecordingApi): Promise<PlainReply> 
   const body = await readJson(exchange);
   if (!body.ok) return failure(400, body.error);
   const id = isWireObject(body.value) ? body.value['id'] : undefined;
-  if (typeof id !== 'string') return failure(400, 'the body must have the id of a recording');
+  if (typeof id !== 'string') return failure(400, 'the body must contain a recording id');
   return replyOf(api.stop(id), () => noContent);
 }

@@ -163,7 +163,7 @@ async function patchHandler(exchange: Exchange, path: TopicPath, api: TopicApi):
   if (held === undefined) return unknownHandler(path.id);
   const body = await readJson(exchange);
   if (!body.ok) return failure(400, `invalid patch json: ${body.error}`);
-  if (!Array.isArray(body.value)) return failure(400, 'invalid patch json: a list of operations is needed');
+  if (!Array.isArray(body.value)) return failure(400, 'invalid patch json: expected a list of operations');
   const document: WireValue = {
     id: held.id,
     topic: held.topic,

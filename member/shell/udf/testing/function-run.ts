@@ -100,7 +100,7 @@ export class FunctionRun {
   async until(holds: () => boolean, what: string): Promise<void> {
     const endMs = realMs() + 20_000;
     for (this.step(); !holds(); this.step()) {
-      if (realMs() > endMs) throw new Error(`waited in vain for ${what}`);
+      if (realMs() > endMs) throw new Error(`timed out waiting for ${what}`);
       await soon();
     }
   }

@@ -82,7 +82,7 @@ class Reader extends BinaryReader {
     const outer = this.end;
     this.end = this.pos + size;
     const value = read();
-    assert(this.pos === this.end, 'a nested message is as long as it says');
+    assert(this.pos === this.end, 'a nested message must match its declared length');
     this.end = outer;
     return value;
   }
@@ -91,9 +91,9 @@ class Reader extends BinaryReader {
 export function readRequest(frame: Uint8Array<ArrayBuffer>): FunctionRequest {
   const reader = new Reader(frame);
   const field = reader.field();
-  assert(reader.wireType === WireType.LengthDelimited, 'a request is one message');
+  assert(reader.wireType === WireType.LengthDelimited, 'a request must be a message');
   const request = reader.nested(() => readBody(reader, field));
-  assert(!reader.hasMore(), 'a request is one message alone');
+  assert(!reader.hasMore(), 'a request must contain only one message');
   return request;
 }
 
@@ -106,7 +106,7 @@ function readBody(reader: Reader, field: number): FunctionRequest {
     case messageField.keepalive:
       return { kind: 'keepalive', timeNs: readOnly(reader, () => BigInt(reader.int64())) ?? 0n };
     case messageField.snapshot:
-      assert(!reader.hasMore(), 'nothing is said with the request of a snapshot');
+      assert(!reader.hasMore(), 'a snapshot request must be empty');
       return { kind: 'snapshot' };
     case messageField.restore:
       return { kind: 'restore', snapshot: readOnly(reader, () => reader.bytes().slice()) ?? new Uint8Array(0) };
@@ -115,7 +115,7 @@ function readBody(reader: Reader, field: number): FunctionRequest {
     case messageField.point:
       return { kind: 'point', point: readPoint(reader) };
     default:
-      assert(field === messageField.end, `a request is known: ${field}`);
+      assert(field === messageField.end, `unknown request type: ${field}`);
       return { kind: 'end', mark: readMark(reader, true) };
   }
 }
@@ -124,7 +124,7 @@ function readBody(reader: Reader, field: number): FunctionRequest {
 function readOnly<T>(reader: Reader, read: () => T): T | undefined {
   let value: T | undefined;
   for (let field = reader.field(); field !== 0; field = reader.field()) {
-    assert(field === 1, `a field is known: ${field}`);
+    assert(field === 1, `unknown field: ${field}`);
     value = read();
   }
   return value;
@@ -150,10 +150,10 @@ function readOption(reader: Reader): GivenOption {
     if (field === 1) name = reader.string();
     else
       reader.nested(() => {
-        assert(reader.field() === 1, 'the type of a value comes first');
+        assert(reader.field() === 1, 'a value must start with its type');
         const type = reader.uint32();
         types.push(type);
-        assert(reader.field() === type + 2, 'a value is of its type');
+        assert(reader.field() === type + 2, 'a value must match its declared type');
         values.push(readOptionValue(reader, type));
       });
   }
@@ -188,7 +188,7 @@ function readMark(reader: Reader, isEnd: boolean): FunctionMark {
 function readPoint(reader: Reader): FunctionPoint {
   const point = emptyPoint();
   const add = (key: string, value: FunctionValue): void => {
-    assert(!point.fields.some(([known]) => known === key), `a field comes once: ${key}`);
+    assert(!point.fields.some(([known]) => known === key), `duplicate field: ${key}`);
     point.fields.push([key, value]);
   };
   for (let field = reader.field(); field !== 0; field = reader.field()) {
@@ -210,7 +210,7 @@ function readPoint(reader: Reader): FunctionPoint {
     else if (field === 10) readEntry(reader, '', () => reader.string(), add);
     else if (field === 11) point.byName = reader.bool();
     else {
-      assert(field === 12, `a field of a point is known: ${field}`);
+      assert(field === 12, `unknown point field: ${field}`);
       readEntry(reader, false, () => reader.bool(), add);
     }
   }
