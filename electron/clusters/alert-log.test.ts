@@ -90,7 +90,7 @@ describe('alert log', () => {
     ]);
   });
 
-  test('a delivery that arrives first waits for its observations, and its latency counts from the event', () => {
+  test('holds a delivery that arrives before its observations, and measures its latency from the event', () => {
     const alerts = log();
     expect(alerts.deliver(delivered('b', 50))).toEqual([]);
     expect(alerts.observe(published('a', 12))).toMatchObject([
@@ -154,7 +154,7 @@ describe('alert log', () => {
     expect(alerts.tick(t0 + 75_000, true)).toMatchObject([{ outcome: 'lost' }]);
   });
 
-  test('an event handled before the lab was restarted is not lost, whatever members still say about it', () => {
+  test('an event handled before the lab restarted is not marked lost, even if members still report on it', () => {
     const alerts = log();
     const asking = { kind: 'owner-asking', observer: 'b', after: 30_000, rank: 0, of: ['a'], reason: 'not-synced' };
     alerts.observe(noticed({ kind: 'publication-received', observer: 'b', after: 30_000, from: 'a', rank: 0 }));
@@ -168,7 +168,7 @@ describe('alert log', () => {
     expect(alerts.tick(t0 + 90_000, true)).toEqual([]);
   });
 
-  test('an event that brought no change was not delivered, and that is no failure', () => {
+  test('an event dropped because its level did not change counts as unchanged, not as lost', () => {
     const alerts = log();
     alerts.observe(noticed({ kind: 'publication-received', observer: 'a', after: 5, from: 'a', rank: 0 }));
     const drop = { kind: 'duplicate-dropped', observer: 'a', after: 10, from: 'a', reason: 'no-change' };
@@ -177,7 +177,7 @@ describe('alert log', () => {
     expect(alerts.tick(t0 + 90_000, true)).toEqual([]);
   });
 
-  test('what members say after a restart is added to the record from the earlier run', () => {
+  test('observations that arrive after a restart are added to the record from the earlier run', () => {
     const before = log();
     before.observe(published('a', 0));
     before.observe(noticed({ kind: 'handled', observer: 'b', after: 9, rank: 0, latencyMs: 9 }));

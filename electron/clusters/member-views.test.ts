@@ -63,7 +63,7 @@ describe("a member's views", () => {
     expect(withObservation(seen, noticed(2, { kind: 'forgotten', member: 'zz' }), nameOf).views).toEqual([]);
   });
 
-  test('an observation about something else changes nothing', () => {
+  test('an unrelated observation changes nothing', () => {
     expect(withObservation(member, noticed(1, { kind: 'probe-acked' }), nameOf)).toBe(member);
   });
 });

@@ -42,7 +42,7 @@ describe('state store', () => {
     expect(moved.reduce(applyChange, hostState()).alerts.map(({ key }) => key)).toEqual(['a', 'b']);
   });
 
-  test('merged notices produce the same state as single changes, and their numbers have no gap', () => {
+  test('merged notices produce the same state as individual changes, with no gaps in their sequence numbers', () => {
     vi.useFakeTimers();
     fc.assert(
       fc.property(fc.array(change, { minLength: 1, maxLength: 20 }), (changes) => {
@@ -59,7 +59,7 @@ describe('state store', () => {
     );
   });
 
-  test('gives the page more time after a flood of alerts', () => {
+  test('delays the next update to the page after a flood of alerts', () => {
     vi.useFakeTimers();
     const store = new StateStore(hostState());
     const listener = vi.fn();

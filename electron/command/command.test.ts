@@ -66,7 +66,7 @@ describe('command line', () => {
     });
   });
 
-  test('replays one recording into a task', () => {
+  test('replays a recording against a task', () => {
     expect(parsed('replay web-03 --task cpu_high --compare new.tick')).toMatchObject({
       value: { kind: 'replay', recording: 'web-03', task: 'cpu_high', compare: 'new.tick' },
     });
@@ -146,7 +146,7 @@ describe('command line', () => {
 
   const calls = (line: string) =>
     faultCalls(client(line), hostState({ links: [{ from: 'a', to: 'kapacitor-1', ...healthyLink, cut: true }] }));
-  test('turns faults into calls of the contract', () => {
+  test('turns fault commands into contract calls', () => {
     const fault = { ...healthyLink, cut: true };
     expect(calls('fault crash kapacitor-2')).toEqual({
       ok: true,
@@ -188,7 +188,7 @@ describe('event lines', () => {
     value: anAlert({ topic: 't', event: 'e', deliveries, latencyMs: 38, outcome: 'once' }),
   });
 
-  test('prints a member line for each change in its process, and a view line for each change in a belief about another member', () => {
+  test('prints a member line when a process changes state, and a view line when its view of another member changes', () => {
     const lines = new EventLines();
     expect(lines.of([member({ process: 'stopped', pid: null, views: [] })])).toEqual([]);
     expect(lines.of([member({})])).toEqual([
@@ -199,7 +199,7 @@ describe('event lines', () => {
     expect(lines.of([member({ seenAt: 99 })])).toEqual([]);
   });
 
-  test('prints an alert line for the first delivery and for each further one', () => {
+  test('prints an alert line for every delivery, including repeats', () => {
     const lines = new EventLines();
     const one = { member: 'kapacitor-2', at: 1, path: '' };
     expect(lines.of([alert([]), alert([one]), alert([one]), alert([one, { ...one, member: null }])])).toEqual([
@@ -226,7 +226,7 @@ describe('event lines', () => {
     ]);
   });
 
-  test('people get sentences and a table', () => {
+  test('human-readable output uses sentences and a table', () => {
     expect(
       humanLine({
         event: 'alert',
@@ -243,7 +243,7 @@ describe('event lines', () => {
     );
   });
 
-  test.each(['crashed', 'frozen', 'stopped'] as const)('does not show the last beliefs of a %s member', (process) => {
+  test.each(['crashed', 'frozen', 'stopped'] as const)('does not show the stale views of a %s member', (process) => {
     const members = [labMemberState(1, { process, pid: null })];
     expect(membersTable(hostState({ members })).split('\n')[1]).toMatch(/19090 +- +-$/);
     expect(members.map(beliefs)).toEqual([{ clusterState: null, views: [] }]);

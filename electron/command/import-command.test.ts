@@ -93,7 +93,7 @@ describe('import into a member', () => {
     expect(ran.events.at(-1)).toEqual({ event: 'imported', items: 4, failed: 0, secretsRemoved: [] });
   });
 
-  test('reads lists of more than a hundred tasks completely', async () => {
+  test('reads every task when there are more than a hundred', async () => {
     for (let i = 0; i < 250; i++) source.definitions.set(`/tasks/t${i}`, task(`t${i}`));
     expect((await run(`--from ${source.url} --to ${target.url}`)).code).toBe(0);
     expect([...target.definitions.keys()].filter((key) => key.startsWith('/tasks/')).length).toBe(252);

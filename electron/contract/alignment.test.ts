@@ -46,7 +46,7 @@ describe('compared with the majority', () => {
   });
 });
 
-test('aligns what differs or is missing, but no handlers, own values or items that are meant for others', () => {
+test('aligns items that differ or are missing, but skips handlers, per-member values and items meant for other members', () => {
   const items = [
     item('a', 'a', 'b'),
     item('a', 'a', null),

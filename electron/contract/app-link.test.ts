@@ -3,7 +3,7 @@ import { appLink, readAppLink, type Place } from './app-link.ts';
 
 const lab: Place = { cluster: 'triangle-mon', at: null, screen: null, alert: null, member: null };
 
-test('a link opens what it was made from', () => {
+test('a link parses back to the place it was created from', () => {
   const places: readonly Place[] = [
     lab,
     { ...lab, cluster: 'Zürich & prod/eu?' },

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { configCommand, readSetting, settingWord } from './config-command.ts';
 
-test('a setting is written as a person would type it', () => {
+test('formats a setting the way a person would type it', () => {
   const changes = [
     { path: 'alert.delay-per-member', value: '"5s"' },
     { path: 'alert.redundancy', value: '3' },
@@ -17,7 +17,7 @@ test('a setting is written as a person would type it', () => {
   );
 });
 
-test('every setting can be read again', () => {
+test('every formatted setting can be parsed back', () => {
   const values = fc.oneof(
     fc.string().map((text) => JSON.stringify(text)),
     fc.integer().map(String),

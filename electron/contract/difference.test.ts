@@ -36,7 +36,7 @@ function changed(draw: (below: number) => number, value: Json, depth: number): J
   );
 }
 
-test('a value and its difference from the next one give the next one, whatever has changed', () => {
+test('applying the difference between two values to the first always gives the second', () => {
   for (let seed = 1; seed <= 3_000; seed++) {
     const draw = drawer(seed);
     const before = drawn(draw, 4);
@@ -47,7 +47,7 @@ test('a value and its difference from the next one give the next one, whatever h
   }
 });
 
-test('says little about a long list in which one item is new, one has changed and one is gone', () => {
+test('the difference stays small when one item in a long list is added, one changed and one removed', () => {
   const alert = (key: number, steps: number) => ({
     key: `alert ${key}`,
     steps: Array.from({ length: steps }, (_, step) => String(step)),

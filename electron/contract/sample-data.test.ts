@@ -60,7 +60,7 @@ describe('shapes', () => {
     expect(incidentAt(withShape(flapping, 'steady', 200), 200)).toBeNull();
   });
 
-  test('a shape that begins later leaves the present as it is, and replaces what was planned', () => {
+  test('a shape scheduled for later leaves the current one running until then, and replaces any planned shape', () => {
     const planned = withShape(withIncident([], 'flapping', 100), 'gap', 130);
     expect([129, 130, 175].map((second) => incidentAt(planned, second))).toEqual(['flapping', 'gap', null]);
     expect(withShape(planned, 'spike', 120)).toEqual([

@@ -133,7 +133,7 @@ describe('browser host', () => {
     expect(await socketStatus(secret, { Origin: origin, Host: 'evil.example' })).toBe(421);
   });
 
-  test('carries texts both ways, and closes the socket on anything that is not a message', async () => {
+  test('carries text messages both ways, and closes the socket on anything that is not a message', async () => {
     const socket = new WebSocket(`${server.origin.replace('http', 'ws')}/wire?${await session()}`, {
       headers: { Origin: server.origin },
     });

@@ -143,7 +143,7 @@ describe('a running rollout', () => {
     expect(target.definitions.size).toBe(0);
   });
 
-  it('blocks a second one that starts at the same moment', async () => {
+  it('blocks a second rollout that starts at the same moment', async () => {
     const { start } = await pageWithRollout();
     expect(await Promise.all([start(60_000), start(60_000)])).toMatchObject([{ ok: true }, { ok: false }]);
   });

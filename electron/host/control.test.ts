@@ -56,7 +56,7 @@ describe('control socket', () => {
     expect(heard).toBe('');
   });
 
-  test("carries the contract's calls, and those that only command lines make", async () => {
+  test('carries both contract calls and command-line-only calls', async () => {
     const client = await connectControl(dir);
     expect(await client?.bridge.request('member.crash', { name: 'a' })).toEqual({
       ok: true,
@@ -97,7 +97,7 @@ describe('control socket', () => {
     expect(await connectControl(dir)).toBeNull();
   });
 
-  test('of several supervisors that start at the same instant, exactly one gets the folder, even after a killed one', async () => {
+  test('when several supervisors start at once, exactly one gets the folder, even after an earlier one was killed', async () => {
     await server.close();
     for (const left of [null, { pid: 1, address: join(dir, 'gone.sock'), token: 'x' }]) {
       if (left !== null) writeFileSync(join(dir, 'control.json'), JSON.stringify(left));

@@ -232,7 +232,7 @@ describe('a lab with fake members', () => {
     ]);
   }, 40_000);
 
-  test('once definitions are to be copied into it, a lab keeps its alerts, even after a restart and on other ports', async () => {
+  test('once prepared for an import, a lab keeps alerts inside the lab, even after a restart or a change of ports', async () => {
     await lab.start();
     const lines: string[] = [];
     lab.followLog('kapacitor-2', ({ text }) => lines.push(text));
@@ -265,7 +265,7 @@ describe('a lab with fake members', () => {
     expect(lab.plan.keepsAlerts).toBe(true);
   }, 40_000);
 
-  test('a lab without data gets sample data when it is asked for, and then keeps it; its processes are measured', async () => {
+  test('a lab without data starts sample data on request and remembers that setting; its processes are measured', async () => {
     lab = await openLab({ members: 1, data: { kind: 'none' } });
     await lab.start();
     expect(lab.store.state.data.hosts).toEqual([]);
@@ -323,7 +323,7 @@ describe('a lab with fake members', () => {
     40_000,
   );
 
-  test('a changed kapacitor.conf survives restarts of the member and of the lab, which only resets what it needs', async () => {
+  test('edits to kapacitor.conf survive member and lab restarts; the lab resets only the settings it manages', async () => {
     await lab.start();
     const file = () => readFileSync(join(dir, 'kapacitor-2', 'kapacitor.conf'), 'utf8');
     const pid = memberState(lab, 'kapacitor-2')?.pid;
@@ -349,7 +349,7 @@ describe('a lab with fake members', () => {
     await new Promise((resolve) => squatter.close(resolve));
   }, 40_000);
 
-  test('a wrong value, or one that the lab needs, is refused before any file is written', async () => {
+  test('refuses an invalid value, or a change to a setting the lab manages, before writing any file', async () => {
     await lab.start();
     const file = readFileSync(join(dir, 'kapacitor-1', 'kapacitor.conf'), 'utf8');
     const refusal = async (text: string) => {
@@ -366,7 +366,7 @@ describe('a lab with fake members', () => {
     expect(readFileSync(join(dir, 'kapacitor-1', 'kapacitor.conf'), 'utf8')).toBe(file);
   }, 40_000);
 
-  test('the switch of the inbox reaches running members, and stays after a restart', async () => {
+  test('the inbox switch applies to running members and survives a restart', async () => {
     await lab.start();
     const lines: string[] = [];
     lab.followLog('kapacitor-2', ({ text }) => lines.push(text));

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { readAddress } from './address.ts';
 
-describe('an address as people paste it', () => {
+describe('a pasted address', () => {
   it.each([
     ['http://localhost:9092', 'http://localhost:9092', null, null],
     ['https://kapacitor-1.eu.example.com:9092/', 'https://kapacitor-1.eu.example.com:9092', null, null],

@@ -38,7 +38,7 @@ describe('saved connections', () => {
     expect(book.export(['prod-eu'])).not.toMatch(/hunter22|jump-22/);
   });
 
-  it('keep secrets that an edit does not mention, also under a new name', async () => {
+  it('keep secrets that an edit does not mention, even after a rename', async () => {
     const book = await openBook();
     await book.save(aConnection(), { password: 'one', token: 'two' });
     await book.save(aConnection({ name: 'prod-us' }), { token: null }, 'prod-eu');
@@ -49,7 +49,7 @@ describe('saved connections', () => {
     expect(await book.secretsOf('prod-us')).toEqual({});
   });
 
-  it('do not take the name of another one', async () => {
+  it('cannot be renamed to a name that is already taken', async () => {
     const book = await openBook(memorySecrets());
     await book.save(aConnection(), {});
     await book.save(aConnection({ name: 'staging' }), {});

@@ -30,12 +30,12 @@ const read = () => {
   return recentElsewhere(present(api.ok ? api.value : undefined, 'the address is wrong'), 3_600);
 };
 
-it('asks the InfluxDB that the members use, on the host that they mean', async () => {
+it('queries the InfluxDB that the members use, resolving its host from their point of view', async () => {
   expect(await read()).toEqual({ ok: true, value: [] });
   expect(statements).toEqual(['SHOW SUBSCRIPTIONS']);
 });
 
-it('says why the data can not be read', async () => {
+it('says why the data cannot be read', async () => {
   options['username'] = 'kapacitor';
   expect(await read()).toMatchObject({ ok: false, error: expect.stringContaining('needs a login') });
   options['enabled'] = false;

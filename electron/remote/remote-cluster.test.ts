@@ -28,7 +28,7 @@ function connect(...urls: string[]): StateStore {
 
 const processes = ({ members }: HostState): readonly string[] => members.map(({ process }) => process).toSorted();
 
-describe('a cluster elsewhere', () => {
+describe('a remote cluster', () => {
   it('is found through one address, and shows a member that dies with its last values and the reason', async () => {
     const all: SomeMember[] = [];
     for (const id of ['a', 'b', 'c']) all.push(await member(id, () => all));
@@ -80,7 +80,7 @@ describe('a cluster elsewhere', () => {
     }
   });
 
-  it('shows its members in the order of their addresses, however they list each other', async () => {
+  it('sorts members by address, regardless of the order in which they list each other', async () => {
     const all: SomeMember[] = [];
     for (const id of ['a', 'b', 'c', 'd']) all.push(await member(id, () => all));
     all.sort((a, b) => Number(new URL(b.url).port) - Number(new URL(a.url).port));
@@ -89,7 +89,7 @@ describe('a cluster elsewhere', () => {
     expect(store.state.connection?.reach.map(({ url }) => url)).toEqual(all.toReversed().map(({ url }) => url));
   });
 
-  it('has a member once, whatever addresses lead to it', async () => {
+  it('lists a member once, even if several addresses lead to it', async () => {
     const all: SomeMember[] = [];
     all.push(await member('a', () => all));
     const url = all[0]?.url ?? '';
@@ -97,7 +97,7 @@ describe('a cluster elsewhere', () => {
     expect(await store.until(({ members }) => members.length === 1 && members[0]?.id === 'a', 5_000)).toBe(true);
   });
 
-  it('can be put together from originals, which have no list of members', async () => {
+  it('can be made up of original Kapacitor servers, which have no member list', async () => {
     const originals = [await member('x', null), await member('y', null)];
     const store = connect(...originals.map(({ url }) => url));
     expect(await store.until((state) => processes(state).join() === 'running,running', 5_000)).toBe(true);

@@ -36,7 +36,7 @@ test('an alert is news when it becomes WARNING or CRITICAL, and when it gets wor
   expect(levels).toEqual(['WARNING', 'CRITICAL', 'CRITICAL']);
 });
 
-test('is told once, although each owner reports it and its record changes', () => {
+test('an alert is announced once, even though each owner reports it and its record changes', () => {
   const news = settled();
   const same = alert('CRITICAL', laterMs);
   expect(news.take(changes(same), laterMs)).toHaveLength(1);

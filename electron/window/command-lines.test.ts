@@ -35,13 +35,13 @@ test('the installed commands run, and can be removed again', async () => {
   expect(readdirSync(folder)).toEqual([]);
 });
 
-test('an AppImage has its files in another folder each time, so its commands start the image', async () => {
+test('commands for an AppImage launch the image itself, because its folder changes on every run', async () => {
   // Node stands in for the AppImage here, because both run the code that follows -e.
   await installCommands(folder, launchers(process.execPath), folder);
   expect(run('kapacitor-lab')).toEqual(['list', 'a b', '--x']);
 });
 
-test("never replaces or removes what isn't ours: files, and links even to our own", async () => {
+test('never replaces or removes files or links it did not create, even links to our own commands', async () => {
   await installCommands(folder, launchers(), folder);
   const [other, link] = [join(folder, 'kapacitor'), join(folder, 'kapacitorctl')];
   rmSync(other);

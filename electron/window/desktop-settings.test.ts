@@ -16,7 +16,7 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 const placement = { bounds: { x: 10, y: 20, width: 1200, height: 800 }, isMaximized: true };
 
-test('a restart finds the last changes', async () => {
+test('the latest changes survive a restart', async () => {
   const settings = await open();
   expect(settings.value).toEqual({ placement: null, runsInBackground: false });
   settings.change({ runsInBackground: true });

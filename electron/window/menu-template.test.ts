@@ -51,7 +51,7 @@ function find(items: readonly MenuItemConstructorOptions[], label: string): Menu
   return undefined;
 }
 
-test("shows the page's actions with their keys", () => {
+test("shows the page's actions with their keyboard shortcuts", () => {
   expect(outline(template())).toEqual([
     'File',
     '  New lab',
@@ -99,6 +99,6 @@ test('a menu that is too long for a screen ends with the command palette', () =>
   expect(faults.at(-1)?.label).toBe('5 more in the command palette');
 });
 
-test('an & in a name is shown, and is not the mark of an access key', () => {
+test('an & in a name is shown literally, not treated as an access key marker', () => {
   expect(find(template({ actions: [action('Labs', 'Open R&D')] }), 'Open R&&D')).toBeDefined();
 });

@@ -9,11 +9,11 @@ const at = (x: number, y: number, width = 1200, height = 800): Placement => ({
   isMaximized: false,
 });
 
-test('the first window has its normal size, and the system chooses the place', () => {
+test('the first window has the default size, and the system chooses its position', () => {
   expect(openingBounds(null, [laptop])).toEqual({ width: 1440, height: 900 });
 });
 
-test('the window returns to where it was, also on the second screen', () => {
+test('the window returns to where it was, even on a second screen', () => {
   expect(openingBounds(at(1700, 100), [laptop, monitor])).toEqual({ x: 1700, y: 100, width: 1200, height: 800 });
 });
 
@@ -25,7 +25,7 @@ test.each([
   ['left of the screen', -1150, 100],
   ['above the screen', 100, -500],
   ['below the screen', 100, 910],
-])('a window whose title bar is %s could not be moved, so it is centred', (_where, x, y) => {
+])('centres a window whose title bar is out of reach, %s', (_where, x, y) => {
   expect(openingBounds(at(x, y), [laptop])).toEqual({ width: 1200, height: 800 });
 });
 

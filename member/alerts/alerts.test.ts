@@ -12,7 +12,7 @@ function published(bench: Bench, changes: Parameters<typeof publication>[0]): re
 }
 
 describe('a member without a cluster behaves like 1.5.4', () => {
-  test('starts every handler at once, before the state is written in a group', () => {
+  test('starts every handler immediately, before the state is saved in a group write', () => {
     const bench = new Bench();
     bench.step({ kind: 'handlers', specs: [handler('cpu', 'one'), handler('cpu', 'two')] });
     const outputs = published(bench, { topic: 'cpu', event: 'a', level: 'CRITICAL', timeNs: at(1) });
@@ -57,7 +57,7 @@ describe('a member without a cluster behaves like 1.5.4', () => {
     expect(attempts(published(bench, { topic: 'cpu', level: 'WARNING' }))).toEqual([]);
   });
 
-  test('as in 1.5.4, a topic that does not know a forwarded event keeps the previous level that it came with', () => {
+  test('as in 1.5.4, a forwarded event that is new to a topic keeps the previous level it arrived with', () => {
     const bench = new Bench();
     bench.step({
       kind: 'handlers',
@@ -122,7 +122,7 @@ describe('a member without a cluster behaves like 1.5.4', () => {
     expect(attempts(published(bench, { topic: 'cpu', timeNs: at(3) }))).toEqual(['h cpu CRITICAL>CRITICAL']);
   });
 
-  test('a task’s own topic exists while the task runs, and returns with its state but a count of 0', () => {
+  test('a task’s own topic exists while the task runs, and reopens with its saved state but a count of 0', () => {
     const bench = new Bench();
     const inline = handler('main:t:alert2', 'post-0');
     bench.step({ kind: 'open-inline', topic: 'main:t:alert2', handlers: [inline] });
@@ -179,7 +179,7 @@ describe('a member without a cluster behaves like 1.5.4', () => {
     expect(order(published(new Bench(undefined, {}, { persistTopics: false }), { topic: 'cpu' }))).toEqual([]);
   });
 
-  test('limits the memory for event states: the oldest that are OK are forgotten first, also at a restart', () => {
+  test('limits the memory for event states by evicting the oldest OK events first, including on restart', () => {
     const rows = new Map<string, JsonValue>();
     const limits = { statesBytesLimit: 100_000 };
     const bench = new Bench(undefined, {}, limits);
@@ -206,7 +206,7 @@ describe('a member without a cluster behaves like 1.5.4', () => {
     expect(known(again)).toEqual(expect.arrayContaining(['request 0', 'request 999']));
   });
 
-  test('D18 repeats a failed attempt only if handler-retry-for says so', () => {
+  test('D18 retries a failed attempt only if handler-retry-for is set', () => {
     const bench = new Bench();
     bench.step({ kind: 'handlers', specs: [handler('cpu', 'h')] });
     published(bench, { topic: 'cpu' });

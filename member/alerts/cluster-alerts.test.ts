@@ -76,7 +76,7 @@ function rowsOf(outputs: readonly AlertsOutput[], table: string): StoreRows {
 }
 
 describe('the first owner', () => {
-  test('D21 starts handlers and sends copies before the disk has answered, acknowledges and completes afterwards', () => {
+  test('D21 starts handlers and sends copies before the disk write finishes; acknowledges and completes after it', () => {
     const bench = joined(mine);
     const outputs = bench.step({ kind: 'publish', publication: publication({ topic: mine }) });
     expect(order(outputs)).toEqual(['attempt', 'send publications', 'persist group']);
@@ -93,7 +93,7 @@ describe('the first owner', () => {
     expect(backlog(bench.state)).toEqual({ undelivered: 1, isDone: false });
   });
 
-  test('remembers as many completed events as fit into memory, also after a restart', () => {
+  test('remembers as many completed events as fit in memory, even after a restart', () => {
     const bench = new Bench(A, {}, { statesBytesLimit: 100_000 });
     bench.join();
     const keys = Array.from({ length: 500 }, (_, i) => {
@@ -110,7 +110,7 @@ describe('the first owner', () => {
     expect(restarted.state.completed.size).toBe(20);
   });
 
-  test('an attempt may take 0.8 of the delay', () => {
+  test('an attempt may take up to 80% of the delay', () => {
     const bench = joined(mine);
     const outputs = bench.step({ kind: 'publish', publication: publication({ topic: mine }) });
     expect(outputs.flatMap((output) => (output.kind === 'attempt' ? [output.limitMs] : []))).toEqual([1600]);
@@ -130,7 +130,7 @@ describe('the first owner', () => {
     expect(attempts(bench.step(otherGroup))).toEqual(['h cpu CRITICAL>CRITICAL']);
   });
 
-  test('D16 with stateChangesOnly, drops events without a change or that come late, and tells the other owner', () => {
+  test('D16 with stateChangesOnly, drops unchanged or late events and tells the other owner', () => {
     const bench = joined(mine);
     const only = { topic: mine, stateChangesOnly: true };
     bench.step({ kind: 'publish', publication: publication({ ...only, level: 'CRITICAL', timeNs: at(10) }) });
@@ -144,7 +144,7 @@ describe('the first owner', () => {
     expect(attempts(bench.step(copyOf(bench, passed, [A, B])))).toEqual(['h cpu CRITICAL>CRITICAL']);
   });
 
-  test('D16 compares groups that share an event ID each with its own last event, also after a restart', () => {
+  test('D16 tracks the last event separately for each group that shares an event ID, even after a restart', () => {
     const bench = joined(mine);
     const critical = (group: string, second: number): AlertsEvent =>
       copyOf(bench, publication({ topic: mine, stateChangesOnly: true, group, timeNs: at(second) }), [A, B]);
@@ -171,7 +171,7 @@ describe('the first owner', () => {
     ['another owner has seen OK since', 'OK', ['h cpu CRITICAL>CRITICAL']],
     ['another owner confirms the level', 'CRITICAL', []],
   ] as const)(
-    'D16 a restarted owner does not decide alone that there was no change before it has synced: %s',
+    'D16 a restarted owner that has not synced asks the others before dropping an event as unchanged: %s',
     (_name, levelThere, wanted) => {
       const before = joined(mine);
       const given = (second: number): Publication =>
@@ -203,7 +203,7 @@ describe('the first owner', () => {
     },
   );
 
-  test('D16 compares an event with earlier ones that are still pending; one without a change makes them late', () => {
+  test('D16 compares an event with earlier pending ones; an unchanged event still makes older ones late', () => {
     const bench = joined(mine);
     const change = (level: 'OK' | 'CRITICAL', second: number, sentAgoMs = 5): AlertsEvent =>
       copyOf(bench, publication({ topic: mine, stateChangesOnly: true, level, timeNs: at(second) }), [A, B], {
@@ -299,7 +299,7 @@ describe('the second owner', () => {
     expect(observed(outputs)).toContain('owner-took-over');
   });
 
-  test('leaves the event to the first owner while that works on it, and asks again after each delay', () => {
+  test('leaves the event to the first owner while it is still working on it, and asks again after each delay', () => {
     const bench = joined(second);
     const key = eventKey(publication({ topic: second }), '0');
     bench.step(copyOf(bench, publication({ topic: second }), [B, A]));
@@ -338,7 +338,7 @@ describe('the second owner', () => {
     expect(attempts(bench.pass(100))).toEqual(['h cpu OK>CRITICAL']);
   });
 
-  test('D18 waits again for a first owner that calls, although gossip has not noticed it yet', () => {
+  test('D18 waits for a dead first owner again once it calls, even before gossip sees that it is back', () => {
     const bench = joined(second);
     bench.step({ kind: 'members', view: view({}, { [B]: 'dead' }) });
     bench.step({ kind: 'request', from: B, token: 2, message: { kind: 'ask', keys: [], events: [] } });
@@ -474,7 +474,7 @@ describe('the publisher', () => {
     });
   });
 
-  test('D17 setting the clock forward while the member runs makes nothing older, not even after a restart', () => {
+  test('D17 setting the clock forward while the member runs does not age publications, even after a restart', () => {
     const topic = topicOwnedBy(B, C);
     const bench = joined(topic);
     const tables: Partial<Record<AlertsTable, StoreRows>> = {};

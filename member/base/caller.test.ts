@@ -47,7 +47,7 @@ test.each<[string, number, number | undefined, boolean]>([
   expect(await isOwnCaller(connection, { read, ownUser })).toBe(isOwn);
 });
 
-test("searches again for a line that was missed; without the kernel's list, identifies nobody", async () => {
+test("retries when the connection is missing from the kernel's list, and trusts nobody if the list is unreadable", async () => {
   const lists = [head, head, head + line(ends, 1001, 8), head];
   expect(await isOwnCaller(connection, { read: () => Promise.resolve(lists.shift() ?? ''), ownUser: 1001 })).toBe(true);
   const read = (): Promise<string> => Promise.reject(new Error('ENOENT'));

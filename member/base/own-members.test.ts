@@ -4,7 +4,7 @@ import { ownOf, setOwn } from './own-members.ts';
 
 const name = fc.oneof(fc.string(), fc.constantFrom('__proto__', 'constructor', 'toString', 'hasOwnProperty', '0'));
 
-test('a key is there once it was set, and not before, whatever its name', () => {
+test('a key exists only after it has been set, whatever its name', () => {
   fc.assert(
     fc.property(fc.dictionary(name, fc.string()), name, (members, other) => {
       const record: Record<string, string> = {};

@@ -11,7 +11,7 @@ test('every time can be printed and read back', () => {
   );
 });
 
-test('times within one second and in following seconds are printed correctly', () => {
+test('times within the same second and in consecutive seconds are printed correctly', () => {
   const texts = [0n, 1n, 120_000_000n, 999_999_999n, 1_000_000_000n, -1n, 5n].map((ns) =>
     formatRfc3339(1_500_000_000_000_000_000n + ns),
   );

@@ -43,7 +43,7 @@ describe('entries', () => {
     ]);
   });
 
-  test('are found after a line that is not finished', () => {
+  test('are still found after an incomplete line', () => {
     expect(tomlEntries('[alert]\n  redun\n  = 3\n  delay-per-member = \n[rpc]\nx = 1').map(({ path }) => path)).toEqual(
       ['alert', 'alert.delay-per-member', 'rpc', 'rpc.x'],
     );
@@ -78,7 +78,7 @@ describe('a change', () => {
   });
 });
 
-test('the changes between two files turn the settings of one into those of the other', () => {
+test('applying the changes between two files gives the first file the settings of the second', () => {
   const value = fc.oneof(fc.integer({ min: 0, max: 9 }).map(String), fc.constantFrom('"a # b"', '["x", "]"]', 'true'));
   const option = fc.tuple(fc.constantFrom('one', 'two', 'three'), value);
   const options = fc.uniqueArray(option, { selector: ([key]) => key });

@@ -17,7 +17,7 @@ test('work is limited inside an allowance, and nowhere else', () => {
   work(10 * million);
 });
 
-test('a nested allowance is separate, while a part counts towards the whole', () => {
+test('a nested allowance has its own budget, while a partial allowance counts towards its parent', () => {
   const parts = (each: typeof allow): void =>
     allow(10 * million, () => {
       for (let i = 0; i < 20; i++) each(5 * million, () => work(2 * million));
@@ -27,7 +27,7 @@ test('a nested allowance is separate, while a part counts towards the whole', ()
   expect(() => parts(allowPart)).toThrow(TooMuchWork);
 });
 
-test('what a failed part has spent counts too', () => {
+test('work spent by a failed part still counts', () => {
   expect(() =>
     allow(10 * million, () => {
       for (let i = 0; i < 20; i++) expect(() => allowPart(2 * million, () => work(4 * million))).toThrow(TooMuchWork);
@@ -43,7 +43,7 @@ test('the clock stops work that takes much longer than expected, but not a small
   expect(() => allow(100 * million, () => work(9 * million))).not.toThrow();
 });
 
-test('texts cost by length, and a text that is too long is refused', () => {
+test('a string costs work in proportion to its length, and one that is too long is refused', () => {
   expect(countText('short')).toBe('short');
   expect(() => allow(2 * million, () => Array.from({ length: 5 }, () => countText('x'.repeat(100_000))))).toThrow(
     TooMuchWork,

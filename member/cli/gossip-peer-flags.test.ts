@@ -6,7 +6,7 @@ const hexKey = '000102030405060708090a0b0c0d0e0f';
 const parse = (...args: readonly string[]) => parseGossipPeerFlags(['-name', 'm1', ...args]);
 
 describe("gossip-peer's flags", () => {
-  test('only a name: loopback, a free port, LAN values', () => {
+  test('with only a name, defaults to loopback, a free port and LAN settings', () => {
     expect(parse()).toEqual({
       ok: true,
       value: {

@@ -258,7 +258,7 @@ describe.skipIf(memberlistPeer === '')(
       240_000,
     );
 
-    test('a paused member is declared dead, and refutes that when it continues', async () => {
+    test('a paused member is declared dead, and refutes that when it resumes', async () => {
       const peers = await startMixed(1);
       for (const stopped of [named(peers, 'ours-2'), named(peers, 'theirs-2')]) {
         const others = peers.filter((peer) => peer !== stopped);

@@ -231,7 +231,7 @@ describe('adding a member', () => {
     }
   });
 
-  test('if two clusters add the same new member at once, one succeeds and the other learns which', () => {
+  test('if two clusters add the same new member at once, one succeeds and the other is told which cluster won', () => {
     const world = new CoreWorld();
     const { a, b } = pair(world);
     const c = world.start('c');
@@ -305,7 +305,7 @@ describe('adding a member', () => {
     expect(world.ask(a, add(c)).ok).toBe(true);
   });
 
-  test('D28: an uninitialized member that others can reach without a join secret warns at each start', () => {
+  test('D28: an uninitialized member that is reachable without a join secret logs a warning at every start', () => {
     const world = new CoreWorld();
     const a = world.start('a', { isReachableFromOutside: true });
     expect(a.observations.filter(({ kind }) => kind === 'health-warning').length).toBe(1);

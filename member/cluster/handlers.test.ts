@@ -55,7 +55,7 @@ describe('standalone handlers', () => {
     expect([a, b, c].map(held)).toEqual(['y=log', 'y=log', 'y=log']);
   });
 
-  test("errors have the original's texts", () => {
+  test("error messages match the original's", () => {
     const world = new CoreWorld();
     const { a } = three(world);
     world.ask(a, change(create('x')));
@@ -202,7 +202,7 @@ describe('standalone handlers', () => {
     expect([a, b, c].map(held)).toEqual(['', '', '']);
   });
 
-  test('D12: restoring members from backups brings no deleted handler back', () => {
+  test('D12: restoring members from backups does not bring back a deleted handler', () => {
     const world = new CoreWorld();
     const { a, b, c } = three(world);
     const restore = (box: CoreBox, rows: CoreBox['rows']): void => {

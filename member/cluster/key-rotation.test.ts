@@ -20,7 +20,7 @@ function expectOneCluster(boxes: readonly CoreBox[]): void {
 }
 
 describe("D28: replacing a cluster's keys", () => {
-  test('all members end with one new key, and can reach each other all the time', () => {
+  test('all members end up with one new key, and stay connected throughout', () => {
     const world = new CoreWorld();
     const boxes = three(world);
     const [a, b] = boxes;
@@ -83,7 +83,7 @@ describe("D28: replacing a cluster's keys", () => {
     expect(JSON.stringify([...c.rows])).not.toContain(a.up.identity.key);
   });
 
-  test('a member that returns with data from before the change stays out and says why, instead of working alone', () => {
+  test('a member that returns with data from before the change refuses to join and says why, instead of running alone', () => {
     const world = new CoreWorld();
     const [a, , c] = three(world);
     const backup = new Map([...c.rows].map(([table, rows]) => [table, new Map(rows)]));

@@ -71,7 +71,7 @@ describe('D29: metadata in gossip', () => {
     );
   });
 
-  test('bytes from other programs never count as metadata', () => {
+  test('bytes from other programs are never mistaken for metadata', () => {
     const encoded = encodeMetadata(typical);
     const bytes = encoded.ok ? encoded.value : new Uint8Array();
     expect([new Uint8Array(), Uint8Array.of(1, 2, 3), bytes.subarray(0, bytes.length - 1)].map(decodeMetadata)).toEqual(

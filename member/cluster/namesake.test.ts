@@ -47,7 +47,7 @@ describe('two members with the same member ID', () => {
     expect(b.up.rpcAddress(a2.id)).toBe(a2.rpc);
   });
 
-  test('if both were started lately, only the later one stays out', () => {
+  test('if both were started recently, only the later one stays out', () => {
     const { world, a, a2 } = withCopy(true);
     world.runFor(10_000);
     world.fate = () => 'deliver';

@@ -12,7 +12,7 @@ function pair(overrides: CoreOverrides = {}): { world: CoreWorld; a: CoreBox; b:
 const told = (box: CoreBox): readonly string[] =>
   box.observations.flatMap(({ kind }) => (kind.startsWith('health-') ? [kind] : []));
 
-test('warns of a member that gossip sees but that does not answer calls, until it does', () => {
+test('warns about a member that gossip sees but that does not answer calls, until it answers', () => {
   const { world, a, b } = pair();
   expect([a.up.warnings(), b.up.warnings()]).toEqual([[], []]);
   world.fate = (from) => (from === a ? 'lose-request' : 'deliver');
@@ -25,14 +25,14 @@ test('warns of a member that gossip sees but that does not answer calls, until i
   expect(told(a)).toEqual(['health-warning', 'health-restored']);
 });
 
-test('does not warn of a dead member, because its status says so', () => {
+test('does not warn about a dead member, because its status already shows that', () => {
   const { world, a, b } = pair();
   world.crash(b);
   world.runFor(60_000);
   expect([a.up.warnings(), told(a)]).toEqual([[], []]);
 });
 
-test('does not warn of a member that has just returned from the dead and does not answer yet', () => {
+test('does not warn about a member that has just come back and is not answering yet', () => {
   const { world, a, b } = pair();
   // A call fails before gossip detects that member b is down.
   let isLost = false;
@@ -49,7 +49,7 @@ test('does not warn of a member that has just returned from the dead and does no
   expect([a.up.warnings(), told(a)]).toEqual([[], []]);
 });
 
-test('warns of an address that leads to another member', () => {
+test('warns about an address that leads to a different member', () => {
   const { world, a, b } = pair();
   world.resolve = (from, address) => (from === a && address === b.rpc ? a.rpc : address);
   world.runFor(60_000);
@@ -76,7 +76,7 @@ test.each([
   },
 );
 
-test('does not take a pause during the comparison of clocks for a wrong clock', () => {
+test('does not mistake a pause during a clock comparison for a wrong clock', () => {
   const { world, a, b } = pair();
   let isAsking = false;
   world.fate = (from, _to, { request }) => {

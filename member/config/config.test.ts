@@ -81,14 +81,14 @@ describe('a file for 1.5.4 has the same meaning here', () => {
     ]);
   });
 
-  test('a table of excluded subscriptions adds to those of the member itself', () => {
+  test('configured excluded subscriptions are added to the built-in ones', () => {
     const excluded = (file: string) => elements(file).influxdb[0]?.['excluded-subscriptions'];
     const own = { _kapacitor: ['autogen'] };
     expect(excluded('[[influxdb]]\n[influxdb.excluded-subscriptions]\n')).toEqual(own);
     expect(excluded('[[influxdb]]\n[influxdb.excluded-subscriptions]\na = ["b"]\n')).toEqual({ ...own, a: ['b'] });
   });
 
-  test('only a single element in a list is merged with the built-in one', () => {
+  test('a list element is merged with the built-in one only if it is the only element', () => {
     const enabled = (file: string) => elements(file).influxdb.map((element) => element.enabled);
     const named = (name: string) => `[[influxdb]]\nname = "${name}"\nurls = ["http://a"]\n`;
     expect([enabled(named('a')), enabled(named('a') + named('b'))]).toEqual([[true], [false, false]]);

@@ -28,7 +28,7 @@ data_dir = "/data"
 const values = (text: string, environment: Record<string, string> = {}) => explainConfig(text, environment).values;
 
 describe('the source of a value', () => {
-  test('is the default, the file or the environment, in rising order', () => {
+  test('is the default, the file or the environment, in increasing order of precedence', () => {
     const explained = values(file, { KAPACITOR_ALERT_DELAY_PER_MEMBER: '3s', KAPACITOR_INFLUXDB_1_URLS_0: 'http://x' });
     expect([
       explained['alert.persist-topics'],
@@ -45,7 +45,7 @@ describe('the source of a value', () => {
     ]);
   });
 
-  test('is an override if the API shows another value than the file', () => {
+  test('is an override if the API shows a different value from the file', () => {
     const base = values(file);
     const changed = withOverrides(base, {
       smtp: [{ host: 'mail', port: 2525, password: true }],
@@ -71,7 +71,7 @@ test('a member without overrides shows none', () => {
   expect(withOverrides(values(file), JSON.parse(JSON.stringify(Object.fromEntries(shown))))).toEqual(values(file));
 });
 
-describe('a message is placed at the line that it is about', () => {
+describe('a message points to the line it refers to', () => {
   const problem = (text: string) => {
     const { line, message } = explainConfig(text, {}).problem ?? {};
     return [line, message];

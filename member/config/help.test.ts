@@ -7,7 +7,7 @@ const options: readonly (readonly [path: string, field: Field<unknown>])[] = [
   ...Object.entries(sections).map(([name, { fields }]) => [`${name}.`, { fields }] as const),
 ].flatMap(([place, { fields }]) => Object.entries(fields).map(([key, field]) => [`${place}${key}`, field] as const));
 
-test('every option explains itself in a few plain sentences', () => {
+test('every option has a help text of a few plain sentences', () => {
   const isText = (text: string): boolean => /^[A-Z`].{4,158}\.$/.test(text) && text.split('`').length % 2 === 1;
   const wrong = options.filter(
     ([, { help, tradeOff }]) => ![help, ...(tradeOff === null ? [] : [tradeOff.gain, tradeOff.price])].every(isText),
@@ -16,7 +16,7 @@ test('every option explains itself in a few plain sentences', () => {
   expect(options.length).toBeGreaterThan(350);
 });
 
-test('every number and duration of the cluster and of alerts says what a higher value brings and costs', () => {
+test('every numeric or duration option in [cluster] and [alert] explains the trade-off of raising it', () => {
   const silent = options.filter(
     ([path, { kind, tradeOff }]) =>
       /^(?:alert|cluster)\./.test(path) && /^(?:int|duration)$/.test(kind) && tradeOff === null,

@@ -22,7 +22,7 @@ afterAll(() => slack.close());
 const texts = (): readonly unknown[] =>
   slack.asked.map(({ body }) => (JSON.parse(body) as { attachments: { text: string }[] }).attachments[0]?.text);
 
-test('a service test starts from the configuration, checks its options and really sends', async () => {
+test('a service test uses the configuration as defaults, validates its options and sends a real message', async () => {
   const tested = async (options: object) => (await api.ask('POST', '/service-tests/slack', options)).text;
   expect(await tested({})).toBe('{"success":false,"message":"service is not enabled"}\n');
   await api.post('/config/slack/', { set: { enabled: true, url: slack.url, channel: '#lab' } });
@@ -33,7 +33,7 @@ test('a service test starts from the configuration, checks its options and reall
   expect((await api.ask('POST', '/service-tests/smtp', { to: 'a@b' })).status).toBe(400);
 });
 
-test('a global service gets each change of state from a task that names no handler', async () => {
+test('a global service gets every state change from a task that names no handler', async () => {
   slack.asked.length = 0;
   await api.post('/config/slack/', { set: { enabled: true, url: slack.url, global: true } });
   const alert = '|alert()\n        .message(\'{{ .Level }}\')\n        .crit(lambda: "v" > 1)';

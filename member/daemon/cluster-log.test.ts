@@ -170,7 +170,7 @@ test("a surviving member's log describes a failover in a few lines", async () =>
   ]);
 });
 
-test("a member on a copy of a running one's data ends at every start and says why; the other one warns and continues", async () => {
+test("a member started on a copy of a running member's data always exits and says why; the original warns and continues", async () => {
   const original = await members.startNew();
   const other = await members.startNew();
   await original.api.post('/cluster/members', { rpc: other.member.listening.rpc });

@@ -42,7 +42,7 @@ function fill(path: string): void {
 }
 
 test.runIf(canMount)(
-  'a member on a full disk still alerts, reports the problem, and saves everything when there is space',
+  'a member on a full disk still alerts, reports the problem, and saves everything once there is space',
   async () => {
     const { folder, data, log, child, exited } = await startOnSmallDisk();
     const { api } = folder;

@@ -15,7 +15,7 @@ beforeAll(async () => {
 });
 afterAll(() => member.close());
 
-test('a short part of the hostile fuzz run', { timeout: 180_000 }, async () => {
+test('a short hostile fuzz run finds no problems', { timeout: 180_000 }, async () => {
   const findings: string[] = [];
   for (let index = 0; index < 60; index++) {
     const { finding } = await member.play(randomHostileCase(1, index));
@@ -24,7 +24,7 @@ test('a short part of the hostile fuzz run', { timeout: 180_000 }, async () => {
   expect(findings).toEqual([]);
 });
 
-test('an enabled task that does harm fails alone after each restart, and says why', async () => {
+test('a harmful enabled task fails after each restart and says why, without affecting other tasks', async () => {
   const { folder, api, member: first } = await members.startNew();
   const source = "stream|from().measurement('m')";
   const endless = '{{ define "a" }}{{ template "a" . }}{{ template "a" . }}{{ end }}{{ template "a" . }}';

@@ -46,7 +46,7 @@ test.runIf(canMakeHosts)(
 );
 
 test.runIf(canMakeHosts)(
-  'a name that leads elsewhere on one host is a warning there, until it is corrected',
+  'a name that resolves to the wrong member on one host causes a warning there until it is fixed',
   { timeout },
   async () => {
     const [one, two] = await pair();
@@ -67,7 +67,7 @@ test.runIf(canMakeHosts)(
   },
 );
 
-test.runIf(canMakeHosts)("a host whose own name leads to loopback says that others can't reach it", async () => {
+test.runIf(canMakeHosts)("a host whose own name resolves to loopback says that others can't reach it", async () => {
   const network = makeHosts(members.program, ['k1']);
   onTestFinished(() => network.dispose());
   const [one] = network.hosts;

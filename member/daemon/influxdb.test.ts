@@ -138,13 +138,13 @@ describe.skipIf(!hasInfluxd)('with a real influxd (skipped when none is on PATH)
     expect(await subscriptions()).toBe(before);
   });
 
-  test('points arrive again by themselves after a restart of influxd', async () => {
+  test('points resume automatically after influxd restarts', async () => {
     await influxd.restart('SIGKILL');
     await pointsArrive(await collected());
     expect(await subscriptions()).toContain(member.listening.memberId);
   });
 
-  test('points arrive again by themselves after a restart of the member', async () => {
+  test('points resume automatically after the member restarts', async () => {
     await member.end('SIGKILL');
     member = await members.start(folder);
     await pointsArrive(0);

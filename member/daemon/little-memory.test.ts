@@ -25,7 +25,7 @@ async function writeUntilStopped(api: MemberApi): Promise<string> {
 }
 
 test(
-  'a task that fills the memory is stopped, also after a restart, and everything else continues',
+  'a task that exhausts memory is stopped, even after a restart, and everything else keeps running',
   { timeout: 180_000 },
   async () => {
     const folder = await members.folder();

@@ -40,7 +40,7 @@ test.each([
   expect(await levelIs('OK')).toContain(event);
 });
 
-test('a member that has just started does not say that all are alive, since others may still hold it for dead', async () => {
+test('a member that has just started waits before reporting all members alive, since others may still consider it dead', async () => {
   const { api: started } = await members.startNew();
   await define(started, 'members');
   const write = (dead: number, second: number): Promise<void> =>

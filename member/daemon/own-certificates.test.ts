@@ -10,7 +10,7 @@ import { readOwnCertificates } from './own-certificates.ts';
 const folder = mkdtempSync(join(tmpdir(), 'certificates-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-test("the user's certificates are read completely, or the start stops with the cause", () => {
+test("the user's certificates are loaded in full, or startup fails with the cause", () => {
   const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
   const other = generateKeyPairSync('ec', { namedCurve: 'P-256' });
   const file = (name: string, text: string | Buffer): string => {

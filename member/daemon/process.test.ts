@@ -14,7 +14,7 @@ import { useMembers } from './testing/use-members.ts';
 const members = useMembers();
 const passing = "stream\n    |from()\n    |httpOut('out')\n";
 
-test('version, config and help', async () => {
+test('the version, config and help commands work', async () => {
   expect(members.run('version')).toMatchObject({
     status: 0,
     stdout: expect.stringMatching(/^Kapacitor Lab \S+, as 1\.5\.4 \(git: /),

@@ -51,7 +51,7 @@ test('shows the points of a recording, so that clients can run scripts on them',
   expect((await api.ask('GET', '/recordings/bad/data')).status).toBe(404);
 });
 
-test('whatever was running when a member stopped has failed at the next start; existing files are found', async () => {
+test('recordings and replays interrupted by a stop are marked as failed at the next start; existing files are found', async () => {
   const { folder, api, member } = await members.startNew();
   const files = join(folder.dir, 'data', 'replay');
   mkdirSync(files);

@@ -75,7 +75,7 @@ print('ready', flush=True)
 while True: print(s.recv(4096).decode(), flush=True)
 `;
 
-test.runIf(canNotify)('systemd is told that the member is ready, and later that it still works', async () => {
+test.runIf(canNotify)('tells systemd that the member is ready, and later that it is still alive', async () => {
   const folder = await members.folder();
   const socket = join(folder.dir, 'notify');
   const systemd = spawn('/usr/bin/python3', ['-c', receiver, socket], { stdio: ['ignore', 'pipe', 'inherit'] });

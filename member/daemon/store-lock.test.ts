@@ -20,7 +20,7 @@ async function onStoreOf(owner: MemberFolder): Promise<MemberFolder> {
   return second;
 }
 
-test('a second member refuses to start on a store in use, and names the process that has it, even if that is frozen', async () => {
+test('a second member refuses to start on a store in use, and names the process holding it, even a frozen one', async () => {
   const folder = await members.folder();
   const owner = await members.start(folder);
   const second = await onStoreOf(folder);
@@ -38,7 +38,7 @@ test('a store can be used again as soon as its member was killed', async () => {
   expect(second.listening.memberId).toBe(owner.listening.memberId);
 });
 
-test('of several members that start on the same store, exactly one runs', async () => {
+test('when several members start on the same store, exactly one runs', async () => {
   const folder = await members.folder();
   const folders = [folder, await onStoreOf(folder), await onStoreOf(folder)];
   const started = await Promise.allSettled(folders.map((one) => members.start(one)));

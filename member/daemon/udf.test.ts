@@ -96,7 +96,7 @@ test('a failing function stops only its own task, which says why', async () => {
   expect(await member.end('SIGTERM')).toBe(0);
 }, 120_000);
 
-test('a replay runs its own copy of a function to its end', async () => {
+test('a replay runs its own copy of a function to completion', async () => {
   const folder = await members.folder(withFunctions(functionTable('average', [])));
   mkdirSync(join(folder.dir, 'data', 'replay'), { recursive: true });
   const lines = Array.from({ length: 500 }, (_, i) => `d\nr\ncpu value=${i} ${i}\n`).join('');

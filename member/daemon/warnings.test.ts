@@ -25,18 +25,18 @@ interface Example {
   readonly isInCluster?: boolean;
 }
 
-test('warns while the join secret is the text of the shipped configuration', () => {
+test('warns while the join secret is still the placeholder from the shipped configuration', () => {
   expect(mistakes({})).toContain('join-secret is still "CHANGE ME"');
   expect(mistakes({ secret: 'f00' })).toBe('');
 });
 
-test("warns if a member of a cluster can't be reached because its own name leads to loopback", () => {
+test("warns if a cluster member can't be reached because its own name resolves to loopback", () => {
   const warning = "kapacitor-1 resolves to 127.0.1.1 on this host, so the other members can't reach this one";
   expect(mistakes({ secret: 'f00', host: '127.0.1.1' })).toContain(warning);
   expect(mistakes({ secret: '', host: '127.0.1.1', isInCluster: true })).toContain(warning);
 });
 
-test('a member on its own, or one that is meant for loopback, may use it', () => {
+test('does not warn about loopback for a standalone member, or one that is meant to use loopback', () => {
   expect(mistakes({ secret: '', host: '127.0.1.1' })).toBe('');
   expect(mistakes({ secret: 'f00', host: '127.0.0.1', name: 'localhost' })).toBe('');
 });

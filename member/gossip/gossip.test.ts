@@ -67,7 +67,7 @@ describe('joining', () => {
     expect(first.view()).toEqual({ m1: 'alive', m2: 'alive' });
   });
 
-  test('a host name means all of its addresses', () => {
+  test('a host name expands to all of its addresses', () => {
     const network = new VirtualNetwork({ seed: 1 });
     const first = network.start('m1');
     network.nameHost('seed.example', ['127.0.0.2', '127.0.0.1']);
@@ -94,7 +94,7 @@ describe('joining', () => {
     expect(second.replies.get(request)).toEqual({ ok: false, error: 'joining 127.0.0.1:10000: no connection in time' });
   });
 
-  test('D29: members with another cluster ID in their metadata stay strangers', () => {
+  test('D29: members with a different cluster ID in their metadata are not admitted', () => {
     const network = new VirtualNetwork({ seed: 1 });
     const ours = utf8.encode('cluster-1');
     const isOurs = (meta: Uint8Array): boolean => meta.join() === ours.join();
@@ -114,7 +114,7 @@ describe('joining', () => {
 
 describe('failure detection', () => {
   test.each([3, 5, 8])(
-    'all survivors of %i report a killed member dead after 5 to 9 s, and the first one does with a median under 6.5 s',
+    'in a cluster of %i, survivors report a killed member dead in 5 to 9 s; the median first report is under 6.5 s',
     (size) => {
       const firsts: number[] = [];
       for (const seed of seeds) {
@@ -165,7 +165,7 @@ describe('failure detection', () => {
     }
   });
 
-  test('invariant 6: a member that was paused for long declares nobody dead, and refutes its own death at once', () => {
+  test('invariant 6: after a long pause, a member declares nobody dead and immediately refutes its own death', () => {
     for (const seed of seeds.slice(0, 10)) {
       const { network, members } = settled(seed, 3);
       const paused = present(members[seed % 3], 'member');
@@ -333,7 +333,7 @@ describe("the application's messages", () => {
       event.kind === 'user-message' ? [Buffer.from(event.payload).toString()] : [],
     );
 
-  test('broadcast, by packet and by stream', () => {
+  test('are delivered by broadcast, by packet and by stream', () => {
     const { network, members } = settled(8, 3);
     const [first, second, third] = members;
     if (first === undefined || second === undefined || third === undefined) throw new Error('three members');
@@ -413,7 +413,7 @@ describe('the state machine', () => {
     expect(kinds.get('send-packet')).toBeLessThanOrEqual(20);
   });
 
-  test('after we were paused, a suspect gets that time added once, however much arrives before the deadlines', () => {
+  test("after a local pause, a suspect's deadline is extended by the pause only once, however many packets arrive", () => {
     const gossip = createGossip(exampleOptions());
     const from = { host: '127.0.0.1', port: 7947 };
     const address = Uint8Array.of(127, 0, 0, 1);

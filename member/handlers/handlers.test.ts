@@ -183,7 +183,7 @@ describe('handler requests', () => {
     });
   });
 
-  describe('web services get the same requests as from 1.5.4, or what they require today', () => {
+  describe('web services get the same requests that 1.5.4 sent, or the ones they require today', () => {
     const data = '{"series":[{"name":"cpu","tags":{"host":"web-1"},"columns":["time","v","f"],';
     const environment = {
       ...environmentOf(`data_dir = "/data"
@@ -308,7 +308,7 @@ describe('attempts', () => {
     request?.port === 'http' ? JSON.parse(request.body).caught : undefined;
   const isHere = (host: string): boolean => host === 'localhost';
 
-  test('in a lab that keeps its alerts, every handler posts the event to the inbox, with its own kind and request', async () => {
+  test('in a lab that keeps alerts inside, every handler posts the event to the inbox, with its own kind and request', async () => {
     const kinds = handlerKinds.map(({ kind }) => kind).filter((kind) => kind !== 'publish' && kind !== 'aggregate');
     const inbox = { url: 'http://inbox', isHere: null };
     const requests = await sentWith(
@@ -350,7 +350,7 @@ describe('attempts', () => {
     });
   });
 
-  test('with the switch on, the inbox gets only what would leave this computer, and a copy of log lines', async () => {
+  test('with the inbox switch on, the inbox gets only requests that would leave this computer, plus a copy of log lines', async () => {
     const inbox = { url: 'http://inbox', isHere };
     const requests = await sentWith({ inbox }, [
       spec('post', { url: 'http://localhost:3000/alerts' }),
@@ -371,7 +371,7 @@ describe('attempts', () => {
     });
   });
 
-  test('a service that is not set up never sends anything. The inbox shows what it would send, with examples', async () => {
+  test('an unconfigured service sends nothing; the inbox shows what it would send, using example values', async () => {
     const inbox = { url: 'http://inbox', isHere };
     const requests = await sentWith({ inbox }, [spec('slack', { channel: '#ops' }), spec('smtp', { to: ['a@b.c'] })]);
     expect(requests.map(caughtIn)).toMatchObject([

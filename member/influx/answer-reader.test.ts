@@ -53,7 +53,7 @@ test('a series that continues in the next chunk is one batch', () => {
   expect(reader.finish()).toEqual([]);
 });
 
-test('a chunk from another series ends the previous batch, even if that was cut off', () => {
+test('a chunk from another series ends the previous batch, even if that batch was partial', () => {
   const reader = new AnswerReader(false);
   reader.read(line([series('a', [['1970-01-01T00:00:02Z', 1, null]], { partial: true })]));
   const next = reader.read(line([series('b', [['1970-01-01T00:00:02Z', 1, null]], { partial: true })]));

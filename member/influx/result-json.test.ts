@@ -30,7 +30,7 @@ test.each([
   [Number.NaN, 'NaN'],
   [Infinity, '+Inf'],
   [-Infinity, '-Inf'],
-])('%s, which JSON has no way to write, is null when read and an error when posted', (value, shown) => {
+])('%s, which JSON cannot represent, is null when read and an error when posted', (value, shown) => {
   const odd = { name: 'm', tags: {}, columns: ['v'], values: [[value]] };
   expect(queryResultJson({ series: [odd] })).toBe('{"series":[{"name":"m","columns":["v"],"values":[[null]]}]}');
   expect(rowResultJson(odd)).toEqual({ ok: false, error: `json: unsupported value: ${shown}` });

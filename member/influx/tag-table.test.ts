@@ -9,7 +9,7 @@ const tags = fc
   })
   .map((pairs) => pairs.toSorted(([a], [b]) => byteOrder(a, b)));
 
-test('two sets have the same number exactly if their tags are equal', () => {
+test('two tag sets have the same ID if and only if their tags are equal', () => {
   fc.assert(
     fc.property(fc.array(tags, { maxLength: 200 }), (lists) => {
       const table = new TagTable();

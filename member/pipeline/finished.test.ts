@@ -14,7 +14,7 @@ test.each([
   ],
   ['query', "batch|query('SELECT v FROM db.rp.m').period(1s).every(1s)|httpOut('o')", 'query1'],
   ['query, aligned', "batch|query('SELECT v FROM db.rp.m').period(1s).every(1s).align()|httpOut('o')", 'query1'],
-])('when no more data will arrive, a node with a clock creates no more: %s', (_name, text, node) => {
+])('a timer-driven node stops emitting once its input has ended: %s', (_name, text, node) => {
   const script = new RunningScript(text);
   if (text.startsWith('stream')) script.write('m v=1 1', 'm v=2 20000000000');
   script.passTo(script.world.nowMs + 3_500);

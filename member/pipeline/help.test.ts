@@ -59,7 +59,7 @@ function definitionsFrom(starts: readonly string[]): readonly ObjectDefinition[]
 
 const words = ({ sign, name }: Offer): string => `${sign}${name}`;
 
-test('each node, property and handler has a help text, and an example that begins with it', () => {
+test('each node, property and handler has a help text and an example that calls it', () => {
   const definitions = definitionsFrom(['stream', 'batch', 'stream|from()', 'stream|from()|window()']);
   expect(definitions.length).toBeGreaterThan(50);
   const missing = definitions.flatMap((definition) =>

@@ -10,7 +10,7 @@ const ownTags = [
   ['toString', 'c'],
 ];
 
-test('tags and fields with such names appear in event data, in the log and in written points', () => {
+test('tags and fields named after Object properties appear in event data, in the log and in written points', () => {
   const script = new RunningScript(`stream
     |from().groupBy('constructor')
     |alert().id('{{ index .Tags "constructor" }}{{ index .Tags "valueOf" }}').crit(lambda: TRUE).topic('t')
@@ -38,7 +38,7 @@ test('tags and fields with such names appear in event data, in the log and in wr
   expect(script.run.httpOutput('o')?.series).toMatchObject([{ columns: ['time', '__proto__', 'valueOf'] }]);
 });
 
-test('a batch whose points have tags with such names, while their fields do not', () => {
+test('a batch keeps tags that are named after Object properties, even when no field has the same name', () => {
   const script = new RunningScript(`stream
     |from()
     |window().periodCount(1).everyCount(1)
@@ -50,7 +50,7 @@ test('a batch whose points have tags with such names, while their fields do not'
   expect(series).toMatchObject([{ columns, values: [[1_000_000_000n, 1, 1, 'b', 'c', 'x']] }]);
 });
 
-test('such a tag as a dimension, as a default and in a combination', () => {
+test('a tag named after an Object property works in groupBy, default and combine', () => {
   const script = new RunningScript(`var a = stream|from().groupBy('__proto__')
     a|default().tag('constructor', 'new')|httpOut('default')
     a|combine(lambda: "v" == 1.0, lambda: "v" == 2.0).as('one', 'two')|httpOut('combine')`);

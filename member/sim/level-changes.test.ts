@@ -42,7 +42,7 @@ async function lostLevels(seed: number): Promise<readonly string[]> {
   });
 }
 
-test('an owner that was down sends a change, although the other owner, now dead, has sent another level meanwhile', async () => {
+test('a returning owner sends a level change, even though the other owner sent a different level and then died', async () => {
   const lab = await DeliveryLab.open();
   const { world } = lab;
   const [first, second, third] = lab.members();

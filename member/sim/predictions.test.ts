@@ -83,7 +83,7 @@ async function crashFirstOwner(seed: number, count: number, settings: ClusterSet
 const median = (values: readonly number[]): number =>
   values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? 0;
 
-describe('D6: a prediction and the middle of fifteen simulated crashes differ by at most 20 %', () => {
+describe('D6: a prediction is within 20% of the median of fifteen simulated crashes', () => {
   test.each([
     ['3 members', 3, {}],
     ['5 members', 5, {}],

@@ -11,7 +11,7 @@ const regressions = [
 const budgetMs = 50_000;
 
 describe('simulated clusters keep the invariants in resources/docs/cluster.md', () => {
-  test('a hundred short runs, as many as fit into the time', { timeout: 120_000 }, async () => {
+  test('in up to a hundred short runs, as time allows', { timeout: 120_000 }, async () => {
     const startMs = performance.now();
     const reports: RunReport[] = [];
     for (let seed = 1; seed <= 100 && performance.now() - startMs < budgetMs; seed++)

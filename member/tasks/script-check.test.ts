@@ -4,7 +4,7 @@ import { checkScript } from './script-check.ts';
 const check = (script: string, part: Partial<Parameters<typeof checkScript>[0]> = {}) =>
   checkScript({ script, vars: {}, isTemplate: false, ...part });
 
-test('names the place of an error', () => {
+test('reports the position of an error', () => {
   expect(check('stream\n    |from()\n    |alrt()')).toEqual({
     result: 'error',
     text: expect.stringMatching(/^The script does not compile: line 3 char 6: .*alrt/),

@@ -85,7 +85,7 @@ test('a body goes once to each task that reads its database and retention policy
   ]);
 });
 
-test('a failing task ends alone: it is closed, reported once, and gets no more data', () => {
+test('a failing task does not affect others: it is closed, reported once, and gets no more data', () => {
   const runner = new TaskRunner();
   const bad = started(runner, 'bad', ['x']);
   const good = started(runner, 'good', ['x']);
@@ -119,7 +119,7 @@ test('the next deadline is the earliest of all runs, and only runs that are due 
   expect([runner.nextDeadline(), early.isClosed]).toEqual([never, true]);
 });
 
-test('a task whose node throws ends alone, whatever the node was doing', () => {
+test('only the task whose node throws is stopped, whatever the node was doing', () => {
   const runner = new TaskRunner();
   const calm = started(runner, 'calm', ['x']);
   const broken = (): never => {

@@ -80,7 +80,7 @@ function start(runner: TaskRunner, id: string, script: string): void {
   expect(started).toEqual({ ok: true, value: undefined });
 }
 
-test.each(Object.entries(endless))('%s end only this task', (_, [script, error]) => {
+test.each(Object.entries(endless))('%s stop only their own task', (_, [script, error]) => {
   const runner = new TaskRunner();
   start(runner, 'bad', script);
   start(runner, 'good', `${source}|httpOut('o')`);

@@ -47,7 +47,7 @@ describe('cases recorded from the original', () => {
     expect(cases.length).toBeGreaterThan(500);
   });
 
-  it('the parser refuses what the original refused, in its words', () => {
+  it('the parser refuses what the original refused, with the same error', () => {
     const ours: string[] = [];
     const theirs: string[] = [];
     for (const { name, script, recorded } of cases) {

@@ -36,7 +36,7 @@ const delivery = (event: string, body = '{}'): Omit<InboxDelivery, 'seq' | 'isCu
 const shown = (store: DeliveryStore, after = 0): readonly string[] =>
   store.after(after).deliveries.map(({ seq, event }) => `${seq} ${event}`);
 
-test('deliveries are still there after a restart, and numbers go on', () => {
+test('deliveries survive a restart, and their numbering continues', () => {
   const first = open();
   first.add(delivery('a'));
   first.add(delivery('b'));
@@ -49,7 +49,7 @@ test('deliveries are still there after a restart, and numbers go on', () => {
   second.close();
 });
 
-test('emptying hides what has arrived, and can be undone, also after a restart', () => {
+test('clearing hides earlier deliveries and can be undone, even after a restart', () => {
   const first = open();
   first.add(delivery('a'));
   first.empty(true);
@@ -64,7 +64,7 @@ test('emptying hides what has arrived, and can be undone, also after a restart',
   second.close();
 });
 
-test('count and size of what is kept are limited', () => {
+test('limits the number and size of stored deliveries', () => {
   const store = open();
   store.add(delivery('long', 'x'.repeat(100_000)));
   expect(store.after(0).deliveries[0]).toMatchObject({ isCut: true, body: 'x'.repeat(65_536) });

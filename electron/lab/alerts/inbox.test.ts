@@ -104,7 +104,7 @@ describe('inbox', () => {
     expect(inbox.count).toBe(0);
   });
 
-  test('a port in use gives an error with its number', async () => {
+  test('the error for a port in use includes the port number', async () => {
     const port = Number(new URL(inbox.url).port);
     expect(await Inbox.open({ port, store: null, secret: 's', onDelivery: () => undefined })).toEqual({
       ok: false,

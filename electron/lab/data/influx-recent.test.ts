@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { hasInfluxd, startInfluxd } from '../../../member/daemon/testing/influxd-process.ts';
 import { recentInInflux } from './influx-recent.ts';
 
-test.skipIf(!hasInfluxd)('influxd: reads what its subscribers got lately, with the same types', async () => {
+test.skipIf(!hasInfluxd)('influxd: reads what its subscribers received recently, with the same types', async () => {
   const influxd = await startInfluxd();
   try {
     const now = BigInt(Date.now()) * 1_000_000n;

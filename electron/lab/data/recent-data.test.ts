@@ -4,7 +4,7 @@ import { RecentData } from './recent-data.ts';
 const minute = 60_000;
 const write = (lines: string) => ({ db: 'telegraf', rp: 'autogen', lines });
 
-test('keeps a quarter of an hour, and returns what is new enough', () => {
+test('keeps 15 minutes of data, and returns only points that are recent enough', () => {
   const data = new RecentData();
   for (let at = 0; at <= 20 * minute; at += minute) data.add(at, write(`cpu v=${at / minute}`));
   expect(data.since(0).map(({ lines }) => lines)).toHaveLength(16);
@@ -12,7 +12,7 @@ test('keeps a quarter of an hour, and returns what is new enough', () => {
   expect(data.since(21 * minute)).toEqual([]);
 });
 
-test('keeps less if there is very much', () => {
+test('keeps a shorter history when there is a lot of data', () => {
   const data = new RecentData();
   for (let at = 0; at < 5; at++) data.add(at, write('x'.repeat(5_000_000)));
   expect(data.since(0)).toHaveLength(3);

@@ -29,7 +29,7 @@ const judged = (...subscriptions: FullSubscription[]) =>
   ]);
 
 describe('the state of a subscription', () => {
-  test("a member's own subscription receives; any other one to its address is a duplicate", () => {
+  test("a member's own subscription counts as receiving; any other one to its address is a duplicate", () => {
     expect(
       judged(one('kapacitor-cluster', 'http://localhost:19092'), one('kapacitor-aaa', 'http://127.0.0.1:19092')),
     ).toEqual([
@@ -38,7 +38,7 @@ describe('the state of a subscription', () => {
     ]);
   });
 
-  test('subscriptions of other databases are no duplicates', () => {
+  test('subscriptions to other databases are not duplicates', () => {
     const other = { ...one('kapacitor-aaa', 'http://127.0.0.1:19092'), database: '_internal' };
     expect(judged(one('kapacitor-aaa', 'http://127.0.0.1:19092'), other).map(([state]) => state)).toEqual([
       'receives',
@@ -46,7 +46,7 @@ describe('the state of a subscription', () => {
     ]);
   });
 
-  test('of two foreign subscriptions to a member, the lab cannot prove which one is needed', () => {
+  test('if two foreign subscriptions point to a member, the lab cannot tell which one is needed', () => {
     expect(judged(one('x', 'http://127.0.0.1:19092'), one('y', 'http://127.0.0.1:19092'))[1]).toEqual([
       'duplicate',
       'kapacitor-1',
@@ -54,7 +54,7 @@ describe('the state of a subscription', () => {
     ]);
   });
 
-  test('stale if its member was removed, unreachable if nobody knows the address', () => {
+  test('is stale if its member was removed, and unreachable if the address is unknown or its member is down', () => {
     expect(
       judged(
         one('kapacitor-ddd', 'http://127.0.0.1:19101'),
@@ -75,7 +75,7 @@ describe('the state of a subscription', () => {
     ]);
   });
 
-  test('one that also leads to a living member is never proven useless', () => {
+  test('a subscription that also points to a live member is never marked useless', () => {
     expect(judged(one('both', 'http://127.0.0.1:19101', 'http://127.0.0.1:19092'))).toEqual([
       ['receives', 'kapacitor-1', false],
     ]);

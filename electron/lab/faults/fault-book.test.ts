@@ -60,7 +60,7 @@ describe('fault book', () => {
     expect(book.takeLast()).toBeNull();
   });
 
-  test('removing a member removes its faults; a fault with all values at zero is none', () => {
+  test('removing a member removes its faults; a fault with all values at zero is not recorded', () => {
     const book = new FaultBook();
     book.setLinks([{ from: 'a', to: 'b' }], cut, 1);
     book.processFault('b', 'stop', 2);
@@ -69,7 +69,7 @@ describe('fault book', () => {
     expect([book.active(), book.linkFaults()]).toEqual([[], []]);
   });
 
-  test('S1: each action has its command line', () => {
+  test('S1: each action has an equivalent command line', () => {
     expect(
       [null, cut, slow, { ...cut, cut: false, loss: 0.2 }].map((fault) =>
         linkCommands([{ from: 'kapacitor-1', to: 'kapacitor-3' }], fault),

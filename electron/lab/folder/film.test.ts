@@ -33,7 +33,7 @@ async function filmSince(since: number, logs: readonly { member: string; file: s
 const noticed = (observation: object): StampedObservation =>
   ({ seq: 1, run: 'r', at: Date.now(), observer: 'id', ...observation }) as StampedObservation;
 
-test('the world at a moment, read from the journal, equals the live world that was seen then', async () => {
+test('the state read from the journal for any moment matches the live state at that moment', async () => {
   const store = new StateStore(aHost({ commands: [{ at: 1, line: 'curl -u me:pass', outcome: 'done', error: null }] }));
   // The limit is small enough to force the journal to rotate. Only the last two files are kept.
   const journal = openJournal(20_000);
@@ -73,7 +73,7 @@ test('the world at a moment, read from the journal, equals the live world that w
   expect(part.worldAt(from?.at ?? 0).host).toEqual({ ...from?.state, commands: [] });
 });
 
-test('a restarted lab continues its past, and a journal from an earlier version has none', async () => {
+test('a restarted lab continues its history, and a journal from an earlier version provides none', async () => {
   writeFileSync(journalFile(), `${JSON.stringify({ at: 1, kind: 'lab', status: 'running' })}\n`);
   expect((await filmSince(0)).from).toBeNull();
   const runs = ['first', 'second'].map((name) => {
@@ -99,7 +99,7 @@ test('a restarted lab continues its past, and a journal from an earlier version 
   expect(film.isRecordedAt(first - 30_000)).toBe(false);
 });
 
-test('a film holds the log lines of all members in their order, and no secrets', async () => {
+test("a film contains all members' log lines in order, without secrets", async () => {
   const journal = openJournal();
   const member = aMember(1, { api: 'http://lab:s3cret@127.0.0.1:9092' });
   journal.follow(new StateStore(aHost({ members: [member] })));

@@ -26,7 +26,7 @@ test('does not open a lab in another folder that an earlier version remembered',
 });
 
 test.runIf(process.platform !== 'win32')(
-  "closes a lab's folder to other users, even if it was open before",
+  "makes a lab's folder private, even if other users could access it before",
   async () => {
     const dir = join(home, 'triangle-mon');
     const plan = makePlan({ name: 'triangle-mon', dir }, null, new Map(), 'secret');

@@ -123,7 +123,7 @@ test('a lab without a journal has no history', async () => {
   expect(await readPast(journal())).toEqual({ alerts: [], changes: [], scenarios: new Map(), marks: [] });
 });
 
-test('knows how each scenario ended the last time', async () => {
+test('remembers the last result of each scenario', async () => {
   const result = (at: number, outcome: string) => ({ at, outcome, step: 2, tookMs: 9_000, error: null });
   const ended = (at: number, name: string, outcome: string) => ({
     at,

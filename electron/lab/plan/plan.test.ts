@@ -67,7 +67,7 @@ describe('plan', () => {
     });
   });
 
-  test('a lab with copied definitions keeps its alerts to itself and refuses other engines', () => {
+  test('a lab with copied definitions keeps alerts inside the lab and refuses other engines', () => {
     const saved = plan({ keepsAlerts: true });
     expect(plan({ keepsAlerts: false }, saved).keepsAlerts).toBe(true);
     const engine = { kind: 'path', path: '/usr/bin/kapacitord' } as const;
@@ -134,7 +134,7 @@ describe("a member's configuration", () => {
       return setting.value;
     });
 
-  test('members send to the inbox what the switch says, and everything if the lab holds copied definitions', () => {
+  test('the inbox switch decides what members send to the inbox, but a lab with copied definitions sends everything', () => {
     const inbox = 'http://127.0.0.1:19080';
     const alertOf = (part: Parameters<typeof plan>[0]): unknown => parsed(plan(part))['alert'];
     expect(alertOf({})).toMatchObject({ 'redirect-to': inbox, 'redirect-only-outside': true });

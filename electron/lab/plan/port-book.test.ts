@@ -18,7 +18,7 @@ afterEach(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-test("reserves a running lab's ports for it alone until it has ended", () => {
+test("reserves a lab's ports exclusively until the lab stops", () => {
   expect(reservePorts('/labs/a', [19_090, 19_091])).toEqual({ ok: true, value: undefined });
   expect([...reservedPorts('/labs/b')]).toEqual([
     [19_090, 'the lab in /labs/a'],

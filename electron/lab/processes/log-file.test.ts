@@ -30,7 +30,7 @@ describe('log file', () => {
     expect(readFileSync(join(dir, 'sub', 'x.log'), 'utf8')).toBe('ab\nc\n\nlast\n');
   });
 
-  test("limits the file's size, with one predecessor, and cuts endless lines", () => {
+  test('limits the file size, keeps one rotated file, and truncates very long lines', () => {
     const file = log(1_000);
     for (let i = 0; i < 100; i++) file.write(`${'x'.repeat(99)}\n`);
     file.write('y'.repeat(100_000));

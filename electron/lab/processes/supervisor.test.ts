@@ -86,7 +86,7 @@ describe('supervisor', () => {
     expect(readFileSync(spec.logFile, 'utf8')).toContain('clean stop');
   });
 
-  test('M5: crash and freeze act on the real process, and differ from an unexpected crash', async () => {
+  test('M5: crash and freeze act on the real process, and a deliberate crash is told apart from an unexpected one', async () => {
     await supervisor.start(await memberSpec());
     const pid = present(supervisor.info('kapacitor-1')?.pid, 'pid');
     supervisor.freeze('kapacitor-1');
@@ -109,7 +109,7 @@ describe('supervisor', () => {
     expect(supervisor.info('kapacitor-1')).toMatchObject({ state: 'stopped', byFault: false });
   });
 
-  test('a member that cannot start has failed, and gives its own reason', async () => {
+  test('a member that cannot start is marked as failed, with its own error message', async () => {
     const spec = await memberSpec();
     const port = Number(
       /http\]\nbind-address = "127.0.0.1:(\d+)/.exec(readFileSync(present(spec.words[2], 'config'), 'utf8'))?.[1],
@@ -124,7 +124,7 @@ describe('supervisor', () => {
     await new Promise((resolve) => blocker.close(resolve));
   });
 
-  test('a program that does not exist has failed', async () => {
+  test('a program that does not exist is marked as failed', async () => {
     const result = await supervisor.start({ ...(await memberSpec()), file: '/no/such/kapacitord' });
     expect(result).toEqual({ ok: false, error: expect.stringContaining('ENOENT') });
   });

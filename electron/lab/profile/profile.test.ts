@@ -31,7 +31,7 @@ function changedIn(file: string): ReturnType<typeof changedOptions> {
   return changedOptions(values, explainConfig(smallest, {}).values);
 }
 
-test('creates a lab that is named after the file and keeps its alerts', async () => {
+test('creates a lab that is named after the file and keeps alerts inside the lab', async () => {
   const opened = await openProfile({ name: '../my talk.kaplab', text: `\uFEFF${aProfile()}\r\n` }, home, ['my-talk']);
   expect(opened).toEqual({ ok: true, value: { name: 'my-talk-2', dir: join(home, 'my-talk-2') } });
   expect(await readPlan(join(home, 'my-talk-2'))).toMatchObject({

@@ -25,16 +25,16 @@ describe('an error names the line and what is allowed', () => {
     ['redundancy: -1', 'line 11: steps.0.do.1.redundancy: '],
   ])('%s', (item, error) => expect(errorOf(step(item))).toContain(error));
 
-  test('a file that is not YAML', () => expect(errorOf('\t- x')).toContain('at line 7'));
-  test('a step without anything to do', () =>
+  test('for a file that is not YAML', () => expect(errorOf('\t- x')).toContain('at line 7'));
+  test('for a step with no actions', () =>
     expect(errorOf('  - title: x\n    text: y\n    do: []\n')).toContain('line 9: steps.0.do: '));
 });
 
-test('reads a scenario from before there were notes', () => expect(errorOf(step('heal: all'))).toBeNull());
+test('reads an older scenario that has no notes', () => expect(errorOf(step('heal: all'))).toBeNull());
 
 const folder = new URL('../../../resources/scenarios/', import.meta.url);
 
-test.each(readdirSync(folder))('%s has notes for each step, and at most 40 words for the room', (file) => {
+test.each(readdirSync(folder))('%s has notes and at most 40 words of audience text per step', (file) => {
   const read = readScenario(file, readFileSync(new URL(file, folder), 'utf8'));
   if (!read.ok) throw new Error(read.error);
   for (const { title, text, notes } of read.value.steps) {

@@ -61,7 +61,7 @@ describe('scenario machine', () => {
   const calm = hostState();
   const crashed = hostState({ members: calm.members.with(1, labMemberState(2, { process: 'crashed' })) });
 
-  test('acts, waits, and keeps a completed step until the trainer continues', () => {
+  test('acts, waits, and stays on a completed step until the trainer continues', () => {
     const { actions, played } = play(
       beginScenario(twoSteps, { now: 0, state: calm }),
       [{ kind: 'acted', error: null }, 10, calm],
@@ -183,7 +183,7 @@ describe('scenario machine', () => {
     );
   });
 
-  test('conditions say what is the case instead', () => {
+  test('an unmet condition describes the actual state', () => {
     const seen = (is: Parameters<typeof unmet>[0], state: HostState) =>
       unmet(is, { state, now: 10_000, mark: 0, topic: 'cpu-alerts', names: namesOf('cpu-alerts', state) });
     expect(seen({ is: 'members-agree' }, calm)).toBeNull();
@@ -219,7 +219,7 @@ describe('scenario machine', () => {
   });
 });
 
-describe('the way back to how a step began', () => {
+describe('restoring the state at the start of a step', () => {
   const calm = hostState();
   const steps = scenarioOf(`
   - title: Look
@@ -288,7 +288,7 @@ describe('the way back to how a step began', () => {
     ]);
   });
 
-  test('what the trainer has broken between two steps is healed before the next one', () => {
+  test('faults that the trainer adds between two steps are healed before the next step', () => {
     const meanwhile = { ...calm, links: [cut] };
     const machine = afterSteps(calm);
     expect(playScenario(machine, { kind: 'next' }, { now: 1, state: calm }).action).toEqual({ crash: 'kapacitor-2' });
@@ -297,7 +297,7 @@ describe('the way back to how a step began', () => {
     expect(scenarioRun(next.machine)).toMatchObject({ current: 1, waitingFor: 'faults to be healed' });
   });
 
-  test('faults that the scenario needs are set again', () => {
+  test('faults that the scenario needs are reapplied', () => {
     const machine = afterSteps(calm, crashed, calm);
     const repeated = playScenario(machine, { kind: 'repeat' }, { now: 1, state: calm });
     expect(actionsOf(repeated, [calm, calm, crashed, crashed])).toEqual([
@@ -308,7 +308,7 @@ describe('the way back to how a step began', () => {
     ]);
   });
 
-  test('a task that was switched off since is on again before its alerts are awaited', () => {
+  test('a task that has since been disabled is re-enabled before waiting for its alerts', () => {
     const tasks = scenarioOf(`
   - { title: On, text: x, do: [{ enable: t }] }
   - { title: Off, text: x, do: [{ disable: t }] }

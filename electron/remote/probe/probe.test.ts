@@ -57,7 +57,7 @@ function failedStep({ steps }: ProbeReport): ProbeStepName | undefined {
 const system = (code: string): Error => Object.assign(new Error(`connect ${code}`), { code });
 
 describe('a probe', () => {
-  it('climbs the whole ladder of a member behind TLS and a login', async () => {
+  it('passes every step for a member behind TLS and a login', async () => {
     const port = await listening(createSecure(good, member));
     const report = await probed(`https://localhost:${port}`);
     expect(report.steps.map(({ id, state }) => `${id} ${state}`)).toEqual([
@@ -85,7 +85,7 @@ describe('a probe', () => {
     expect([failedStep(report), report.cause]).toEqual([step, expect.stringContaining(cause)]);
   });
 
-  it('tells a refused port from a host that is away', async () => {
+  it('distinguishes a refused connection from an unreachable host', async () => {
     const server = createListener();
     const port = await listening(server);
     await new Promise((resolve) => server.close(resolve));

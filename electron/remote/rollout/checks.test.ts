@@ -36,7 +36,7 @@ test('a script is compiled without its secrets, because errors quote it', () => 
   expect(given).not.toMatch(/xoxb-1|hunter2/);
 });
 
-test('statistics name the places whose points have arrived, without those of replays', () => {
+test('statistics list the databases and retention policies that received points, excluding replays', () => {
   const ingress = (master: string, database: string) => ({
     name: 'ingress',
     tags: { task_master: master, database, retention_policy: 'autogen', measurement: 'cpu' },

@@ -32,7 +32,7 @@ async function recorded(inLab: readonly Definition[], ...copies: readonly Defini
   return record.value;
 }
 
-test('refused definitions, name clashes and samples are no changes', async () => {
+test('refused definitions, name clashes and samples do not count as changes', async () => {
   const lab = [task('cpu'), task('clash', 'batch'), ...samples.tasks, ...samples.handlers];
   const record = await recorded(lab, [task('cpu'), task('refused'), task('clash')]);
   expect(record.copied).toEqual([task('cpu')]);
@@ -44,7 +44,7 @@ test('a second copy adds to the first one', async () => {
   expect((await recorded(lab, [task('cpu')], [task('mem')])).copied).toEqual(lab);
 });
 
-test('a sample handler that the lab has reset is no change', async () => {
+test('a sample handler that the lab has reset does not count as a change', async () => {
   const copied = [post('https://example.com')];
   expect(withoutLabsOwn(definitionsOf(samples.handlers), await recorded(copied, copied), samples).handlers).toEqual(
     copied,

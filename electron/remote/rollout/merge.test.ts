@@ -45,7 +45,7 @@ const edited = <D extends { script: string }>(one: D, from = '< 10', to = '< 5')
 });
 const ending = (...lines: readonly string[]) => task({ script: `${task().script}${lines.join('\n')}\n` });
 
-describe('the changes of a copy', () => {
+describe('changes to a copy', () => {
   it('are merged into what the cluster has now, line by line', () => {
     const there = task({ script: `// on call: ops\n${task().script}` });
     expect(result([task()], [edited(task())], [there])).toEqual([[edited(there)]]);
@@ -77,7 +77,7 @@ describe('the changes of a copy', () => {
     expect(outcomes(changesOf({ ...versions([task()], [], [task()]), lab }))).toEqual([blocked('read from the lab')]);
   });
 
-  it('are none if only the cluster changed, and give the lab’s script if only the lab changed', () => {
+  it('are empty if only the cluster changed, and use the lab’s script if only the lab changed', () => {
     const lines = fc.array(fc.constantFrom('stream', '    |from()', '    |alert()', '// note', ''), { maxLength: 8 });
     const tasks = lines.map((all) => task({ script: all.join('\n') }));
     fc.assert(
@@ -100,12 +100,12 @@ describe('secrets', () => {
     expect(JSON.stringify(changes.map(shownChange))).not.toContain('xoxb');
   });
 
-  it('survive an edit in the next line, and can be deleted', () => {
+  it('survive an edit on the next line, and can be deleted', () => {
     expect(result([secret], [edited(cleaned(secret))], [secret])).toEqual([[edited(secret)]]);
     expect(result([secret], [task()], [secret])).toEqual([[task()]]);
   });
 
-  it('block an edit in their own line', () => {
+  it('block an edit on the same line', () => {
     expect(result([secret], [ending(".token('removed') // ops")], [secret])).toEqual([blocked('touches a secret')]);
   });
 
@@ -127,7 +127,7 @@ describe('secrets', () => {
     expect(result([old], [renamed], [old])).toEqual([[renamed], [null]]);
   });
 
-  it('are not suspected behind the ordinary word “removed”', () => {
+  it('are not confused with the ordinary word “removed”', () => {
     const lab = ending(".message('disk removed')", `.warn(lambda: "state" == 'removed')`);
     expect(result([], [lab], [])).toEqual([[lab]]);
   });
@@ -138,7 +138,7 @@ describe('templates', () => {
   const user = task({ 'template-id': 'limit' });
   const old = [template, user];
 
-  it('are one change, which names every task that it changes', () => {
+  it('count as one change, which lists every affected task', () => {
     const changes = compare(
       old,
       old.map((one) => edited(one)),
@@ -149,12 +149,12 @@ describe('templates', () => {
     ]);
   });
 
-  it('can be given to a task, and taken from it', () => {
+  it('can be assigned to a task and removed from it', () => {
     expect(result([template, task()], old, [template, task()])).toEqual([[user]]);
     expect(result(old, [template, edited(task())], old)).toEqual([[edited(task())]]);
   });
 
-  it('only go out together with their changed tasks', () => {
+  it('are only rolled out together with their changed tasks', () => {
     const changes = compare(old, [edited(template), { ...edited(user), status: 'disabled' }], old);
     const shown = changes.map(shownChange);
     expect([shown.slice(0, 1), shown.slice(1), shown].map((items) => reviewedChanges(changes, items).ok)).toEqual([

@@ -76,7 +76,7 @@ async function rolledOut(
 const scripts = (): unknown[] => cluster.map(({ definitions }) => definitions.get('/tasks/cpu')?.['script']);
 
 describe('a rollout', () => {
-  it('changes one member after the other, each after the one before has been healthy', async () => {
+  it('updates members one at a time, each after the previous one has stayed healthy', async () => {
     const changed: number[] = [];
     const state = await rolledOut(() => changed.push(scripts().filter((text) => text === better).length));
     expect(state).toMatchObject({ status: 'done', reason: null });
@@ -84,7 +84,7 @@ describe('a rollout', () => {
     expect(scripts()).toEqual([better, better, better]);
   });
 
-  it('shows how much each member works without and with the changes', async () => {
+  it("shows each member's load before and after the changes", async () => {
     const show = (points: number, alerts: number): void => {
       const ingress = { name: 'ingress', tags: { task_master: 'main' }, values: { points_received: points } };
       const topic = { name: 'topics', tags: { id: 'cpu' }, values: { collected: alerts } };
@@ -97,14 +97,14 @@ describe('a rollout', () => {
     expect(state.members.map(({ figures }) => figures)).toEqual(cluster.map(() => ({ before, now })));
   });
 
-  it('goes on if a member misses a single check', async () => {
+  it('continues if a member misses a single check', async () => {
     const state = await rolledOut((second) => {
       if (cluster[2] !== undefined) cluster[2].onRequest = () => (second === 11 ? 'too busy' : null);
     });
     expect(state).toMatchObject({ status: 'done', reason: null });
   });
 
-  it('takes everything back if a member reports an error that it did not have', async () => {
+  it('rolls everything back if a member reports a new error', async () => {
     const state = await rolledOut((second) => {
       const second2 = cluster[1]?.definitions;
       const now = second2?.get('/tasks/cpu');
@@ -150,7 +150,7 @@ describe('a rollout', () => {
 
   const addMem = (one: TaskDefinition) => [one, { ...one, id: 'mem' }];
 
-  it('takes a new task back only from the members that lacked it', async () => {
+  it('a rollback deletes a new task only from members that did not have it before', async () => {
     cluster[1]?.definitions.set('/tasks/mem', { ...task(script), id: 'mem' });
     await rolledOut((second, rollout) => second === 7 && rollout.rollBack(), 5_000, addMem);
     expect(cluster.map(({ definitions }) => definitions.has('/tasks/mem'))).toEqual([false, true, false]);
@@ -162,7 +162,7 @@ describe('a rollout', () => {
     expect(state).toMatchObject({ status: 'stuck', reason: expect.stringContaining('Still changed: kapacitor-1') });
   });
 
-  it('does not overwrite what somebody changes on a member that is still waiting', async () => {
+  it("does not overwrite someone else's change on a member that is still waiting", async () => {
     const state = await rolledOut(() => cluster[1]?.definitions.set('/tasks/cpu', task('stream')));
     expect(state).toMatchObject({ status: 'rolled-back', reason: expect.stringContaining('stopped at kapacitor-2') });
     expect(scripts()).toEqual([script, 'stream', script]);

@@ -47,7 +47,7 @@ describe.skipIf(!hasSshd)('a tunnel through a real sshd', () => {
     if (again.ok) again.value.close();
   });
 
-  it('reaches members by their own addresses, and opens a key with its passphrase', async () => {
+  it('reaches members by their own addresses, and unlocks a key with its passphrase', async () => {
     const opened = await SshTunnel.open({ ...settings, keyFile: file('locked') }, 'open sesame', file('known'));
     const tunnel = present(opened.ok ? opened.value : undefined, 'the tunnel did not open');
     expect(environments()).not.toContain('open sesame');

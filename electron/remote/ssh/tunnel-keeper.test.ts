@@ -34,7 +34,7 @@ it.each([
   ['Connection refused', [0, 2, 6, 14, 30, 62, 122, 182]],
   ['Permission denied (password).', [0]],
   ['Host key verification failed.', [0]],
-])('after "%s", tries at the seconds %j', async (text, expected) => {
+])('after "%s", tries to connect at seconds %j', async (text, expected) => {
   vi.useFakeTimers({ now: 0 });
   const seconds: number[] = [];
   vi.spyOn(SshTunnel, 'open').mockImplementation(async () => {
@@ -46,7 +46,7 @@ it.each([
   expect(seconds).toEqual(expected);
 });
 
-it('says that Windows has no tunnels', async () => {
+it('says that tunnels are not supported on Windows', async () => {
   vi.spyOn(process, 'platform', 'get').mockReturnValue('win32');
   expect(await keep(nowhere).entranceTo('http://localhost:9092')).toMatchObject({
     error: { cause: expect.stringContaining('Windows') },

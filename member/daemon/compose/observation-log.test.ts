@@ -23,7 +23,7 @@ test('a late reader gets the same observations as a subscriber, with the time of
   expect(log.after(3)).toEqual([]);
 });
 
-test('keeps the last ten thousand', () => {
+test('keeps the last ten thousand observations', () => {
   const { log, heard } = logOf(10_002);
   expect(log.after(0)).toEqual(heard.slice(2));
 });

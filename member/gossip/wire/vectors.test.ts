@@ -246,7 +246,7 @@ describe('streams from the real library, complete and in parts', () => {
   );
 });
 
-describe('written again with identical bytes', () => {
+describe('re-encoding gives identical bytes', () => {
   const isWritten = (vector: WireVector): boolean =>
     vector.decoded !== undefined && vector.encode !== 'none' && !isHashed(vector);
   test.each(vectors.filter(isWritten).map((vector) => [vector.id, vector] as const))('%s', (_, vector) => {

@@ -186,7 +186,7 @@ describe('points', () => {
   });
 });
 
-describe("refuses invalid lines in the original's words", () => {
+describe("refuses invalid lines with the original's error messages", () => {
   const refusals: readonly (readonly [line: string, reason: string])[] = [
     ['cpu', 'missing fields'],
     ['cpu,a=b', 'missing fields'],

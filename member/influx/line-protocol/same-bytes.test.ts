@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { areSame, viewOf } from './same-bytes.ts';
 
-test('two byte ranges are equal exactly if all their bytes are', () => {
+test('two byte ranges are equal if and only if all their bytes match', () => {
   const bytes = fc.uint8Array({ minLength: 12, maxLength: 12, max: 2 });
   fc.assert(
     fc.property(bytes, bytes, fc.nat(12), fc.nat(12), fc.nat(12), (a, b, aStart, bStart, wanted) => {

@@ -20,7 +20,7 @@ test("an execution's time excludes executions inside it, and is measured per poi
   expect([outerTime.maximum, innerTime.maximum]).toEqual([2_000_000, 2_000_000]);
 });
 
-test('one in a given number of executions is timed', () => {
+test('times one in every N executions', () => {
   const timer = new ExecutionTimer(() => 0, 4);
   expect(Array.from({ length: 9 }, () => timer.isDue())).toEqual([
     true,
@@ -35,7 +35,7 @@ test('one in a given number of executions is timed', () => {
   ]);
 });
 
-test('the average keeps its largest value', () => {
+test('the moving average remembers its peak', () => {
   const average = new MovingAverage();
   for (const value of [10, 30, 2, 2]) average.add(value);
   expect(average.maximum).toBe(20);

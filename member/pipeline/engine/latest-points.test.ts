@@ -61,7 +61,7 @@ test('has the latest point of each group unchanged until the group is deleted', 
   );
 });
 
-test('a point does not show fields of the previous one, and free places are reused', () => {
+test('a point does not inherit fields from the previous one, and free slots are reused', () => {
   const points = new LatestPoints();
   const rowOf = new Int32Array(4);
   for (const lines of [

@@ -50,7 +50,7 @@ test('the fields of each point get its prefix and keep their order', () => {
   ]);
 });
 
-test('a field with another type begins a new block, and the previous block has no part of its row', () => {
+test('a field that changes type starts a new block, and leaves no partial row in the previous block', () => {
   const fields = new PrefixedFields(['a.', 'b.']);
   const joinings = [{ points: ['v=1', 'v=2i'] }, { points: ['v=3,n=4', 'v="x"'] }, { points: ['v=5', 'v="y"'] }];
   expect(made(fields, joinings)).toEqual([
@@ -65,7 +65,7 @@ test('if two points have a field with the same name, the last value wins, whatev
   expect(made(fields, joinings).flat()).toEqual(['xvw=float:3 xu=float:2', 'xvw=string:s', 'xvw=string:t']);
 });
 
-test('a missing point is filled for the fields that another point has', () => {
+test('a missing point gets the fill value for each field that another point has', () => {
   const fields = new PrefixedFields(['a.', 'b.'], { type: 'int', value: 7 });
   expect(made(fields, [{ points: ['v=1,w=2', undefined], like: 'v=1,w=2' }])).toEqual([
     ['a.v=float:1 a.w=float:2 b.v=int:7 b.w=int:7'],
@@ -83,7 +83,7 @@ test('releases points after use', () => {
   expect([fields.points, fields.like]).toEqual([[undefined, undefined], undefined]);
 });
 
-test('names are correct in any order of places and names', () => {
+test('returns the right prefixed name for any sequence of positions and names', () => {
   const names = new PrefixedNames('p.');
   const asked = [
     [2, 'c'],

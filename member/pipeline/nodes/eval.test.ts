@@ -11,7 +11,7 @@ function outcome(nodes: string, line: string) {
   };
 }
 
-test('if a lambda looks for a field that does not exist, the field is not kept, but the point is', () => {
+test('if a lambda checks for a field that is missing, the point is kept without that field', () => {
   const nodes = `|eval(lambda: isPresent("u")).as('r').keep('r', 'u')`;
   expect(outcome(nodes, 'm v=1 1')).toEqual({ kept: [{ columns: ['time', 'r'], values: [[false]] }], errors: 0 });
   expect(outcome(nodes, 'm u=2 1')).toEqual({
@@ -20,7 +20,7 @@ test('if a lambda looks for a field that does not exist, the field is not kept, 
   });
 });
 
-test('if no lambda looks for a missing field, the point is dropped', () => {
+test('if a field to keep is missing and no lambda checks for it, the point is dropped', () => {
   const nodes = `|eval(lambda: isPresent("u")).as('r').keep('r', 'w')`;
   expect(outcome(nodes, 'm v=1 1')).toEqual({ kept: [], errors: 1 });
 });

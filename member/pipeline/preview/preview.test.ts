@@ -127,7 +127,7 @@ describe('the content of a preview', () => {
     expect(outcome.taskError).toMatch(/^alert2: /);
   });
 
-  test('curves have what each alert node looks at, with the limits of simple conditions', () => {
+  test('curves show the values each alert node checks, with the thresholds of simple conditions', () => {
     const script = `var warn = 20
       stream|from().groupBy('host')|eval(lambda: float("v") * 1.0).as('idle').keep('idle', 'v')
         |alert().warn(lambda: "idle" < 20.0 AND "v" > -5).crit(lambda: 10 >= "idle").topic('t')`;
@@ -187,7 +187,7 @@ describe('the content of a preview', () => {
     expect(levels(show(script, { clock: 'still', writes: [{ points }] }))).toEqual([]);
   });
 
-  test('nodes pass on what they held back at the end, unless the ending is open', () => {
+  test('nodes flush buffered points at the end, unless the ending is open', () => {
     const script = `var a = stream|from().measurement('a')
       var b = stream|from().measurement('b')
       a|join(b).as('a', 'b').tolerance(1s).fill(0.0)`;
@@ -196,7 +196,7 @@ describe('the content of a preview', () => {
     expect(node(show(script, { writes, ending: 'open' }), 'join4').emitted).toBe(0);
   });
 
-  test('rows, precisions, places and variables', () => {
+  test('accepts rows, precisions, databases and variables as input', () => {
     const script = `dbrp "telegraf"."autogen"
       var limit = 5
       stream|from().database('telegraf')|where(lambda: "v" > limit)`;
@@ -305,7 +305,7 @@ describe('nodes with external effects', () => {
     expect(preview({ script, type: null, wallNs: startNs }, clock())).toMatchObject({ kind: 'refused', line: 1 });
   });
 
-  test('what would be scaled, written back and loaded', () => {
+  test('shows what would be scaled, written back and sideloaded', () => {
     const outcome = show(
       `var data = stream|from()
       data|k8sAutoscale().resourceName('web').replicas(lambda: "v" + 1)
@@ -348,7 +348,7 @@ describe('what cannot be previewed', () => {
     });
   });
 
-  test('a script of another type, a value of the wrong type, and a sample that is not line protocol', () => {
+  test('refuses the wrong script type, a value of the wrong type, and a sample that is not line protocol', () => {
     expect(refused(`stream|from()`, { type: 'batch' })).toMatchObject({
       message: 'the script is a stream task, not a batch task',
     });
@@ -371,7 +371,7 @@ describe('what cannot be previewed', () => {
 describe('limits', () => {
   const noted = ({ notes }: PreviewShown) => notes.map(({ kind }) => kind);
 
-  test('a sample that is too large is played partly, and the result says so', () => {
+  test('plays only part of a sample that is too large, and says so in the result', () => {
     const outcome = show(`stream|from()|log()`, {
       writes: [{ points: lines(50, (i) => `m v=${i}`) }],
       limits: { inputRows: 20 },
@@ -389,7 +389,7 @@ describe('limits', () => {
     expect(noted(shorter)).toEqual(['input']);
   });
 
-  test('stops when the time is over', () => {
+  test('stops at the time limit', () => {
     const outcome = show(`stream|from()|log()`, { writes: [{ points: lines(1000, (i) => `m v=${i}`) }] }, clock(10));
     expect(outcome.isComplete).toBe(false);
     expect(outcome.notes).toEqual([
@@ -415,7 +415,7 @@ describe('limits', () => {
     expect(node(outcome, 'window2').points).toHaveLength(0);
   });
 
-  test('too many groups', () => {
+  test('reports when there are too many groups', () => {
     const outcome = show(`stream|from().groupBy('id')|log()`, {
       writes: [{ points: lines(500, (i) => `m,id=${i} v=1`) }],
       limits: { groups: 100 },
@@ -434,7 +434,7 @@ describe('limits', () => {
     expect(points[0]?.fields).toEqual({ s: `${'x'.repeat(10)}…` });
   });
 
-  test('texts that grow forever make the run fail, not the page', () => {
+  test('strings that grow without limit fail the run instead of crashing the page', () => {
     const doublings = Array.from({ length: 40 }, () => `|eval(lambda: "s" + "s").as('s')`).join('');
     const outcome = show(`stream|from()${doublings}`, {
       writes: [{ points: `m s="${'x'.repeat(100)}" ${startNs}\n` }],

@@ -21,7 +21,7 @@ describe('gossip with keys', () => {
   test.each([
     ['no key', {}],
     ['another key', withKeys(other)],
-  ])('whoever has %s can change nothing, even when using the name of a member', (_case, stranger) => {
+  ])("an outsider with %s can change nothing, even when using a member's name", (_case, stranger) => {
     const network = new VirtualNetwork({ seed: 1 });
     const members = network.startCluster(3, withKeys(old));
     network.runFor(2_000);

@@ -217,7 +217,7 @@ describe('D30: link faults', () => {
     await areAlive([first, second, third], 3);
   });
 
-  test('with a cut in one direction between only two members, each declares the other dead, because there is no other way', async () => {
+  test('with only two members, a one-way cut makes each declare the other dead, because nobody can relay', async () => {
     const [first, second] = [await start('m1'), await start('m2')];
     await second.join(first);
     await areAlive([first], 2);
@@ -337,7 +337,7 @@ describe('invariant 6: a process that was paused', () => {
    */
   const standStill = (ms: number) => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
 
-  test('reads what was said meanwhile before it judges others', async () => {
+  test('reads the packets that arrived during the pause before it declares anyone dead', async () => {
     const everyone = await startThree();
     for (let round = 0; round < 3; round++) {
       standStill(1_500);

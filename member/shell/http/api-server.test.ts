@@ -197,7 +197,7 @@ test('the access log names the request and hides passwords', async () => {
   );
 });
 
-test('in a cluster, the access log leaves out monitoring that succeeds', async () => {
+test('in a cluster, the access log omits successful monitoring requests', async () => {
   const port = await start({ isInCluster: () => true });
   const logged = async (path: string): Promise<boolean> => {
     await ask(port, 'GET', path);
@@ -237,7 +237,7 @@ test.each<[string, string, Record<string, string>, number]>([
   ['an expired token', '', { Authorization: `Bearer ${token({ username: 'bob', exp: 5 })}` }, 401],
   ['a token without expiration', '', { Authorization: `Bearer ${token({ username: 'bob' })}` }, 401],
   ['a lower case scheme', '', { Authorization: `bearer ${token({ username: 'bob', exp: later })}` }, 401],
-])('with authentication on %s is answered', async (_name, query, headers, expected) => {
+])('with authentication on, a request with %s gets the right status', async (_name, query, headers, expected) => {
   const port = await start(anybody('secret'));
   expect((await ask(port, 'GET', `/kapacitor/v1/ping${query}`, headers)).status).toBe(expected);
 });

@@ -183,7 +183,7 @@ test('a writer that does not read its answers is disconnected, and its further w
 });
 
 describe('a body that is too large is refused before it is stored', () => {
-  test('compressed', async () => {
+  test('when it is compressed', async () => {
     const before = process.memoryUsage().arrayBuffers;
     const port = await start({ patienceMs: 30_000 });
     const answer = await fetch(`http://127.0.0.1:${port}/echo`, {
@@ -195,7 +195,7 @@ describe('a body that is too large is refused before it is stored', () => {
     expect(process.memoryUsage().arrayBuffers - before).toBeLessThan(100_000_000);
   });
 
-  test('announced', async () => {
+  test('when Content-Length announces its size', async () => {
     const answer = await leave(await start(), 'POST /echo HTTP/1.1\r\nHost: h\r\nContent-Length: 99999999999\r\n\r\nx');
     expect(answer).toMatch(/^HTTP\/1\.1 413 [^]*Connection: close/);
   });

@@ -37,6 +37,6 @@ test.each<[string, Partial<Arrival>, string]>([
   expect(refusal(settings, { ...request, ...changes })).toContain(reason);
 });
 
-test('a star accepts everybody, as 1.5.4 does', () => {
+test('"*" allows every origin, as in 1.5.4', () => {
   expect(refusal({ allowedOrigins: ['*'], hosts: [] }, { ...request, origin: 'http://evil.example' })).toBeUndefined();
 });

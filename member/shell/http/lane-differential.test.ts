@@ -92,7 +92,7 @@ const head = fc
   .tuple(requestLine, fc.array(fc.tuple(lineEnds, header), { minLength: 1, maxLength: 5 }), lineEnds)
   .map(([first, headers, end]) => `${first}${headers.map((parts) => parts.join('')).join('')}${end}\r\n`);
 
-test('if the fast path accepts a request, Node reads the same one, and the same next one', async () => {
+test('if the fast path accepts a request, Node parses it the same way and agrees on where the next one starts', async () => {
   let taken = 0;
   await fc.assert(
     fc.asyncProperty(head, async (text) => {

@@ -49,7 +49,7 @@ test('leaves an endless header to the full server', () => {
   expect(readLaneHead(Buffer.from(`${request}\r\nUser-Agent: ${'x'.repeat(5_000)}`))).toBe('foreign');
 });
 
-test('a known header gives the same result again, and one with another length is different', () => {
+test('a repeated header gives the same result, and is not confused with one that has a different Content-Length', () => {
   const reader = new LaneHeadReader();
   const of = (length: number): Buffer => head(request, 'Host: h', `Content-Length: ${length}`);
   expect([1, 22, 1].map((length) => reader.read(Buffer.concat([of(length), Buffer.from('body')])))).toEqual(

@@ -56,7 +56,7 @@ test.each([
   expect(error).toBe(expected);
 });
 
-test('while there is no room, the rest of the answer stays with InfluxDB; later it arrives without loss', async () => {
+test('while the reader has no room, stops reading from InfluxDB; the rest arrives later without loss', async () => {
   const line = `{"text":"${'x'.repeat(10_000)}"}\n`;
   const count = 5_000;
   let written = 0;
@@ -92,7 +92,7 @@ test('while there is no room, the rest of the answer stays with InfluxDB; later 
   expect(taken).toBe(count);
 });
 
-test('a query that is cancelled while there is no room ends', async () => {
+test('cancelling a query while the reader has no room closes the connection', async () => {
   let isClosed = false;
   const client = await clientOf((response) => {
     response.on('close', () => {

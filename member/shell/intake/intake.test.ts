@@ -110,7 +110,7 @@ test('work is split into slices, and bodies reach every task in order', async ()
   expect(intake.waiting).toBe(0);
 });
 
-test('a writer waits while a node has too much waiting', async () => {
+test("a writer waits while a node's backlog is too large", async () => {
   const made = scene(['a'], 1);
   made.backlog = 20_000;
   let isAnswered = false;
@@ -158,7 +158,7 @@ test('what a task writes back reaches the others after its own work, and before 
   ]);
 });
 
-test('everything that is written back arrives, however much it is', async () => {
+test('all written-back points arrive, however many there are', async () => {
   const made = scene(['a', 'derived-1'], 1, (id, _taken, intake) => {
     if (id === 'a') for (let i = 0; i < 50; i++) intake.loopBack(writtenBack('derived', 1_000));
   });
@@ -167,7 +167,7 @@ test('everything that is written back arrives, however much it is', async () => 
   expect(made.deliveries.filter((delivery) => delivery === 'derived-1:1000')).toHaveLength(50);
 });
 
-test('a writer waits while much is being written back', async () => {
+test('a writer waits while many points are being written back', async () => {
   const made = scene(['a', 'derived-1'], 1, (id, _taken, intake) => {
     if (id === 'a') for (let i = 0; i < 30; i++) intake.loopBack(writtenBack('derived', 1_000));
   });
@@ -193,7 +193,7 @@ test('tasks that multiply points in a loop are stopped, and outside writers stil
   expect(made.deliveries.filter((delivery) => delivery === 'a:1').length).toBeGreaterThanOrEqual(20);
 });
 
-test('written-back points wait while a node has too much waiting', async () => {
+test("written-back points wait while a node's backlog is too large", async () => {
   const made = scene(['a', 'derived-1'], 1, (id, _taken, intake) => {
     if (id === 'a') intake.loopBack(writtenBack('derived', 3));
   });

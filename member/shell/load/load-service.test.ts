@@ -271,7 +271,7 @@ describe('[load]', () => {
   test.each([
     'could not verify liveness of topic owners: status of b is failed',
     'the clock of this member is 24h0m0s ahead of the clock of member b',
-  ])('D24: a handler that is refused since %s is tried again until it is accepted', async (refusal) => {
+  ])('D24: retries a handler that was refused with "%s" until it is accepted', async (refusal) => {
     vi.useFakeTimers();
     put({ 'handlers/h.yaml': handler('h'), 'tasks/a.tick': tick('a') });
     member.refusal = refusal;

@@ -59,7 +59,7 @@ test('other members write as before', async () => {
   expect(reached).toEqual(['billing']);
 });
 
-test('a copied task scales nothing, and sees the numbers that it has set', async () => {
+test('a copied task scales nothing, but reads back the replica counts it has set', async () => {
   const { keeping } = setting(true);
   const found = keptScaling({ cluster: () => err('no client') }, keeping).cluster('kubernetes', '');
   if (!found.ok) throw new Error(found.error);

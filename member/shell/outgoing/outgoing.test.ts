@@ -179,7 +179,7 @@ test.each([
   expect(result.ok ? '' : result.error).toContain(expected);
 });
 
-test('drained waits for open requests and those that follow from their answers, but no longer than the limit', async () => {
+test('drained() waits for open requests and their follow-up requests, but no longer than the limit', async () => {
   const waiting: (() => void)[] = [];
   const { url } = await httpServer((request, response) => {
     request.resume();

@@ -79,7 +79,7 @@ describe('gRPC between members', () => {
     expect(outcome).toMatchObject({ ok: false, error: { kind: 'unreachable', isRejected: true } });
   });
 
-  test('a caller without credentials has none', async () => {
+  test('a call without credentials arrives with null credentials', async () => {
     const [a, b] = [await open(), await open()];
     const seen: IncomingCall<MemberRequest>[] = [];
     answering(b, seen);

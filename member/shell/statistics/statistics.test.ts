@@ -44,7 +44,7 @@ test("a task's edges begin before its source, and have the same names as in 1.5.
   ]);
 });
 
-test("the member's own figures are statistics too, with 1.5.4's names where it has the same", () => {
+test("the member's own figures appear in the statistics, under 1.5.4's names where it has an equivalent", () => {
   const memory = { rss: 9, heapUsed: 3, heapTotal: 5, external: 1 };
   const [kapacitor, runtime] = memberStatistics({
     enabledTasks: 1,

@@ -56,7 +56,7 @@ describe('a process', () => {
     expect(stats).toMatchObject({ kind: 'average', values: { collected: 3, emitted: 3, errors: 0 } });
   });
 
-  test('its messages for people are logged', async () => {
+  test("its log messages appear in the member's log", async () => {
     const run = new FunctionRun(script(''), await averaging());
     await run.until(() => run.world.logs.length > 0, 'a line of the log');
     expect(run.world.logs[0]).toEqual({
@@ -116,7 +116,7 @@ describe('a process', () => {
     );
   });
 
-  test('data that waits after a function is passed on when everything has arrived', async () => {
+  test('data buffered downstream of a function is flushed once all input has arrived', async () => {
     const run = new FunctionRun(
       `var points = stream|from().measurement('cpu')@average().field('value').size(1)
        points|window().periodCount(3).everyCount(3).fillPeriod()|count('value')|httpPost('http://collector/full')

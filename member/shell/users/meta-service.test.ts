@@ -48,7 +48,7 @@ test('a user has its own permissions and those of its roles', async () => {
   expect(await connect(address).find('nobody')).toEqual(ok(undefined));
 });
 
-test('the service checks passwords without a hash', async () => {
+test('the service checks passwords itself, so no hash is needed', async () => {
   const address = await start();
   await change(address, 'user', 'create', { name: 'phantom', password: 'a&b c' });
   const service = connect(address);

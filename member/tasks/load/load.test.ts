@@ -24,7 +24,7 @@ describe('files in the [load] folder', () => {
 });
 
 describe('definitions', () => {
-  test('a task from a template; names ignore case, and unknown ones are skipped', () => {
+  test('reads a task that uses a template; keys ignore case, and unknown keys are skipped', () => {
     const vars = { m: { type: 'string', value: 'cpu' }, n: { TYPE: 'int', Value: 2n ** 60n } };
     expect(
       taskDefinition({ ID: 'ignored', 'Template-ID': 't', DBRPs: [{ DB: 'telegraf', rp: 1 }], vars, script: 'x' }),
@@ -52,7 +52,7 @@ describe('definitions', () => {
     expect(taskDefinition(document)).toEqual({ ok: false, error });
   });
 
-  test('a handler', () => {
+  test('reads a handler', () => {
     const options = { channel: '#alerts', 'Kept-As-It-Is': [1, true] };
     expect(handlerDefinition({ Topic: 'cpu', id: 7, kind: 'slack', options, match: true })).toEqual({
       ok: true,

@@ -32,7 +32,7 @@ test('says which alerts were gained, lost, moved, and which are the same', () =>
   ]);
 });
 
-test('of two candidates, the nearer one is the same alert', () => {
+test('an alert is matched with the nearer of two candidates', () => {
   const [near, far] = [alert(12, 'a', 'OK'), alert(5, 'a', 'OK')];
   const rows = compareAlerts([alert(10, 'a', 'OK')], [far, near], 10n * second);
   expect(rows).toEqual([
@@ -63,7 +63,7 @@ test('each alert is in one row, and both directions find the same pairs', () => 
   );
 });
 
-test('the window is the longest in either script, also if a variable has its length', () => {
+test('uses the longest window in either script, even if its length comes from a variable', () => {
   const of = (period: string): string =>
     `var length = ${period}\nstream|from()|window().period(length).every(5s)|alert()`;
   expect(longestWindow(of('30s'), of('1m'))).toBe(60n * second);

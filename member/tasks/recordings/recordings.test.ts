@@ -55,7 +55,7 @@ test('recordings and replays can be stored and read back', () => {
   expect([recordingOfRow({ id: 'r' }), replayOfRow(null)]).toEqual([undefined, undefined]);
 });
 
-test('whatever was running at a shutdown has failed', () => {
+test('anything still running at shutdown is marked as failed', () => {
   expect(afterShutdown({ ...recording, status: 'running' })).toMatchObject({
     status: 'failed',
     error: 'unexpected Kapacitor shutdown',

@@ -84,7 +84,7 @@ test('a message is compared only if the test has one', () => {
   expect(run(new Map([...files, ['too-high.test.yml', text]]))).toMatchObject({ value: { missing: [] } });
 });
 
-test('says why a script can not run', () => {
+test('says why a script cannot run', () => {
   expect(run(new Map([...filesOf(), ['my_task.tick', 'stream|form()']]))).toMatchObject({
     ok: false,
     error: expect.stringMatching(/^invalid TICKscript: .*no method or property "form"/),

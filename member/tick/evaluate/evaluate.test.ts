@@ -249,7 +249,7 @@ describe('a program builds what the script describes', () => {
     ]);
   });
 
-  it('a second where extends the same lambda that a variable contains', () => {
+  it('a second where also extends the lambda stored in a variable', () => {
     const { stream } = run('var c = lambda: "v" > 1 var f = stream|from().where(c).where(lambda: "w") f|eval(c)');
     expect(tree(stream)).toMatchObject(['StreamNode', {}, ['FromNode', {}, ['eval', { eval: ['"v" > 1 AND "w"'] }]]]);
   });
@@ -294,7 +294,7 @@ describe('a program builds what the script describes', () => {
   });
 });
 
-describe("errors have exactly 1.5.4's words", () => {
+describe('error messages match 1.5.4 exactly', () => {
   it.each(readConversations('refusals.txt'))('$name', ({ input, output }) => {
     expect(run(input).error).toBe(output);
   });

@@ -163,7 +163,7 @@ describe('both back ends', () => {
     patienceMs,
   );
 
-  it('have no function that is not tested', () => {
+  it('have a test for every function', () => {
     const unknown = [...functionLibrary.keys()].filter((name) => !referenceFunctions.includes(name));
     expect(unknown.toSorted()).toEqual([...approximated].toSorted());
   });

@@ -66,7 +66,7 @@ function mismatched(types: string): string {
   return `mismatched type to binary operator. got ${types}. see bool(), int(), float(), string(), duration()`;
 }
 
-describe("errors have exactly 1.5.4's words", () => {
+describe('error messages match 1.5.4 exactly', () => {
   it.each(readConversations('lambda-errors.txt').map(({ input, output }) => [input, output] as const))(
     '%s',
     (source, message) => {
@@ -215,7 +215,7 @@ describe('a block', () => {
     expect(run.errors).toEqual(['invalid math operator - for type missing', 'runtime error: integer divide by zero']);
   });
 
-  it('map converts its column at the first integer beyond 2^53', () => {
+  it('map switches its column to bigint at the first integer beyond 2^53', () => {
     const program = compile('"v" * 4503599627370496');
     const output = new OutputColumn('int', 4);
     const into = new Int32Array(4);
@@ -294,7 +294,7 @@ describe('state', () => {
     expect([0, 1, 2].map((row) => program.value.specialize([]).value([], row, run))).toEqual(['13', '23', '37']);
   });
 
-  it('does not change if evaluation stops earlier or types are refused', () => {
+  it('does not change if evaluation short-circuits or fails the type check', () => {
     const program = compile('"b" AND count() > 0');
     const run = recorder(program);
     const columns: Column[] = [{ type: 'bool', values: [false, true] }];

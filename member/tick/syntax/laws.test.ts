@@ -46,7 +46,7 @@ describe('any script', () => {
   );
 
   it(
-    'if written over several lines, stops changing after some rounds and keeps its meaning',
+    'if written over several lines, stabilizes after repeated formatting and keeps its meaning',
     () => {
       fc.assert(
         fc.property(scripts, (text) => {

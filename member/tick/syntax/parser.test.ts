@@ -73,7 +73,7 @@ describe('operators', () => {
 });
 
 describe('statements', () => {
-  it('a chain is nested to the left and keeps the position of each sign', () => {
+  it('a chain nests to the left and keeps the position of each operator', () => {
     const [statement] = statementsOf("stream\n    |from()\n        .measurement('m')");
     expect(statement).toMatchObject({
       kind: 'chain',

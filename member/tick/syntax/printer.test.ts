@@ -9,7 +9,7 @@ function format(script: string): string {
 }
 
 describe('the formatter', () => {
-  it('puts each chain sign on its own line, and indents properties', () => {
+  it('puts each chain operator on its own line, and indents properties', () => {
     expect(format('var  x=3\nstream|from().measurement(\'m\')|where(lambda:"v">x)')).toBe(
       'var x = 3\n\nstream\n    |from()\n        .measurement(\'m\')\n    |where(lambda: "v" > x)\n',
     );
@@ -19,7 +19,7 @@ describe('the formatter', () => {
     expect(format("x.as('a',\n'b')")).toBe("x\n        .as(\n            'a',\n            'b'\n        )\n");
   });
 
-  it('keeps each comment before the same part', () => {
+  it('keeps each comment in front of the code that follows it', () => {
     expect(format('//lead\nvar x = 3 // after\nstream // trail\n  // before from\n  |from()\n// the end')).toBe(
       '// lead\nvar x = 3\n\n// after\nstream\n    // trail\n    // before from\n    |from()\n\n// the end\n\n',
     );

@@ -107,7 +107,7 @@ describe('floats', () => {
     ]);
   });
 
-  it('can be written plainly and read back', () => {
+  it('can be written without an exponent and read back', () => {
     fc.assert(
       fc.property(fc.double({ noNaN: true, noDefaultInfinity: true }), (value) => {
         expect(Object.is(Number(formatFloatPlain(value)), value)).toBe(true);

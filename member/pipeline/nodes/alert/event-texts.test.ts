@@ -7,7 +7,7 @@ import { RunningScript } from '../../testing/run-script.ts';
 const india: TimeZone = { offset: () => 19_800, name: () => 'IST' };
 const publish = ".id('x').topic('t')";
 
-test('durations are printed as such in texts, and are nanoseconds in the data', () => {
+test('durations are formatted as durations in messages, and are nanoseconds in the data', () => {
   const script = scripted(`stream|from()
     |eval(lambda: duration("v", 1s)).as('d').keep()
     |alert()${publish}.info(lambda: TRUE).message('{{ index .Fields "d" }} {{ .Fields }}').details('{{ json .Fields }}')`);
@@ -23,7 +23,7 @@ test('durations are printed as such in texts, and are nanoseconds in the data', 
   ]);
 });
 
-test('prints durations in a batch as such', () => {
+test('formats durations in a batch as durations', () => {
   const script = scripted(`stream|from()
     |eval(lambda: duration("v", 1m)).as('d')
     |window().periodCount(2).everyCount(2)
@@ -61,7 +61,7 @@ test.each([
   ['|where(lambda: TRUE)', 'null'],
   ['|groupBy()', '{}'],
   ["|mean('v').as('v')|window().periodCount(1).everyCount(1)", '{}'],
-])('after a query without tags%s, their map is %s', (node, expected) => {
+])('after a query without tags%s, .Tags is %s', (node, expected) => {
   const { world, run } = scripted(`batch|query('SELECT v FROM db.rp.m').every(1m).period(1m)${node}
     |alert()${publish}.info(lambda: TRUE).details('{{ json .Tags }}')`);
   // Send two batches, because some nodes hold a batch back until the next one arrives.

@@ -81,7 +81,7 @@ test('during a cooldown nothing changes in that direction', () => {
   expect(running.stat('k8s_autoscale2', 'cooldown_drops')).toBe(4);
 });
 
-test('the current number has the name in currentField, unless the point has a field with that name', () => {
+test('currentField exposes the current replica count, unless the point has a field with that name', () => {
   const running = new RunningScript(
     k8s(
       '        .resourceName(\'app\')\n        .currentField(\'now\')\n        .max(5)\n        .replicas(lambda: if("v" > 10.0, "now" + 1, "now" - 1))',
@@ -124,7 +124,7 @@ test.each([
   ['"v"', 'TypeGuard: expression returned unexpected type float, expected int'],
   ['TRUE', 'TypeGuard: expression returned unexpected type boolean, expected int'],
   ['nofn("v")', 'undefined function: "nofn"'],
-])("the expression %s fails for each point, in the original's words", (lambda, message) => {
+])("the expression %s fails for each point, with the original's error", (lambda, message) => {
   const running = new RunningScript(
     k8s(`        .resourceName('app')\n        .replicas(lambda: ${lambda})`),
     worldOf({ app: 1 }),
@@ -177,7 +177,7 @@ test('the tags that name the resource can be renamed or omitted, and groups chan
 test.each([
   ['swarmAutoscale', 'service', 'swarm_autoscale2'],
   ['ec2Autoscale', 'group', 'ec2_autoscale2'],
-])('%s names the scaled resource with the tag that its name came from', (node, thing, name) => {
+])('%s reports the scaled resource in the tag its name came from', (node, thing, name) => {
   const running = new RunningScript(
     script(node, `        .${thing}NameTag('host')\n        .replicas(lambda: int("v"))`),
     worldOf({ a: 1 }),

@@ -100,7 +100,7 @@ describe('the outbox of influxDBOut', () => {
     expect([world.written, world.sent.at(-1), world.lost]).toEqual([2, 'b', 0]);
   });
 
-  test('gives up a request ten minutes after its first failure', () => {
+  test('gives up on a request ten minutes after its first failure', () => {
     const world = new World();
     world.add('a', 7);
     world.reply(away);
@@ -134,7 +134,7 @@ describe('the outbox of influxDBOut', () => {
     expect(world.sent.at(-1)).toBe('b');
   });
 
-  test('closing tries everything once more, at once', () => {
+  test('closing immediately retries everything one last time', () => {
     const world = new World();
     world.add('a');
     world.add('b');

@@ -241,7 +241,7 @@ describe('for streams', () => {
   );
 });
 
-test('unusable points in a stream give errors when they arrive, not when their time is over', () => {
+test('unusable points in a stream cause errors when they arrive, not when the next timestamp arrives', () => {
   const script = new RunningScript(`stream|from().measurement('m')|sum('v')`);
   script.write(
     'm w=1 1000000000',

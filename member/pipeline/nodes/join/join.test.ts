@@ -115,7 +115,7 @@ describe('for streams', () => {
     );
   });
 
-  test('on: joins each point of the more detailed side with the one for its host and time', () => {
+  test('on: joins each point from the more finely grouped side with the point for the same host and time', () => {
     const distinct = randomSeries(25, fc.constantFrom(1000, 2000, 5000));
     fc.assert(
       fc.property(

@@ -46,7 +46,7 @@ test('without an InfluxDB the task ends by itself', () => {
   );
 });
 
-test('runs a query at each interval, for the period before', () => {
+test('runs a query at each interval, covering the preceding period', () => {
   const { world, passTo } = running('.every(4s)');
   passTo(3_999);
   expect(world.selects).toHaveLength(0);
@@ -88,7 +88,7 @@ test('aligned queries end at multiples of their interval, minus the offset', () 
   expect(ends[1]).toBe((ends[0] ?? 0) + 7);
 });
 
-test('while one query runs, one further run waits and others are skipped', () => {
+test('while a query is running, one more run is queued and the rest are skipped', () => {
   const { world, passTo } = running('.every(1s)');
   passTo(5_500);
   expect(world.selects).toHaveLength(1);

@@ -63,7 +63,7 @@ test('reloaded files are used from the next point on', () => {
   expect(JSON.stringify(running.posted('o')).match(/Z",\d/g)).toEqual(['Z",1', 'Z",2']);
 });
 
-test("a value that can't be converted gives an error for each point, which gets the default", () => {
+test("a value that can't be converted causes an error for each point, and the point gets the default", () => {
   const running = new RunningScript(
     script("        .field('limit', 7)"),
     worldOf({ 'all.yml': { limit: { kind: 'list' } } }),

@@ -86,7 +86,7 @@ describe('the conversation', () => {
     expect(talk.heard).toEqual(['ready']);
   });
 
-  test('requests a sign of life after every half of the timeout, and fails after a full one without any', () => {
+  test('sends a keepalive every half timeout, and fails after a full timeout with no reply', () => {
     const talk = new Talk().init().hear(initialized).goTo(999);
     expect(talk.said.slice(1)).toEqual([{ kind: 'keepalive', timeNs: 1_800_000_000_500_000_000n }]);
     talk.hear(keepalive).goTo(1998);
@@ -145,7 +145,7 @@ describe('the conversation', () => {
     expect(talk.conversation.isOver).toBe(true);
   });
 
-  test('an end in the middle of a message, or too early, is a failure', () => {
+  test('fails if the output ends in the middle of a message, or too early', () => {
     const torn = new Talk().init().hear(Uint8Array.of(5, 1));
     torn.conversation.ended(null);
     expect(torn.heard).toEqual(['failed: read error: unexpected EOF, expected 5 more bytes']);

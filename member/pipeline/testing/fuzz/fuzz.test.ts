@@ -33,7 +33,7 @@ test(
   patienceMs,
 );
 
-test('smaller cases have less of everything, and there is an end', () => {
+test('shrinking a case gives only strictly smaller cases', () => {
   const fuzzCase = present(
     casesOf(100).find(({ functions }) => functions.some(({ quirks }) => quirks.length > 2)),
     'a case with functions',
@@ -44,7 +44,7 @@ test('smaller cases have less of everything, and there is an end', () => {
   expect(smaller.every((candidate) => size(candidate) < size(fuzzCase))).toBe(true);
 });
 
-test('functions are plain JSON, and together show every special and invalid behaviour', () => {
+test('generated functions are plain JSON, and together cover every quirk and invalid behaviour', () => {
   const seen = new Set<string>();
   for (const { functions } of casesOf(2000)) {
     expect(JSON.parse(JSON.stringify(functions))).toEqual(functions);
