@@ -42,7 +42,7 @@ describe('state store', () => {
     expect(moved.reduce(applyChange, hostState()).alerts.map(({ key }) => key)).toEqual(['a', 'b']);
   });
 
-  test('merged notices produce the same state as single changes, and their numbers have no gap', () => {
+  test('merged notices produce the same state as individual changes, with no gaps in their sequence numbers', () => {
     vi.useFakeTimers();
     fc.assert(
       fc.property(fc.array(change, { minLength: 1, maxLength: 20 }), (changes) => {

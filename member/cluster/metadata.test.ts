@@ -67,11 +67,11 @@ describe('D29: metadata in gossip', () => {
       profile: { ...typical.profile, rpc: long, api: long.replace('9091', '9092x') + long },
     });
     expect(refused.ok ? '' : refused.error).toContain(
-      '512 are allowed: shorten the advertised addresses (kapacitor-1:9090, long-name.',
+      'but the limit is 512: shorten the advertised addresses (kapacitor-1:9090, long-name.',
     );
   });
 
-  test('bytes from other programs never count as metadata', () => {
+  test('bytes from other programs are never mistaken for metadata', () => {
     const encoded = encodeMetadata(typical);
     const bytes = encoded.ok ? encoded.value : new Uint8Array();
     expect([new Uint8Array(), Uint8Array.of(1, 2, 3), bytes.subarray(0, bytes.length - 1)].map(decodeMetadata)).toEqual(

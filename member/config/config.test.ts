@@ -81,14 +81,14 @@ describe('a file for 1.5.4 has the same meaning here', () => {
     ]);
   });
 
-  test('a table of excluded subscriptions adds to those of the member itself', () => {
+  test('configured excluded subscriptions are added to the built-in ones', () => {
     const excluded = (file: string) => elements(file).influxdb[0]?.['excluded-subscriptions'];
     const own = { _kapacitor: ['autogen'] };
     expect(excluded('[[influxdb]]\n[influxdb.excluded-subscriptions]\n')).toEqual(own);
     expect(excluded('[[influxdb]]\n[influxdb.excluded-subscriptions]\na = ["b"]\n')).toEqual({ ...own, a: ['b'] });
   });
 
-  test('only a single element in a list is merged with the built-in one', () => {
+  test('a list element is merged with the built-in one only if it is the only element', () => {
     const enabled = (file: string) => elements(file).influxdb.map((element) => element.enabled);
     const named = (name: string) => `[[influxdb]]\nname = "${name}"\nurls = ["http://a"]\n`;
     expect([enabled(named('a')), enabled(named('a') + named('b'))]).toEqual([[true], [false, false]]);
@@ -172,14 +172,17 @@ describe('a bad value stops the start with one line that names the key, the valu
     ],
     [
       '[kubernetes]\nenabled = true\nin-cluster = true\ntoken = "t"',
-      '[[kubernetes]] "" token: must be empty together with in-cluster = true',
+      '[[kubernetes]] "" token: must be empty when in-cluster = true',
     ],
     ['[[swarm]]\nenabled = true\nid = "s"', '[[swarm]] "s" servers: must be set when enabled'],
     ['[[ec2]]\nid = "e"', '[[ec2]] number 1 region = "": must be set'],
     ['[telegram]\nenabled = true', '[telegram] token: must be set when enabled'],
     ['[[slack]]\nenabled = true\nworkspace = "w"', '[[slack]] "w" url: must be set when enabled'],
     ['[[dns]]\nid = "d"\ntype = "A"', '[[dns]] "d" port: must be set for records of type A'],
-    ['[[mqtt]]\nname = "a"\n[[mqtt]]\nname = "b"', '[[mqtt]] default: must be true for one of several elements'],
+    [
+      '[[mqtt]]\nname = "a"\n[[mqtt]]\nname = "b"',
+      '[[mqtt]] default: must be true for one element when there are several',
+    ],
     ['[alerta]\nurl = "http://a b"', '[alerta] url = "http://a b": must be a URL such as "http://host:8086"'],
     ['[influxdb]\nname = "a"', '[influxdb]: must be written as [[influxdb]]'],
     ['[[influxdb]]\ntimeout = 10', '[[influxdb]] number 1 timeout = 10: must be a duration such as "10s" or "1m30s"'],

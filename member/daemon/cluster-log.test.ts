@@ -164,13 +164,13 @@ test("a surviving member's log describes a failover in a few lines", async () =>
   );
   expect(clusterLines(second.member.log()).slice(before)).toEqual([
     'took over an alert',
-    'member does not answer and is suspected',
+    'member is not responding and is now suspect',
     'member is dead',
     'member is back',
   ]);
 });
 
-test("a member on a copy of a running one's data ends at every start and says why; the other one warns and continues", async () => {
+test("a member started on a copy of a running member's data always exits and says why; the original warns and continues", async () => {
   const original = await members.startNew();
   const other = await members.startNew();
   await original.api.post('/cluster/members', { rpc: other.member.listening.rpc });

@@ -42,7 +42,7 @@ function fill(path: string): void {
 }
 
 test.runIf(canMount)(
-  'a member on a full disk still alerts, reports the problem, and saves everything when there is space',
+  'a member on a full disk still alerts, reports the problem, and saves everything once there is space',
   async () => {
     const { folder, data, log, child, exited } = await startOnSmallDisk();
     const { api } = folder;
@@ -69,7 +69,7 @@ test.runIf(canMount)(
     rmSync(join(data, 'fill'));
     await until(async () => JSON.stringify(await warnings()) === '[]');
     expect(await health()).toEqual([200, false]);
-    expect(log()).toContain('everything has been saved again');
+    expect(log()).toContain('saving works again; all changes are saved');
     await api.define({ id: 'x', type: 'stream', script });
     child.kill('SIGTERM');
     expect(await exited).toBe(0);

@@ -40,13 +40,13 @@ test.runIf(canMakeHosts)(
     expect(one.log()).toContain(warning);
     await two.end('SIGTERM');
     await two.start();
-    await until(() => one.log().includes('msg="warning is over"'), Boolean, patienceMs);
+    await until(() => one.log().includes('msg="warning cleared"'), Boolean, patienceMs);
     expect(await warningsOf(one)).toBe('[]');
   },
 );
 
 test.runIf(canMakeHosts)(
-  'a name that leads elsewhere on one host is a warning there, until it is corrected',
+  'a name that resolves to the wrong member on one host causes a warning there until it is fixed',
   { timeout },
   async () => {
     const [one, two] = await pair();
@@ -62,17 +62,17 @@ test.runIf(canMakeHosts)(
     ).toContain('leads to this member itself from here');
     expect(await warningsOf(two)).toBe('[]');
     one.resolve({ k1: one.address, k2: two.address });
-    await until(() => one.log().includes('msg="warning is over"'), Boolean, patienceMs);
+    await until(() => one.log().includes('msg="warning cleared"'), Boolean, patienceMs);
     expect(await warningsOf(one)).toBe('[]');
   },
 );
 
-test.runIf(canMakeHosts)("a host whose own name leads to loopback says that others can't reach it", async () => {
+test.runIf(canMakeHosts)("a host whose own name resolves to loopback says that others can't reach it", async () => {
   const network = makeHosts(members.program, ['k1']);
   onTestFinished(() => network.dispose());
   const [one] = network.hosts;
   if (one === undefined) throw new Error('one host');
   one.resolve({ k1: '127.0.1.1' });
   await one.start({ KAPACITOR_RPC_JOIN_SECRET: 'f00' });
-  expect(one.log()).toContain("k1 leads to 127.0.1.1 on this host, so the other members can't reach this one");
+  expect(one.log()).toContain("k1 resolves to 127.0.1.1 on this host, so the other members can't reach this one");
 });

@@ -186,7 +186,7 @@ describe('points', () => {
   });
 });
 
-describe("refuses invalid lines in the original's words", () => {
+describe("refuses invalid lines with the original's error messages", () => {
   const refusals: readonly (readonly [line: string, reason: string])[] = [
     ['cpu', 'missing fields'],
     ['cpu,a=b', 'missing fields'],
@@ -363,7 +363,7 @@ describe('a hostile body uses no more memory than allowed, and the next body is 
     const answer = parsed(lines(many, () => 'bad'));
     expect(answer.length).toBeLessThan(300_000);
     expect(answer).toMatch(/^unable to parse 'bad': missing fields\n/);
-    expect(answer).toMatch(/the remaining \d+ bytes were not read after so many errors$/);
+    expect(answer).toMatch(/the remaining \d+ bytes were skipped because there were too many errors$/);
   });
 
   test('measurements with many fields keep all values', () => {

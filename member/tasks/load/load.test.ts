@@ -24,7 +24,7 @@ describe('files in the [load] folder', () => {
 });
 
 describe('definitions', () => {
-  test('a task from a template; names ignore case, and unknown ones are skipped', () => {
+  test('reads a task that uses a template; keys ignore case, and unknown keys are skipped', () => {
     const vars = { m: { type: 'string', value: 'cpu' }, n: { TYPE: 'int', Value: 2n ** 60n } };
     expect(
       taskDefinition({ ID: 'ignored', 'Template-ID': 't', DBRPs: [{ DB: 'telegraf', rp: 1 }], vars, script: 'x' }),
@@ -45,14 +45,14 @@ describe('definitions', () => {
     ['x', 'expected template-id, dbrps and vars, got a string'],
     [{ 'template-id': [] }, 'template-id must be a string'],
     [{ dbrps: {} }, 'dbrps must be a list of {db, rp}'],
-    [{ dbrps: [1] }, 'each of dbrps must be {db, rp}'],
+    [{ dbrps: [1] }, 'each entry in dbrps must be {db, rp}'],
     [{ vars: { m: { type: 'int', value: 'x' } } }, 'invalid var m: expected int value for type int'],
     [{ vars: [] }, 'vars must be an object'],
   ])('%j is not a task', (document, error) => {
     expect(taskDefinition(document)).toEqual({ ok: false, error });
   });
 
-  test('a handler', () => {
+  test('reads a handler', () => {
     const options = { channel: '#alerts', 'Kept-As-It-Is': [1, true] };
     expect(handlerDefinition({ Topic: 'cpu', id: 7, kind: 'slack', options, match: true })).toEqual({
       ok: true,

@@ -86,7 +86,7 @@ describe('the conversation', () => {
     expect(talk.heard).toEqual(['ready']);
   });
 
-  test('requests a sign of life after every half of the timeout, and fails after a full one without any', () => {
+  test('sends a keepalive every half timeout, and fails after a full timeout with no reply', () => {
     const talk = new Talk().init().hear(initialized).goTo(999);
     expect(talk.said.slice(1)).toEqual([{ kind: 'keepalive', timeNs: 1_800_000_000_500_000_000n }]);
     talk.hear(keepalive).goTo(1998);
@@ -145,13 +145,13 @@ describe('the conversation', () => {
     expect(talk.conversation.isOver).toBe(true);
   });
 
-  test('an end in the middle of a message, or too early, is a failure', () => {
+  test('fails if the output ends in the middle of a message, or too early', () => {
     const torn = new Talk().init().hear(Uint8Array.of(5, 1));
     torn.conversation.ended(null);
     expect(torn.heard).toEqual(['failed: read error: unexpected EOF, expected 5 more bytes']);
     const early = new Talk().init().hear(initialized);
     early.conversation.ended(null);
-    expect(early.heard).toEqual(['ready', 'failed: UDF ended before its input did']);
+    expect(early.heard).toEqual(['ready', 'failed: UDF exited before the end of its input']);
   });
 
   test('after the end of its input, the function has a minute to finish, without further requests', () => {
@@ -162,7 +162,7 @@ describe('the conversation', () => {
     talk.hear(keepalive).goTo(119_000);
     expect(talk.heard).toEqual(['ready']);
     talk.goTo(120_000);
-    expect(talk.heard).toEqual(['ready', 'failed: UDF did not end after its input had']);
+    expect(talk.heard).toEqual(['ready', 'failed: UDF did not end after its input was closed']);
   });
 
   test('refuses an edge or an option of an unknown kind', () => {
