@@ -44,7 +44,8 @@ export default defineConfig<object, HostOptions>({
     { name: 'electron', testMatch: inWindow, testIgnore: ofThePage, use: { hostKind: 'electron' } },
     // Not part of the suite: records the README video and takes screenshots of every screen.
     ...(process.env['PICTURES'] === undefined ? [] : [{ name: 'pictures', testMatch: '**/window/{film,pictures}.ts' }]),
-    // Not part of the suite: measures the window's performance under load. Tracing would slow the window down.
+    // Not part of the suite: measures the UI's performance under load. Tracing is off, because it would slow the UI
+    // down.
     ...(process.env['MEASUREMENTS'] === undefined
       ? []
       : [

@@ -18,7 +18,7 @@ const contentSecurityPolicy = [
   "font-src 'self' data:",
 ].join('; ');
 
-/** Any host may serve the page from any path, so all its URLs are relative. */
+/** All of the page's URLs are relative, so that it can be served from any path. */
 export default defineConfig(({ mode }) => ({
   root: renderer,
   base: './',

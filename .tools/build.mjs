@@ -103,7 +103,8 @@ async function bundle(entries, extension = '.js', locatesFiles = true) {
     platform: 'node',
     format: 'cjs',
     target: 'node18',
-    // Built-in modules are loaded with require too, because a program that runs from bytecode can't use import().
+    // Turn every import() into require(), even for built-in modules. A program that runs from bytecode can't use
+    // import().
     supported: { 'dynamic-import': false },
     external,
     plugins: [besideTheProgram],
@@ -144,7 +145,8 @@ async function bundleProtocols() {
 }
 
 /**
- * If the program contains even one character beyond Latin-1, V8 stores the whole program with two bytes per character.
+ * Fails the build if the file has a character outside Latin-1. Even one would make V8 store the whole program with two
+ * bytes per character.
  */
 function requireLatin1(file) {
   const [found] = /.{0,30}[^\0-\xff].{0,30}/.exec(readFileSync(file, 'utf8')) ?? [];

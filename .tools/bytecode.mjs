@@ -34,7 +34,10 @@ const everyday = `stream
     |httpOut('p95')
 `;
 
-/** Creates the file `bytecode` for the launcher `program`. Throws if the member fails or rejects the bytecode. */
+/**
+ * Runs `program`, the launcher script for kapacitord, and saves its bytecode cache at the path `bytecode`. Throws if
+ * the member fails or rejects the cache.
+ */
 export async function makeBytecode(program, bytecode) {
   const folder = mkdtempSync(join(tmpdir(), 'kapacitord-bytecode-'));
   const recorded = join(folder, 'bytecode');

@@ -154,7 +154,7 @@ async function report(index, signature, stack) {
   else console.log(`smallest case that fails so:\n${show(await minimal(cases.randomCase(seed, index), signature))}`);
 }
 
-/** The least-squares slope, in units of `pick` per minute. */
+/** How fast the value returned by `pick` grows per minute (the least-squares slope). */
 function slopePerMinute(samples, pick) {
   if (samples.length < 3) return 0;
   const mean = (of) => samples.reduce((sum, sample) => sum + of(sample), 0) / samples.length;

@@ -29,8 +29,8 @@ exit $code`;
 const [, , ...command] = process.argv;
 const folder = mkdtempSync(join(tmpdir(), 'silent-'));
 const report = join(folder, 'link.json');
-// Non-root users need a user namespace to create a network namespace. Root skips it, to keep its access to other users'
-// files.
+// Non-root users need a user namespace to create a network namespace. Root does not use one, because it would lose
+// access to other users' files.
 const namespaces = process.getuid?.() === 0 ? ['--net'] : ['--net', '--map-root-user'];
 const child = spawn('unshare', [...namespaces, 'sh', '-c', setup, 'silent', ...command], {
   stdio: 'inherit',

@@ -142,7 +142,7 @@ async function judge(written, samples) {
   for (const { id, script, error, executing, stats } of tasks) {
     complain(error !== '' || !executing, `${id}: ${executing ? '' : 'not executing, '}error ${JSON.stringify(error)}`);
     const nodes = stats['node-stats'];
-    // Each of the two measurements has half of the points. Scripts that read `mem` also read `cpu`, so they receive all
+    // Half of the points are `cpu` and half are `mem`. Scripts that read `mem` also read `cpu`, so they receive all
     // points.
     const due = script.includes(`'mem'`) ? written : written / 2;
     complain(nodes.stream0.collected !== due, `${id}: ${nodes.stream0.collected} of ${due} points counted`);

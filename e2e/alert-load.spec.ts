@@ -12,10 +12,10 @@ import { allAlive, clusterTopics, write } from './fixtures/member-api.ts';
 
 const burst = Number(process.env['ALERT_BURST'] ?? 1_000);
 const slowSeconds = Number(process.env['SLOW_SECONDS'] ?? 15);
-/** The same batch size as Telegraf's. */
+/** The same batch size that Telegraf uses. */
 const pointsPerWrite = 100;
 
-/** Counts alerts by event ID, and responds after a delay. */
+/** An HTTP server that counts the alerts it receives by event ID, and responds after a delay. */
 class Receiver {
   readonly counts = new Map<string, number>();
   answerMs = 0;

@@ -134,6 +134,7 @@ test("the page can't leave its window: https links open in the browser, and ever
   await expect(button).toBeVisible();
   expect(await page.evaluate(() => fetch('https://example.com/').catch(() => 'refused'))).toBe('refused');
   expect(refused).toEqual([]);
-  // Two pages are left: the window, and the empty page that the browser starts with. The popups have been closed.
+  // Two pages are left: the app's own page, and the empty page that the browser starts with. The popups have been
+  // closed.
   await expect.poll(() => page.context().pages().length).toBe(2);
 });

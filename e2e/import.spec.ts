@@ -1,4 +1,4 @@
-/** Copies definitions from a Kapacitor into a lab. The lab's alerts arrive in its own inbox and nowhere else. */
+/** Copies definitions from a Kapacitor server into a lab. The lab's alerts arrive in its own inbox and nowhere else. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';

@@ -74,7 +74,8 @@ test('100,000 points in batches of 5,000 at 20,000 points/s reach all three memb
     90_000,
     () => 'not all members have subscribed',
   );
-  // InfluxDB lists a subscription before it starts sending to it.
+  // InfluxDB lists a subscription before it starts sending data to it, so write probe points until every member gets
+  // one.
   await until(
     async () => {
       await writeToInflux(lines('probe', Date.now() % 1_000_000, 1));

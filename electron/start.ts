@@ -12,7 +12,10 @@ import { electronBinary } from './start/electron-binary.ts';
 const here = fileURLToPath(import.meta.url);
 const root = join(dirname(here), '../..');
 const words = process.argv.slice(2).filter((word) => word !== '--browser');
-/** A crash this early means Electron never opened a window. On some systems its sandbox can't start. */
+/**
+ * A crash within this time means that Electron never opened a window, for example because its sandbox can't start on
+ * this system.
+ */
 const earlyMs = 10_000;
 const crashes: readonly (NodeJS.Signals | null)[] = ['SIGTRAP', 'SIGABRT', 'SIGILL', 'SIGSEGV'];
 let host: ChildProcess | null = null;
@@ -46,7 +49,7 @@ function run(
 
 function runBrowserHost(reason: string | null): void {
   if (reason !== null) process.stdout.write(`The app runs in your browser, because ${reason}.\n`);
-  // The channel carries no messages. It closes when this process is killed, which makes the browser host exit.
+  // The IPC channel carries no messages. It closes when this process is killed, which makes the browser host exit.
   run(process.execPath, join(root, 'dist/lab/browser.js'), 'ipc', () => false);
 }
 

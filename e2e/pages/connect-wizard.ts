@@ -1,4 +1,4 @@
-/** The dialog that connects the window to a remote cluster. */
+/** The dialog that connects the app to a remote cluster. */
 import { expect, type Locator, type Page } from '@playwright/test';
 
 export interface ConnectionFacts {

@@ -1,4 +1,4 @@
-/** Drives the window like a keyboard-only user: tabs to an element, then presses keys. */
+/** Drives the UI like a keyboard-only user: tabs to an element, then presses keys. */
 import { expect, type Locator, type Page } from '@playwright/test';
 
 const mostStops = 150;

@@ -1,4 +1,4 @@
-/** The window of a running lab: the controls that surround the screens, and navigation between screens. */
+/** The app's UI for a running lab: the controls that surround the screens, and navigation between screens. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { Alerts } from './alerts.ts';
 import { Player } from './player.ts';
@@ -46,7 +46,7 @@ export class LabWindow {
   }
 
   /**
-   * Resets the window to its initial state: the Topology screen shows its inspector and the timeline, the cluster is
+   * Resets the app to its initial state: the Topology screen shows its inspector and the timeline, the cluster is
    * selected, and no fault is active.
    */
   async beCalm(): Promise<void> {
@@ -89,7 +89,7 @@ export class LabWindow {
     return this.sidebar.getByRole('link', { name: new RegExp(`^${name}, `) });
   }
 
-  /** Locates a toast at the bottom of the window that reports a success or a failure. */
+  /** Locates a success or failure toast at the bottom of the app. */
   note(text: string | RegExp): Locator {
     return this.page
       .getByRole('region', { name: /^Notifications/ })
@@ -115,7 +115,9 @@ export class LabWindow {
     await expect(dialog).toBeHidden();
   }
 
-  /** Starts recording every sentence that the `story` element shows, however briefly. */
+  /**
+   * Starts recording every sentence that appears, however briefly, in the "What is happening" status line (`story`).
+   */
   async keepStory(): Promise<void> {
     await this.story.evaluate((element) => {
       const kept: [string, number][] = [];
@@ -133,7 +135,7 @@ export class LabWindow {
     });
   }
 
-  /** Each sentence that the `story` element has shown, with the wall-clock time at which it appeared. */
+  /** Each sentence recorded since `keepStory` was called, with the wall-clock time at which it appeared. */
   private keptStory(): Promise<readonly (readonly [string, number])[]> {
     return this.page.evaluate(() => {
       const kept: unknown = Reflect.get(window, 'keptStory');

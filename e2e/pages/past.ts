@@ -1,4 +1,4 @@
-/** The window in history mode: the playhead, the journal and the control for returning to the live view. */
+/** The UI in history mode: the playhead, the journal and the control for returning to the live view. */
 import { expect, type Locator, type Page } from '@playwright/test';
 
 export class Past {

@@ -26,7 +26,7 @@ export class Topology {
     return this.map.getByRole('button', { name: new RegExp(`^Link ${a} to ${b}, `) });
   }
 
-  /** Opens the member's menu on the map and waits until it stops moving. */
+  /** Opens the member's menu on the map and waits for the menu's animation to finish. */
   async openMenu(name: string): Promise<Locator> {
     await this.member(name).click({ button: 'right' });
     const menu = this.page.getByRole('menu', { name: `Faults for ${name}` });

@@ -11,7 +11,10 @@ export async function contentShown(page: Page): Promise<void> {
   await expect(page.locator('h1:visible').first()).toBeVisible();
 }
 
-/** Opens each view in turn and yields its name once its content is shown. Skips screens that the cluster lacks. */
+/**
+ * Opens each view in turn and yields its name once its content is shown. Skips screens that aren't offered for this
+ * cluster.
+ */
 export async function* eachView(page: Page, screens: readonly ScreenName[] = screenNames): AsyncGenerator<string> {
   const sidebar = page.getByRole('navigation', { name: 'Main' });
   await expect(sidebar).toBeVisible();

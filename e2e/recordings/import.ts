@@ -53,7 +53,10 @@ function variantsOf({ kind, service, task, variants }: Handler): readonly (reado
   ]);
 }
 
-/** Adds a folder's recordings to the packed ones. Returns how many are new or have changed. */
+/**
+ * Merges a folder of unpacked recordings into the repository's packed recordings. Returns how many are new or have
+ * changed.
+ */
 export function importRecordings(folder: string): number {
   const packed = new Set(groupNames());
   let changed = 0;

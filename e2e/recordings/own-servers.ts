@@ -1,5 +1,6 @@
 /**
- * Starts the members that recordings are replayed against, with the settings that Kapacitor 1.5.4 was recorded with.
+ * Starts the members that recordings are replayed against. They use the settings that Kapacitor 1.5.4 had when the
+ * recordings were made.
  */
 import { join } from 'node:path';
 import { root } from '../fixtures/lab-process.ts';

@@ -1,4 +1,7 @@
-/** The messages between the stand-in's process and the test, over Node's IPC channel. */
+/**
+ * The messages that the test and the stand-in (the fake `electron` module in the app's process) exchange over Node's
+ * IPC channel.
+ */
 
 export type FromStandIn =
   /** Chromium is listening. The test connects to it to inspect the pages. */

@@ -14,7 +14,7 @@ export interface WindowSurroundings {
   readonly onAllClosed: () => void;
 }
 
-/** The origin that represents `lab://app` in Chromium. */
+/** The origin used instead of `lab://app` when the page runs in plain Chromium. */
 export const pageOrigin = 'http://app.lab.localhost';
 const appOrigin = 'lab://app';
 

@@ -5,7 +5,7 @@
  */
 
 export const preloadWorld = 'stand-in preload';
-/** The preload's world calls this function to reach the main process. The function exists only in that world. */
+/** The preload script calls this function to reach the main process. The function exists only in the isolated world. */
 export const bindingName = '__standInToMain';
 
 /** Runs in the isolated world before any of the page's scripts. */
@@ -68,7 +68,7 @@ ${source}
 })();`;
 }
 
-/** Runs in the page's world before the page's own scripts. */
+/** Runs in the main world before the page's own scripts. */
 export const pageScript = `(() => {
   const callbacks = new Map();
   const promises = new Map();

@@ -1,4 +1,7 @@
-/** Checks every screen of a lab with axe, in both themes. `guards.spec.ts` does the same for a connection. */
+/**
+ * Runs axe accessibility checks on every screen of a lab, in both themes. `guards.spec.ts` does the same for the
+ * screens of a remote cluster.
+ */
 import { until } from '../../member/shell/testing/until.ts';
 import { axe, expectNoViolation } from '../fixtures/axe.ts';
 import { kapacitor } from '../fixtures/lab-process.ts';
@@ -21,7 +24,7 @@ test('the first-start screen, and a lab that is starting', async ({ fresh }) => 
     15_000,
     () => 'no member is started',
   );
-  // Freeze a member so that the lab can't finish starting. The list of startup steps would then disappear.
+  // Freeze a member so that the lab can't finish starting. Otherwise the list of startup steps would disappear.
   process.kill(member, 'SIGSTOP');
   try {
     await expect(first.steps).toBeVisible();

@@ -1,6 +1,6 @@
 /**
- * Connects the window, by address, to a cluster run by another process. The connection is read-only until the user
- * allows changes.
+ * Tests connecting the app to the address of a cluster that another process runs. The connection is read-only until the
+ * user allows changes.
  */
 import { execFileSync } from 'node:child_process';
 import { hasSshd, someSshd, type SomeSshd } from '../../electron/remote/testing/some-sshd.ts';
@@ -78,7 +78,8 @@ test.describe('with an SSH host', () => {
 /** Defines a task that sends its alerts to an HTTP endpoint, a global Slack workspace and a topic handler. */
 async function definePaging(api: string, url: string): Promise<void> {
   const script = "stream|from().measurement('door')|alert().crit(lambda: TRUE).topic('door').post().endpoint('pager')";
-  // This broker is shut down before the copy. If the lab tried to contact it, copying its configuration would fail.
+  // This fake MQTT broker is shut down before the cluster is copied into a lab. So if the lab tried to contact the
+  // broker, copying the MQTT configuration would fail.
   const broker = await standIn(() => ({ body: '' }));
   const dbrps = [{ db: 'telegraf', rp: 'autogen' }];
   for (const [path, body] of Object.entries({

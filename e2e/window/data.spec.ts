@@ -49,7 +49,8 @@ test('own lines are checked while typing, tried without sending, and then reach 
 
   // The sample task averages over two seconds, so one point is not enough for it.
   const line = 'cpu,host=web-77,cpu=cpu-total usage_idle=3';
-  // `fill` selects the old text in the DOM, and the editor may reset that selection before the new text arrives.
+  // Don't use `fill` here. It selects the old text in the DOM, and the editor may reset that selection before the new
+  // text arrives.
   await editor.press('ControlOrMeta+a');
   await page.keyboard.insertText([line, line, line, line].join('\n'));
   await page.getByRole('radio', { name: 'One per second' }).click();

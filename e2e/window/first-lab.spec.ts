@@ -1,4 +1,4 @@
-/** Tests that one click turns an empty folder into a running cluster, and that closing the window stops everything. */
+/** Tests that one click turns an empty folder into a running cluster, and that closing the app stops everything. */
 import { until } from '../../member/shell/testing/until.ts';
 import { expect, test } from '../fixtures/window-test.ts';
 import { clusterView } from '../fixtures/member-api.ts';

@@ -1,6 +1,4 @@
-/**
- * Freezes a member. The window must show both the real state of its process and the status that other members report.
- */
+/** Freezes a member. The app must show both the real state of its process and the status that other members report. */
 import { expect, test } from '../fixtures/window-test.ts';
 
 test('freeze and thaw from the menu change the badge, story line, countdown and views', async ({ lab }) => {

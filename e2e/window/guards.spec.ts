@@ -21,7 +21,7 @@ const scriptFor = (measurement: string): string =>
   `dbrp "rooms"."autogen"\nstream|from().measurement('${measurement}')`;
 const apisOf = async (home: string): Promise<readonly string[]> => (await runningMembers(home)).map(({ api }) => api);
 
-// The task is missing on the third member, which gives the window a difference that it could offer to fix.
+// Leave the task off the third member, so that the members differ and the app has something it could offer to fix.
 test.beforeEach(async ({ lab }) => {
   const body = JSON.stringify({ id, script: scriptFor('before'), status: 'enabled' });
   for (const api of (await apisOf(lab.home)).slice(0, 2))

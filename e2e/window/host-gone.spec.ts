@@ -1,6 +1,6 @@
 /**
- * Tests a lab that runs in another process, or whose host was killed. The window reports the situation and reconnects
- * to the lab.
+ * Tests a lab that runs in another process, or whose host process was killed. The app reports the situation and
+ * reconnects to the lab.
  */
 import { until } from '../../member/shell/testing/until.ts';
 import { expect, test } from '../fixtures/window-test.ts';

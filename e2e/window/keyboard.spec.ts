@@ -1,4 +1,4 @@
-/** Tests each of the window's workflows using only the keyboard. */
+/** Tests each of the app's workflows using only the keyboard. */
 import type { Page } from '@playwright/test';
 import { kapacitor } from '../fixtures/lab-process.ts';
 import { labCommand, runningMembers } from '../fixtures/running-lab.ts';

@@ -1,6 +1,6 @@
 /**
- * Measures how smoothly the window runs while three members receive 20,000 points and raise 200 alerts per second.
- * Opens every screen once, each for the same length of time. This is not a test and not part of the suite. Run
+ * Measures how smoothly the UI runs while three members receive 20,000 points and raise 200 alerts per second. Opens
+ * every screen once, each for the same length of time. This is not a test and not part of the suite. Run
  * `MEASUREMENTS=1 npx playwright test --project=measurements` on an otherwise idle computer. `LOAD_MINUTES` sets the
  * duration, which defaults to 5. The members run at the lowest priority, unless `EQUAL_PRIORITY` is set.
  */
@@ -26,7 +26,7 @@ test('every screen under load', async ({ lab, runningApp }) => {
   const apis = members.map(({ api }) => api);
   const load = everyBatch((lines) => write(apis, lines));
 
-  // On a computer with few cores, the members must not take CPU time away from the window.
+  // On a computer with few cores, the members must not take CPU time away from the UI.
   if (process.env['EQUAL_PRIORITY'] === undefined) for (const { pid } of members) lowerPriority(pid);
 
   await visitAll(lab, 500);
@@ -77,7 +77,8 @@ async function delivered({ page }: LabWindow): Promise<number> {
 
 function lowerPriority(pid: number): void {
   setPriority(pid, constants.priority.PRIORITY_LOW);
-  // Linux first divides CPU time between sessions, and each member has a session of its own.
+  // `setPriority` is not enough. Linux first divides CPU time between process sessions (autogroups), and each member
+  // runs in its own session.
   const session = `/proc/${pid}/autogroup`;
   if (existsSync(session)) writeFileSync(session, String(constants.priority.PRIORITY_LOW));
 }

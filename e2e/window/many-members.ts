@@ -1,7 +1,8 @@
 /**
- * Measures a connection to 30 members, 5 of which are dead: how long the window takes to discover them all, and how
- * smoothly it runs afterwards. The members are small servers that mimic our responses. This is not a test and not part
- * of the suite. Run `MEASUREMENTS=1 npx playwright test --project=measurements many` on an otherwise idle computer.
+ * Measures a connection to 30 members, 5 of which are dead: how long the app takes to discover them all, and how
+ * smoothly it runs afterwards. The members are small servers that mimic a real member's responses. This is not a test
+ * and not part of the suite. Run `MEASUREMENTS=1 npx playwright test --project=measurements many` on an otherwise idle
+ * computer.
  */
 import { createServer, type AddressInfo } from 'node:net';
 import { someMember, type SomeMember } from '../../electron/remote/testing/some-member.ts';

@@ -1,4 +1,7 @@
-/** The window can show any moment from the last hour, and can save that hour as a film that opens without the lab. */
+/**
+ * The app can show any moment from the last hour. It can also save that hour as a film: a recording that can be viewed
+ * without the lab.
+ */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
@@ -22,8 +25,8 @@ async function lastingDeath(lab: LabWindow): Promise<{ readonly at: number; read
       .toContain('dead');
   const beliefs = await new Past(lab.page).beliefs();
   const at = Date.now();
-  // Keep the member dead for two more seconds, and return the middle of that period. The test can position the playhead
-  // only to within half a second, so it needs a margin on both sides.
+  // Keep the member dead for two more seconds, and return the midpoint of that period. The test can position the
+  // timeline's playhead only to within half a second, so it needs a margin on both sides.
   await expect.poll(() => Date.now() - at, { timeout: 5_000 }).toBeGreaterThan(2_000);
   await labCommand(lab.home, 'fault', 'heal');
   await expect(lab.memberLink('kapacitor-2')).toHaveAccessibleName('kapacitor-2, alive', { timeout: 40_000 });
@@ -109,7 +112,8 @@ test('the last hour is saved as one small film without secrets, which opens with
   expect(await past.beliefs()).toEqual(beliefs);
   await expect(past.returnToLive).toHaveCount(0);
 
-  // Opening a shared moment restores its screen, time and selection (D12 in acceptance.md).
+  // A film that was saved to share a specific moment opens with the same screen, time and selection (D12 in
+  // acceptance.md).
   await elsewhere.page.getByRole('tab', { name: 'All labs and connections' }).click();
   await elsewhere.page.getByLabel('Film to open').setInputFiles(shared);
   await expect(elsewhere.page.getByRole('main', { name: 'Alerts, past' })).toBeVisible();

@@ -1,4 +1,4 @@
-/** Follows the README's instructions for the window, with the exact names and commands printed there. */
+/** Follows the README's instructions for the app, with the exact names and commands printed there. */
 import { until } from '../../member/shell/testing/until.ts';
 import { expect, test } from '../fixtures/window-test.ts';
 import { readmeSection } from '../fixtures/readme.ts';

@@ -65,7 +65,9 @@ test('a stream is recorded, replayed at once and in real time, and the command l
   await expect(row).toBeHidden();
 });
 
-/** One point per second and host. Idle CPU dips to 17% for ten seconds on web-02, and to 5% for a minute on web-03. */
+/**
+ * One point per second for each host. Idle CPU dips to 17% for ten seconds on web-02, and to 5% for a minute on web-03.
+ */
 function sampleLines(): string {
   const idle = (host: string, second: number): number =>
     host === 'web-02' && second >= 100 && second < 110 ? 17 : host === 'web-03' && second >= 30 && second < 90 ? 5 : 70;
@@ -89,7 +91,8 @@ test('two versions of a script are compared on the same recording: lost, moved a
   expect(recorded.status).toBe(201);
   const { stdout } = await kapacitor(member?.api ?? '', 'show', 'cpu_high');
   const script = /TICKscript:\n(.*?)\nDOT:/s.exec(stdout)?.[1] ?? '';
-  // With the longer period, the alert for web-03 fires later. With the lower threshold, 17 % is no longer a warning.
+  // With the longer period, the alert for web-03 fires later. With the lower threshold, 17% idle CPU no longer triggers
+  // a warning.
   const edited = script.replace('var warn = 20.0', 'var warn = 15.0').replace('.period(2s)', '.period(6s)');
   expect(edited).not.toBe(script);
 

@@ -25,7 +25,7 @@ function bearerToken(): string {
   return `${text}.${createHmac('sha256', sharedSecret).update(text).digest('base64url')}`;
 }
 
-/** A proxy in front of the member that requires a client certificate. */
+/** Puts a proxy in front of the member. The proxy requires a client certificate. */
 async function guarded(member: SecuredMember): Promise<Server> {
   const { ca } = authority;
   const server = createServer({ ...authority.sign('localhost'), ca, requestCert: true }, (near) => {

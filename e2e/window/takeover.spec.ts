@@ -1,6 +1,7 @@
 /**
- * The test crashes the first owner and raises an alert, and the second owner takes over. The window must show the
- * takeover immediately, while the first owner is still down. Measured on real members. `TAKEOVERS=20` runs more rounds.
+ * The test crashes the first owner and raises an alert, and the second owner takes over. The UI must show the takeover
+ * immediately, while the first owner is still down. The delay is measured with real members. `TAKEOVERS=20` runs more
+ * rounds.
  */
 import { clusterTopics, observed } from '../fixtures/member-api.ts';
 import { labCommand, runningMembers } from '../fixtures/running-lab.ts';

@@ -1,6 +1,6 @@
 /**
- * Tests that the window and the command line show the same tasks, errors and statistics. A change made in either must
- * be visible in both.
+ * Tests that the UI and the command line show the same tasks, errors and statistics. A change made in either must be
+ * visible in both.
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,6 @@
-/** Each member has a real shell with its own prompt and address, and access to the command-line tools. */
+/**
+ * Each member has a terminal with a real shell and its own prompt. The command-line tools in it talk to that member.
+ */
 import { expect, test } from '../fixtures/window-test.ts';
 import { runningMembers } from '../fixtures/running-lab.ts';
 

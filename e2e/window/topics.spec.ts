@@ -1,6 +1,6 @@
 /**
- * Tests topic handlers in the window. A change made through one member must reach all members. Changes are rejected
- * while an owner is dead.
+ * Tests topic handlers in the UI. A change made through one member must reach all members. Changes are rejected while
+ * an owner is dead.
  */
 import { expect, test } from '../fixtures/window-test.ts';
 import type { LabWindow } from '../pages/lab-window.ts';
@@ -29,7 +29,9 @@ async function everywhere(lab: LabWindow, id: string, options: object | null): P
   console.log(`${id} is the same on all members after ${Math.round(performance.now() - since)} ms`);
 }
 
-/** Cached, because running the CLI takes longer than the change being measured. */
+/**
+ * The member list is cached, because fetching it through the CLI takes longer than the changes that these tests time.
+ */
 const known = new Map<string, ReturnType<typeof runningMembers>>();
 function membersOfLab({ home }: LabWindow): ReturnType<typeof runningMembers> {
   const members = known.get(home) ?? runningMembers(home);

@@ -1,4 +1,4 @@
-/** Tests that the window dry-runs a script as the user types it, without affecting any member. */
+/** Tests that the app does a dry run of a script as the user types it, without affecting any member. */
 import { kapacitor } from '../fixtures/lab-process.ts';
 import { labCommand, runningMembers } from '../fixtures/running-lab.ts';
 import { expect, test } from '../fixtures/window-test.ts';

@@ -33,8 +33,8 @@ export interface AlertLogOptions {
 
 const heldMs = 500;
 /**
- * Grace period after the last owner's turn before an event counts as lost. Allows for scheduling delays and the
- * handler's run time.
+ * Extra time before an event counts as lost, after the last owner should have handled it. Allows for scheduling delays
+ * and the handler's run time.
  */
 const lostMarginMs = 10_000;
 const stepLimit = 200;
@@ -59,8 +59,8 @@ export class AlertLog {
   private readonly options: AlertLogOptions;
   private readonly entries = new Map<string, Entry>();
   /**
-   * The same entries, indexed by event and time, because a delivery does not contain the event's key. There may be
-   * hundreds of deliveries a second, too many to search all entries each time.
+   * An index of `entries` by event ID and time, because a delivery does not contain the event's deduplication key.
+   * There may be hundreds of deliveries a second, too many to search all entries each time.
    */
   private readonly moments = new Map<string, readonly Entry[]>();
   private readonly touched = new Set<Entry>();
@@ -103,9 +103,9 @@ export class AlertLog {
   }
 
   /**
-   * Call this regularly. It creates a record for each delivery that matches no event reported by a member, and finds
-   * lost events. Owners take turns by rank, and an event is lost if the last turn has passed and none has handled it.
-   * Turns count only while all members are running and connected (`isWhole`), because a member that was away may still
+   * Call this regularly. It creates a record for each delivery that matches no event reported by a member. It also
+   * marks an event as lost if no owner has handled it within one `delayPerMemberMs` per owner, plus a margin. That wait
+   * starts only once all members are running and connected (`isWhole`), because a member that was away may still
    * deliver its stored events when it returns.
    */
   tick(now: number, isWhole: boolean): void {
@@ -243,7 +243,7 @@ function copyOf(record: AlertRecord): AlertRecord {
 
 /**
  * Migrates a record from an earlier version's journal. Earlier versions did not store `owners` or `facts`, and did not
- * mark failed attempts. They also treated an event as lost if it had been handled before a restart.
+ * mark failed attempts. They also wrongly marked an event as lost if it had been handled before a restart.
  */
 export function asWrittenToday(record: AlertRecord): AlertRecord {
   const steps = record.steps.map((step) =>

@@ -23,8 +23,9 @@ const topicsEveryMs = 1_000;
  */
 const alertsEveryMs = 200;
 /**
- * After a batch with this many alerts, the next batch waits longer and leaves out alerts that were published a moment
- * ago. Otherwise the map would show them as waiting until the next update, long after they were delivered.
+ * After an update with at least `alerts` alerts, the next update waits `everyMs` and holds back pending alerts that are
+ * newer than `youngMs`. Otherwise the cluster map would show those as waiting until the following update, long after
+ * they were delivered.
  */
 const flood = { alerts: 30, everyMs: 500, youngMs: 400 };
 
@@ -116,7 +117,10 @@ export class ClusterWatch {
     if (watched.soon !== null) clearTimeout(watched.soon);
   }
 
-  /** Records a delivery. Only the program that receives the cluster's alerts can report deliveries. */
+  /**
+   * Records that an alert arrived. The watcher can't see this itself, so the program that receives the cluster's alerts
+   * must call this.
+   */
   delivered(delivery: InboxDelivery): void {
     this.alerts.deliver(delivery);
     this.alertsSoon();
@@ -173,7 +177,8 @@ export class ClusterWatch {
    */
   private read(watched: Watched): Promise<void> {
     if (!this.options.canAnswer(watched.name)) return Promise.resolve();
-    // If a request is in progress, callers wait for its response, because there may be no data until then.
+    // If a request is already in progress, wait for it rather than returning at once, because the member's view may not
+    // be available until it finishes.
     watched.reading ??= this.ask(watched).finally(() => {
       watched.reading = null;
     });
@@ -230,7 +235,8 @@ export class ClusterWatch {
     const wasFlooded = this.isFlooded;
     const changed = this.alerts.changed(wasFlooded ? Date.now() - flood.youngMs : Infinity);
     this.isFlooded = changed.length >= flood.alerts;
-    // Alerts that were left out must be shown even if nothing else happens.
+    // During a flood, the newest alerts are held back. Schedule another update, so that they appear even if nothing
+    // else happens.
     if (wasFlooded) this.alertsSoon();
     if (changed.length === 0) return;
     for (const value of changed) this.untold.set(value.key, value);

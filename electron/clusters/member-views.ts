@@ -65,7 +65,7 @@ export function withObservation(member: LabMember, observation: StampedObservati
   }
 }
 
-/** Whether the member's whole list should be read again after this observation. */
+/** Whether this observation means that the full member list should be fetched again from the member that sent it. */
 export function asksForView(observation: StampedObservation): boolean {
   return /^(status|refuted|cluster-state|member-added|member-removed|forgotten)$/.test(observation.kind);
 }

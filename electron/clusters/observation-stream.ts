@@ -64,6 +64,6 @@ function readObservation(line: string): StampedObservation | null {
   }
   if (typeof json !== 'object' || json === null || !('seq' in json) || !('run' in json) || !('kind' in json))
     return null;
-  // Members have the same version as the lab, so only the fields needed to follow the stream are checked.
+  // A lab's members run the same version as the lab itself, so only the fields needed to follow the stream are checked.
   return typeof json.seq === 'number' && typeof json.run === 'string' ? (json as StampedObservation) : null;
 }

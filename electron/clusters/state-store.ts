@@ -10,14 +10,17 @@ const flushMs = 20;
 /** Minimum time between two batches, so that a page redraws at most ten times a second. */
 const pauseMs = 100;
 /**
- * After a batch with this many changes, routine changes wait longer. Nobody can read a list that changes faster, and a
- * slow page would fall further and further behind.
+ * A batch with at least `changes` changes counts as a flood. After one, routine changes are held back for `pauseMs`.
+ * Nobody can read a list that updates faster than that, and a slow page would fall further and further behind.
  */
 const flood = { changes: 30, pauseMs: 1_000 };
 const hiddenFlushMs = 1_000;
 
 export interface Follower {
-  /** Called 20 ms after a change, but at most every 100 ms, or every second while the page is hidden. */
+  /**
+   * Called 20 ms after a change, but at most once every 100 ms. While the page is hidden, it is called at most once a
+   * second.
+   */
   readonly listener: (notice: StateNotice) => void;
   readonly isVisible: () => boolean;
 }
@@ -64,7 +67,7 @@ export class StateStore {
 
   /**
    * Calls `watcher` immediately after each change. Only for code in this process, such as scenarios and the CLI's event
-   * lines.
+   * output.
    */
   watch(watcher: (state: HostState, changes: readonly Change[]) => void): () => void {
     this.watchers.add(watcher);
@@ -143,7 +146,10 @@ function merged(changes: readonly Change[]): Change[] {
   return result;
 }
 
-/** Called when the whole alert list is replaced, so that later alert changes are not merged into earlier ones. */
+/**
+ * Called when the whole alert list is replaced. A later change to an alert must not be merged into one from before the
+ * replacement, which would then overwrite it.
+ */
 function forgetAlerts(places: Map<string, number>): void {
   for (const key of places.keys()) if (key.startsWith('alert')) places.delete(key);
 }

@@ -352,7 +352,8 @@ function clientCommand(kind: ClientCommand['kind'], flags: Flags): Result<Comman
       ? ok(command)
       : err('align needs two members, as in kapacitor-lab align kapacitor-3 --like kapacitor-1');
   }
-  // Reject invalid arguments before contacting a lab. The lab's members are not known yet at this point.
+  // Reject invalid arguments before contacting a lab. Member names can't be checked yet, because only the lab knows
+  // them.
   const calls = callsOf(command);
   if (!calls.ok) return calls;
   const surplus = kind === 'logs' ? words[1] : words[0];

@@ -1,5 +1,5 @@
 /**
- * Implements `kapacitor-lab copy` and `kapacitor-lab rollout`. They make the same calls as the window does for a saved
+ * Implements `kapacitor-lab copy` and `kapacitor-lab rollout`. They make the same calls as the UI does for a saved
  * connection.
  */
 import { existsSync } from 'node:fs';

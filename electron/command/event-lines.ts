@@ -19,7 +19,7 @@ export class EventLines {
 
   private memberLine({ name, process, pid, reason }: LabMember): EventLine[] {
     const line = { event: 'member', name, state: process, pid, reason };
-    // Members start out stopped, so a new member is not reported while its state is `stopped`.
+    // Every member starts out as `stopped`, so nothing is printed for a new member until its state changes.
     const before = this.members.get(name) ?? JSON.stringify({ ...line, state: 'stopped', pid: null, reason: null });
     const now = JSON.stringify(line);
     this.members.set(name, now);

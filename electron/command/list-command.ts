@@ -1,4 +1,4 @@
-/** `kapacitor-lab list`: lists every lab in the user's lab home, newest first. */
+/** `kapacitor-lab list`: lists every lab in the user's labs folder, newest first. */
 import { listClusters } from '../host/cluster-list.ts';
 import { table } from './human.ts';
 import type { Output } from './output.ts';

@@ -13,8 +13,8 @@ import { labDir, snapshot, type ClientSurroundings } from './clients.ts';
 import { refuse } from './output.ts';
 
 /**
- * Returns the exit code. The replay runs in a child process; `program` is the path of its script, which contains the
- * task engine.
+ * Returns the exit code. The replay runs in a child process. `program` is the path to the JavaScript file that the
+ * child runs, which contains the task engine.
  */
 export async function runReplay(
   command: ReplayCommand,
@@ -59,7 +59,7 @@ async function jobOf(client: ControlClient, command: ReplayCommand): Promise<Res
     };
     try {
       const edited = compare === null ? null : await readFile(compare, 'utf8');
-      // If the script declares its own databases, they must not be passed again.
+      // If the script has its own `dbrp` statements, the task's `dbrps` must not be passed as well.
       return ok({ task: wanted, script, edited, dbrps: /^\s*dbrp\s/m.test(script) ? [] : dbrps, vars, data, isJson });
     } catch (error) {
       return err(`${compare ?? ''} could not be read: ${errorText(error)}`);

@@ -9,7 +9,7 @@ interface Option {
 
 const option = (value: string | null, text: string): Option => ({ value, text });
 
-/** Keyed by name, without dashes. */
+/** The command-line options, keyed by name without the leading `--`. */
 export const options: Readonly<Record<string, Option>> = {
   members: option('N', '1 to 20 members (3)'),
   redundancy: option('N', 'how many members own each alert topic (2)'),

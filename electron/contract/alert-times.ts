@@ -12,7 +12,7 @@ const oldDataMs = 60_000;
 
 /**
  * The reference time for labels such as `2.03 s after`. This is normally the event time. For old data, such as a sample
- * file, it is the publication time. Otherwise every step would seem to happen years after the event.
+ * file, the publication time is used instead, because every step would otherwise seem to happen years after the event.
  */
 export function startOf(alert: AlertRecord): number {
   const published = publishedAt(alert);

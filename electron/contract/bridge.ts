@@ -28,8 +28,8 @@ export interface LabLink extends LabBridge {
 }
 
 /**
- * A link to each cluster, by name, and one for the window itself (`windowLink`). Each link can lose its connection
- * independently.
+ * One link per cluster, addressed by the cluster's name, plus one for app-wide requests (`windowLink`). Each link can
+ * lose its connection independently.
  */
 export interface HostLinks {
   request<R extends RequestName>(cluster: string, name: R, input: RequestInput<R>): Promise<Answer<RequestOutput<R>>>;

@@ -1,6 +1,7 @@
 /**
- * Multiplexes several cluster connections over a single connection. Each frame is a cluster name, a line break and a
- * message. Messages never contain line breaks. A frame with only a name means that the cluster's connection has closed.
+ * Multiplexes several cluster connections over a single connection. Each frame consists of a cluster name, a line break
+ * and a message. Messages never contain line breaks. A frame with only a name means that the cluster's connection has
+ * closed.
  */
 export interface ChannelText {
   readonly cluster: string;

@@ -25,7 +25,7 @@ export function decode(text: string): unknown {
   } catch (cause) {
     throw new CodecError('not JSON', { cause });
   }
-  // `encode` marks values that JSON can't represent with the key `$`. Most messages have none and need no unpacking.
+  // `encode` uses the key `$` to mark values that JSON can't represent. Most messages have none and need no unpacking.
   // `JSON.stringify` never escapes `$`, so this search can't miss one.
   return text.includes(`"${tag}":`) ? unpack(parsed) : parsed;
 }

@@ -8,8 +8,8 @@ import type { TomlChange } from '../../member/base/toml-text.ts';
 import { shellWord } from './shell-word.ts';
 
 /**
- * Builds the command line. Passwords must not appear in the command list, so secret values and URLs that contain a
- * password are replaced with shell variables. `isSecret` identifies the secret options.
+ * Builds the `kapacitor-lab config` command that makes these changes. The user will see it, so secret values and URLs
+ * that contain a password are replaced with shell variables. `isSecret` identifies the secret options.
  */
 export function configCommand(
   member: string,

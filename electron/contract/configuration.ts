@@ -30,7 +30,7 @@ export const memberConfig = z.object({
   locked: z.array(z.string()),
 });
 
-/** Whether the member is running with its new file. A stopped member will read the file when it starts. */
+/** Whether the member is already running with its new configuration file. A stopped member reads it when it starts. */
 export const appliedConfig = z.object({ isRunning: z.boolean() });
 
 const itemKind = z.enum(['task', 'template', 'handler', 'option']);
@@ -42,7 +42,7 @@ const comparedItem = z.object({
   id: z.string(),
   /** The item's text on each member, by member name. Null if a member does not have the item. */
   texts: z.record(z.string(), z.string().nullable()),
-  /** True if each member needs its own value, such as its address. */
+  /** True if the value is meant to differ between members, as an address does. */
   isOwn: z.boolean(),
   /** True if the cluster automatically syncs this item across all members. */
   isShared: z.boolean(),
@@ -62,7 +62,7 @@ export const alignedItem = z.object({ kind: itemKind, id: z.string(), error: z.s
 /** A setting as written in TOML. A null value means the default. */
 export const tomlChange = z.object({ path: z.string().min(1), value: z.string().nullable() });
 
-/** How the lab behaved with a given set of settings. */
+/** How the lab behaved with particular settings. */
 export const measurement = z.object({
   at: z.number(),
   members: z.number().int(),

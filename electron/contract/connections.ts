@@ -47,7 +47,10 @@ export const connectionSettings = z.strictObject({
   notifies: z.boolean().default(false),
 });
 
-/** Secrets are stored in the system's key store. If a field is missing, the stored value is kept. Null deletes it. */
+/**
+ * Secrets are stored in the system's key store. Omitting a field keeps its stored value, and setting it to null deletes
+ * the value.
+ */
 export const connectionSecrets = z.strictObject({
   password: z.string().max(4_096).nullable().optional(),
   token: z.string().max(65_536).nullable().optional(),
@@ -173,7 +176,7 @@ const memberFigures = z.object({
 export const rolloutState = z.object({
   lab: z.string(),
   status: z.enum(['running', 'paused', 'done', 'rolling-back', 'rolled-back', 'stuck']),
-  /** Sorted by the order in which the members are changed. Handlers are changed last, for all members at once. */
+  /** Listed in the order in which the rollout changes them. Handlers are changed last, for all members at once. */
   members: z.array(
     z.object({
       name: z.string(),

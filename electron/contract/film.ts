@@ -7,7 +7,7 @@ import type { Difference } from './difference.ts';
 import type { LogLine } from './notices.ts';
 import type { HostState } from './state.ts';
 
-/** What the window was showing when the user shared this point in time, so that the recipient sees the same. */
+/** What the app was showing when the user shared this point in time, so that the recipient sees the same view. */
 const sharedMoment = z.object({
   at: z.number(),
   screen: z.string(),
@@ -19,7 +19,7 @@ const sharedMoment = z.object({
   ]),
 });
 
-/** The first line of a saved film. */
+/** The first line of a saved film (a recording of a lab's history). */
 export const filmTitle = z.object({
   kind: z.literal('film'),
   format: z.literal(1),
@@ -41,7 +41,7 @@ export type FilmEntry = { readonly at: number } & (
   | { readonly kind: 'now' }
 );
 
-/** How much of the lab's recent history a film covers. */
+/** A film is a recording of the lab's recent history. This is how far back it goes. */
 export const filmMs = 3_600_000;
 
 export function filmLine(entry: FilmEntry | FilmTitle): string {

@@ -11,7 +11,10 @@ const isOn: Readonly<Record<LinkFaultKind, (settings: LinkSettings) => boolean>>
   delay: ({ delayMs, jitterMs }) => delayMs > 0 || jitterMs > 0,
 };
 
-/** The command-line arguments that follow the two member names, each with a leading space. */
+/**
+ * For each kind of fault, the arguments that follow the two member names in `kapacitor-lab fault`. Each begins with a
+ * space.
+ */
 const values: Readonly<Record<LinkFaultKind, (settings: LinkSettings) => string>> = {
   cut: () => '',
   loss: ({ loss }) => ` ${Number((loss * 100).toFixed(2))}`,

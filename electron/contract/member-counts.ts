@@ -19,7 +19,7 @@ export function countsIn(answer: unknown): { readonly points: number; readonly a
   if (!read.success) return null;
   let [points, alerts] = [0, 0];
   for (const { name, tags, values } of Object.values(read.data.kapacitor)) {
-    // Only `main` counts live data. Other task masters replay recordings.
+    // Only statistics tagged `task_master=main` count live data. The others come from replays of recordings.
     if (name === 'ingress' && tags['task_master'] === 'main') points += values.points_received;
     else if (name === 'topics') alerts += values.collected;
   }

@@ -27,7 +27,7 @@ import { mark } from './marks.ts';
 export const change = z.discriminatedUnion('part', [
   z.object({ part: z.literal('lab'), value: lab }),
   z.object({ part: z.literal('connection'), value: connectionState }),
-  /** Inserts or replaces a member by name. Members are sorted by first appearance. */
+  /** Adds a member, or replaces the one with the same name. Members stay in the order in which they were added. */
   z.object({ part: z.literal('member'), value: labMember }),
   z.object({ part: z.literal('member-gone'), name: z.string() }),
   z.object({ part: z.literal('processes'), value: z.array(labProcess) }),
@@ -88,8 +88,8 @@ export const observationNotice = z.object({
  */
 export const streams = {
   /**
-   * Sends the whole cluster list after each change. This is the only window-wide stream; every other stream belongs to
-   * a single cluster.
+   * Sends the whole cluster list after each change. This is the only app-wide stream; every other stream belongs to a
+   * single cluster.
    */
   clusters: { parameter: z.null(), notice: clusterList },
   state: { parameter: z.null(), notice: stateNotice },
@@ -97,9 +97,8 @@ export const streams = {
   log: { parameter: z.string(), notice: z.array(logLine) },
   observations: { parameter: z.null(), notice: z.array(observationNotice) },
   /**
-   * The lab's history for the last hour, then live changes, as text in the film.ts format. If subscribed on the
-   * window-wide link rather than a cluster's, this stream instead carries the film file that the user opened,
-   * terminated by an empty string.
+   * The lab's history for the last hour, then live changes, as text in the format defined in film.ts. On the app-wide
+   * link (`windowLink`), this stream instead carries the film file that the user opened, terminated by an empty string.
    */
   film: { parameter: z.null(), notice: z.string() },
 } as const;

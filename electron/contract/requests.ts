@@ -87,7 +87,9 @@ const subscription = z.object({
   reason: z.string(),
   /** True if the lab can prove that this subscription is no longer needed. */
   isSafeToDrop: z.boolean(),
-  /** Points sent and failed writes since InfluxDB started. Null if InfluxDB does not report them. */
+  /**
+   * How many points were sent and how many writes failed since InfluxDB started. Null if InfluxDB does not report this.
+   */
   sent: z.object({ points: z.number(), failures: z.number() }).nullable(),
   dropStatement: z.string(),
   /** The statement that recreates the subscription. */
@@ -116,8 +118,8 @@ const influxAddress = z.string().min(1).max(2_048);
 /** Calls that start long-running operations return immediately. Progress arrives as notices. */
 export const requests = {
   /**
-   * Works out the lab's setup from these options and checks that its ports are free. Updates the plan that the window
-   * shows, but starts nothing.
+   * Works out the lab's setup from these options and checks that its ports are free. Updates the plan shown in the UI,
+   * but starts nothing.
    */
   'lab.plan': call(
     z
@@ -175,13 +177,13 @@ export const requests = {
   'faults.undo': call(nothing, z.object({ undone: z.string().nullable() }), true),
   'faults.heal': call(nothing, z.object({ healed: z.number() }), true),
   /**
-   * Changes a host's sample data. `hot` drives its CPU above the thresholds of the sample tasks. Null ends the
-   * incident.
+   * Starts an incident in a host's sample data. For example, `hot` drives its CPU usage above the thresholds of the
+   * sample tasks. Null ends the incident.
    */
   'data.incident': call(z.object({ host: z.string(), incident: incident.nullable() }), nothing, true),
   /**
-   * Changes the shape of a host's sample data after `afterSeconds`. `all` means every host. Spikes and gaps end
-   * automatically.
+   * Changes the shape of a host's sample data, such as `steady` or `flapping`, after `afterSeconds`. Pass `all` as the
+   * host to change every host. A `spike` or `gap` ends automatically.
    */
   'data.shape': call(
     z.object({ host: z.string(), shape, afterSeconds: z.number().int().min(0).max(3_600) }),
@@ -196,7 +198,7 @@ export const requests = {
     false,
   ),
   /**
-   * Sends line protocol to these members. For each member, returns its own error message, or null if it accepted the
+   * Sends line protocol to these members. Returns each member's error message, or null for a member that accepted the
    * lines.
    */
   'data.write': call(
@@ -332,7 +334,7 @@ export const requests = {
   'trouble.read': call(nothing, troubleFacts, false),
   /** Returns the text of a troubleshooting report, with secrets removed. Writes nothing to disk. */
   'trouble.report': call(nothing, z.object({ text: z.string() }), false),
-  /** Saves the most recently returned report in the lab's folder. */
+  /** Saves the report that `trouble.report` last returned in the lab's folder. */
   'trouble.save': call(nothing, z.object({ file: z.string() }), false),
   /** Writes a test's files to the lab's `tests` folder. Existing files with the same names are overwritten. */
   'tests.save': call(
@@ -433,7 +435,7 @@ export type RequestName = keyof typeof requests;
 export type RequestInput<R extends RequestName> = z.infer<(typeof requests)[R]['input']>;
 export type RequestOutput<R extends RequestName> = z.infer<(typeof requests)[R]['output']>;
 
-/** Calls that apply to the whole window. All others apply to a single cluster. */
+/** Calls that apply to the whole app. All others apply to a single cluster. */
 type WindowCallName = Extract<RequestName, `${'clusters' | 'connections' | 'settings'}.${string}`>;
 
 export type HostCalls = { readonly [R in RequestName]: (input: RequestInput<R>) => Promise<RequestOutput<R>> };

@@ -23,7 +23,7 @@ export const incidentSpan = z.object({ ...span.shape, incident });
 export type Span = z.infer<typeof span>;
 export type IncidentSpan = z.infer<typeof incidentSpan>;
 
-/** The shapes that a user can choose for a host. Spikes and gaps end automatically. */
+/** The patterns that a user can choose for a host's sample data. Spikes and gaps end automatically. */
 export const shape = z.enum(['steady', 'spike', 'gap', 'flapping']);
 export type Shape = z.infer<typeof shape>;
 
@@ -60,7 +60,7 @@ export function withShape(spans: readonly IncidentSpan[], chosen: Shape, from: n
   return [...cutAt(spans, from), { incident: begun.incident, from, until }];
 }
 
-/** Starts an incident that lasts until it is explicitly ended. Null ends the current incident. */
+/** Starts an incident that lasts until it is explicitly ended. If `next` is null, only ends the current incident. */
 export function withIncident(spans: readonly IncidentSpan[], next: Incident | null, from: number): IncidentSpan[] {
   return next === null ? cutAt(spans, from) : [...cutAt(spans, from), { incident: next, from, until: null }];
 }

@@ -27,7 +27,10 @@ export const memberView = z.object({
 });
 
 export const labMember = z.object({
-  /** Unique in the lab, such as `kapacitor-1`. Members are placed on the map in this list's order. */
+  /**
+   * Unique in the lab, such as `kapacitor-1`. The topology map places members in the order of the state's `members`
+   * list.
+   */
   name: z.string(),
   /** The member ID. Null until the member first starts. */
   id: z.string().nullable(),
@@ -74,7 +77,10 @@ export const topicOwners = z.object({
  */
 export const delivery = z.object({ member: z.string().nullable(), at: z.number(), path: z.string() });
 
-/** One thing that a member did with an event, according to its observations. Steps are sorted by time. */
+/**
+ * One thing that a member did with an event, as reported in that member's stream of observations. Steps are sorted by
+ * time.
+ */
 export const alertStep = z.object({
   at: z.number(),
   /** The member's name in the lab, as in `memberView`. */
@@ -95,7 +101,7 @@ export const alertStep = z.object({
     'inline',
     'inhibited',
   ]),
-  /** Reason, handler, duration and so on, as text for a table. May be empty. */
+  /** Details to show in a table cell, such as the reason, the handler or the duration. May be empty. */
   note: z.string(),
 });
 
@@ -187,7 +193,7 @@ export const labProcess = z.object({
 export const activeFault = z.object({
   id: z.string(),
   kind: z.enum(['crash', 'freeze', 'stop', ...linkFaultKinds]),
-  /** Member names: one for a process fault, two (from and to) for a link. */
+  /** Member names: one for a process fault, two (source and destination) for a link fault. */
   members: z.array(z.string()),
   since: z.number(),
 });
@@ -249,7 +255,7 @@ export const lab = z.object({
   plan: labPlan,
   steps: z.array(planStep),
   /**
-   * Which startup step failed, and why. While the lab is running, this field reports problems with the lab's folder
+   * Which startup step failed, and why. Once the lab is running, this field reports problems with the lab's folder
    * instead.
    */
   error: z.object({ step: z.string(), message: z.string(), log: z.array(z.string()) }).nullable(),
@@ -272,7 +278,7 @@ export const connectionState = z.object({
    * The value `members` stands for their view of which members are alive, and `alerts` for the outcome of each alert.
    */
   lacks: z.array(z.enum(['members', 'alerts'])),
-  /** The latest rollout since this window was opened. */
+  /** The latest rollout since the app was opened. */
   rollout: rolloutState.nullable(),
   /**
    * Why the SSH tunnel is closed. If the SSH host is unknown, `hostKey` is the fingerprint that the user must confirm.
@@ -285,7 +291,7 @@ export const hostState = z.object({
   version: z.string(),
   /** For a remote connection, only `lab.name` is set, because a connection has no folder, ports or inbox. */
   lab,
-  /** Null for a lab. */
+  /** The connection to the remote cluster. Null if this cluster is a local lab. */
   connection: connectionState.nullable(),
   members: z.array(labMember),
   /** The lab's processes. Their CPU and memory use is measured at most once a second. */
@@ -305,7 +311,7 @@ export const hostState = z.object({
   marks: z.array(mark).exactOptional(),
 });
 
-/** A cluster that the window can show in a tab. The name is its unique ID throughout the app. */
+/** A cluster that the app can show in a tab. The name is its unique ID throughout the app. */
 export const clusterSummary = z.object({
   name: z.string(),
   dir: z.string(),
@@ -313,7 +319,7 @@ export const clusterSummary = z.object({
   members: z.number(),
   /** When the cluster was last started, in wall-clock milliseconds. Null before the first start. */
   usedAt: z.number().nullable(),
-  /** Null for a lab. */
+  /** How to connect to the remote cluster. Null if this cluster is a local lab. */
   connection: connectionSettings.nullable(),
 });
 

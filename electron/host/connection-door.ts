@@ -1,6 +1,6 @@
 /**
- * Gives this process's pages access to one connection. The cluster is watched while a page shows it or a rollout is
- * running. A read-only connection rejects all modifying calls, regardless of the caller.
+ * Gives this process's pages access to one remote cluster. The cluster is watched while a page shows it or a rollout is
+ * running. A read-only connection rejects every call that would change the cluster, regardless of the caller.
  */
 import { appendFile } from 'node:fs/promises';
 import type { Noticed } from '../clusters/cluster-watch.ts';
@@ -78,7 +78,10 @@ export class ConnectionDoor implements WireServer {
     this.wire = wireServer(served);
   }
 
-  /** True once every member has responded or failed. Always false while the cluster is not being watched. */
+  /**
+   * True once every member has either responded or turned out to be unreachable. Always false while the cluster is not
+   * being watched.
+   */
   get isKnown(): boolean {
     return this.cluster?.isKnown === true;
   }
@@ -212,7 +215,10 @@ export class ConnectionDoor implements WireServer {
     return answer.value;
   }
 
-  /** Records every change, no matter which part of the host sent it. */
+  /**
+   * Logs a change sent to the remote cluster in `changesFile`. Called for every change, whichever part of the host sent
+   * it.
+   */
   private async record(change: SentChange & { readonly member: string; readonly command?: string }): Promise<void> {
     const { settings, changesFile } = this.options;
     const line = JSON.stringify({ at: new Date().toISOString(), cluster: settings.name, ...change });

@@ -1,6 +1,6 @@
 /**
- * Connects to a lab's supervisor through its control socket. Used by command-line programs, and by windows that show a
- * lab run by another process.
+ * Connects to a lab's supervisor through its control socket. Used by command-line programs, and by the app when it
+ * shows a lab run by another process.
  */
 import { createConnection, type Socket } from 'node:net';
 import type { Answer, LabBridge } from '../contract/bridge.ts';
@@ -15,7 +15,7 @@ export interface ControlClient {
   readonly bridge: LabBridge;
   /** Makes a call by name. The name and input are checked only by the host. */
   ask(name: string, input: unknown): Promise<Answer<unknown>>;
-  /** Makes a call that is not part of the contract (see ControlServer). */
+  /** Makes a call that only the control socket offers, and that pages can't make (see ControlServer). */
   control(name: 'quit' | 'link' | 'scenario', input: unknown): Promise<Answer<unknown>>;
   /** Resolves when the supervisor disconnects. */
   readonly closed: Promise<void>;
@@ -38,7 +38,8 @@ export async function connectControl(dir: string): Promise<ControlClient | null>
   });
   opened.onLine((line) => wire.receive(line));
   wire.opened();
-  // The connection also accepts call names that are not in the page's contract. The host checks them.
+  // The casts are needed because this connection also allows calls that pages can't make, which `RequestName` doesn't
+  // list. The host validates them.
   const ask = (name: string, input: unknown): Promise<Answer<unknown>> =>
     wire.bridge.request(name as RequestName, input as never);
   return {

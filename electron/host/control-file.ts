@@ -72,7 +72,7 @@ async function replace(
   const gate = `${file}.${createHash('sha256').update(found).digest('hex').slice(0, 16)}.next`;
   if (!(await isLinked(part, gate))) {
     const other = parsed(await textOf(gate));
-    // The lock file's owner is either still working, or was killed before it could remove the lock.
+    // Another process holds the lock. If that process has died, remove its stale lock.
     if (other !== null && !(await isThere(other))) await rm(gate, { force: true });
     return false;
   }

@@ -1,7 +1,7 @@
 /**
- * The lab's control socket. Command-line programs and other windows use it to control the lab that this process runs.
- * The client sends one line with the token, then the contract's messages, one per line. Besides the contract's calls,
- * the socket accepts `control.quit`, `control.link` and `control.scenario`.
+ * The lab's control socket. Command-line programs and other instances of the app use it to control the lab that this
+ * process runs. The client first sends a line with the secret token from control.json, then one message per line. The
+ * socket accepts the calls defined in electron/contract, plus `control.quit`, `control.link` and `control.scenario`.
  */
 import { chmodSync, mkdirSync } from 'node:fs';
 import { createServer, type Server, type Socket } from 'node:net';

@@ -1,4 +1,6 @@
-/** An expected error thrown by a host call. The dispatcher returns it as the call's error. */
+/**
+ * An expected error, thrown while the host handles a call from the UI. It is caught and returned as that call's error.
+ */
 import type { Result } from '../../member/base/result.ts';
 import type { ErrorCode } from '../contract/requests.ts';
 import type { LabError } from '../lab/lab-error.ts';
@@ -15,7 +17,7 @@ export class HostFailure extends Error {
   }
 }
 
-/** Returns the value, or throws the failure for the dispatcher to catch. */
+/** Returns the value, or throws the error as a `HostFailure`. */
 export function valueOf<T>(result: Result<T, LabError>): T {
   if (result.ok) return result.value;
   throw new HostFailure(result.error.code, result.error.message);

@@ -1,4 +1,4 @@
-/** The host for one lab: implements all of the contract's cluster-level calls and streams. */
+/** The host for one lab. It implements all the per-cluster calls and streams defined in electron/contract. */
 import type { ClusterCalls } from '../contract/requests.ts';
 import type { Lab } from '../lab/lab.ts';
 import type { ScenarioPlayer } from '../lab/scenarios/scenario-player.ts';
@@ -49,8 +49,8 @@ export function createHost(options: HostOptions): Host {
     ...terminalCalls(lab, terminals),
     ...testCalls(lab),
   };
-  // Close the terminals when the lab stops. Their members are gone, and the lab's cleanup process (the guard) would
-  // kill the shells anyway.
+  // Close the terminals when the lab stops. The members they talk to are gone, and the lab's cleanup process (the
+  // guard) would kill the shells anyway.
   lab.store.watch(({ lab: { status } }) => {
     if (status === 'stopping') terminals.closeAll();
   });

@@ -38,7 +38,7 @@ export interface OpenedHost {
 
 export async function openHost(setup: HostSetup): Promise<Result<OpenedHost, string>> {
   const scenarios = await bundledScenarios(setup.programs.resources);
-  // The lab and its host refer to each other. This reference is filled in later, and is not used until both exist.
+  // The lab and its host refer to each other, so `opened` is filled in later. It is not read until both exist.
   const made: { opened: OpenedHost | null } = { opened: null };
   const lab = await Lab.open({
     options: setup.options,

@@ -71,7 +71,7 @@ export class PageHost implements WireServer {
     this.wire = channelServer((cluster) => (cluster === windowLink ? window : this.serverOf(cluster)));
   }
 
-  /** Opens the most recently used lab, or plans a new one. */
+  /** Opens the most recently used lab, or a new one if there is none. */
   static async open(options: PageHostOptions): Promise<Result<PageHost, string>> {
     const home = labHome();
     const book = await openBook(options, home);
@@ -100,7 +100,7 @@ export class PageHost implements WireServer {
     return this.wire.connect(send, hangUp);
   }
 
-  /** Shows another saved film in the open pages. */
+  /** Sets the saved film that pages are given when they ask for one. */
   showFilm(file: string): void {
     this.film = file;
   }
@@ -155,7 +155,10 @@ export class PageHost implements WireServer {
     return lab.plan;
   }
 
-  /** Disconnects the pages that show a changed connection. They then reconnect to it. */
+  /**
+   * Called when saved connections to remote clusters change. Disconnects the pages that use one of them, so that they
+   * reconnect with the new settings.
+   */
   private connectionsChanged(names: readonly string[]): void {
     for (const name of names) {
       const door = this.connections.get(name);

@@ -36,8 +36,8 @@ export class Rollouts {
   private readonly options: RolloutsOptions;
   private current: Rollout | null = null;
   /**
-   * Settles when the rollout has ended. It is set before the initial checks finish, so that a second rollout can't
-   * start during them.
+   * Settles when the rollout has ended. This field is set before the initial checks finish, so that a second rollout
+   * can't start while they are running.
    */
   private work: Promise<void> | null = null;
   private isClosed = false;

@@ -18,7 +18,10 @@ export type StreamSources = {
 
 export interface Served {
   answer(name: string, input: unknown): Promise<Answer<unknown>>;
-  /** Undefined if there is no such stream or the parameter is invalid. */
+  /**
+   * Subscribes to a stream. Returns a function that unsubscribes, or undefined if there is no such stream or the
+   * parameter is invalid.
+   */
   follow(
     stream: string,
     parameter: unknown,

@@ -17,7 +17,7 @@ const batchMs = 50;
  */
 const batchLimit = 2_000;
 
-/** The streams that every cluster has, whether it is a lab or a connection. */
+/** The streams that every cluster has, whether it is a lab or a remote cluster. */
 export function clusterStreams(
   store: StateStore,
   follow: (listener: (noticed: readonly Noticed[]) => void) => () => void,

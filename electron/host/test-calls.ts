@@ -21,7 +21,7 @@ export function testCalls(lab: Lab): CallGroup<'tests'> {
   };
 }
 
-/** Also runs the samples' tests, which are in the same folder. */
+/** Runs the script tests in the lab's folder. These include the tests for the sample tasks. */
 function runTests(program: string, folder: string): Promise<TestResult[]> {
   const options = { env: childEnvironment(), maxBuffer: 64 << 20 };
   return new Promise((resolve, reject) => {

@@ -124,8 +124,8 @@ function observersOf(context: LabContext, name: string): readonly string[] {
 }
 
 /**
- * Whether the restarted member and each running member in `observers` see each other as alive. The observers' view
- * alone is not enough, because it may date from before the restart.
+ * Whether the restarted member and each running member in `observers` see each other as alive. It is not enough that
+ * the observers see it as alive, because their view may date from before the restart.
  */
 function isSeen(context: LabContext, name: string, observers: readonly string[], from: number): boolean {
   const member = memberState(context, name);

@@ -74,7 +74,7 @@ export function anotherMember(context: LabContext, name: string): Result<Planned
   return best === undefined ? err({ code: 'wrong-state', message: `no other member is running` }) : ok(best);
 }
 
-/** True if every running member lists all running members as alive, and all other members as dead or left. */
+/** True if every running member lists all running members as `alive`, and all other members as `dead` or `left`. */
 export function membersAgree(context: LabContext): boolean {
   const names = runningMembers(context).map(({ name }) => name);
   return names.every((observer) => {

@@ -86,8 +86,8 @@ describe('a lab with fake members', () => {
       'data done',
     ]);
     const id = memberState(lab, 'kapacitor-2')?.id;
-    // Start both waits before the crash, because the member may no longer be suspect by the time the crash has been
-    // handled.
+    // Start watching for both statuses before the crash, because the member may already have gone from suspect to dead
+    // by the time `lab.crash` returns.
     const suspect = lab.store.until(
       ({ members }) =>
         members[0]?.views.some(
@@ -243,8 +243,8 @@ describe('a lab with fake members', () => {
     });
     expect(lab.plan.keepsAlerts).toBe(false);
     await lab.startMember('kapacitor-1');
-    // The addresses contain the secret, because the importing process may be in a container, where the member can't
-    // identify the caller.
+    // The addresses contain the lab's secret as a password. The importing process may run in a container, and a member
+    // can't otherwise tell which user is calling from there.
     const members = lab.store.state.members.map(({ name, api }) => ({
       name,
       api: expect.stringMatching(new RegExp(`^${api.replace('http://', 'http://lab:[\\w-]{43}@')}$`)),

@@ -127,7 +127,8 @@ export class Lab {
   }
 
   /**
-   * The link to the guard, a process that kills the lab's processes if the lab dies. Null if the lab is not running.
+   * The link to the guard, a helper process that kills the lab's child processes if this process dies. Null if the lab
+   * is not running.
    */
   get guard(): GuardLink | null {
     return this.running?.context.guard ?? null;
@@ -324,7 +325,7 @@ export class Lab {
       : healed;
   }
 
-  /** Heals all links, and thaws or starts members. Returns the number of healed faults. */
+  /** Heals all links, unfreezes frozen members and starts those that are down. Returns the number of faults healed. */
   async heal(): Promise<Result<number, LabError>> {
     return this.act('kapacitor-lab fault heal', async (running) => {
       const healed = this.store.state.faults.length;
@@ -395,7 +396,10 @@ export class Lab {
     });
   }
 
-  /** Redirects alerts that would leave this computer to the inbox, or restores delivery to their real targets. */
+  /**
+   * If `isOn` is true, alerts that would leave this computer go to the inbox instead. If false, they go to their real
+   * targets again.
+   */
   async catchAlerts(isOn: boolean): Promise<Result<void, LabError>> {
     return this.act(`kapacitor-lab inbox ${isOn ? 'on' : 'off'}`, async (running) => {
       const { engine, keepsAlerts } = running.context.plan;
@@ -411,7 +415,7 @@ export class Lab {
     return this.running?.inboxAfter(seq) ?? { first: 0, deliveries: [] };
   }
 
-  /** Hides all deliveries so far, or shows them again. */
+  /** Empties the inbox by hiding all deliveries so far. If `isEmpty` is false, shows them again. */
   async emptyInbox(isEmpty: boolean): Promise<Result<void, LabError>> {
     return this.act(`kapacitor-lab inbox ${isEmpty ? 'empty' : 'restore'}`, (running) => {
       running.emptyInbox(isEmpty);
@@ -428,7 +432,7 @@ export class Lab {
   }
 
   /**
-   * Sends a request that may change something to a member's HTTP API, and records `command` as its equivalent command
+   * Calls a member's HTTP API with a request that may change something, and records `command` as the equivalent command
    * line. An HTTP error status is returned as a normal response.
    */
   async changeApi(name: string, path: string, call: HttpCall, command: string): Promise<Result<HttpAnswer, LabError>> {
@@ -462,8 +466,8 @@ export class Lab {
   }
 
   /**
-   * Runs a measurement. This restarts the members, so nothing else may change their configuration files in the
-   * meantime.
+   * Measures how the cluster behaves with different settings (see measurement.ts). This restarts the members, so
+   * nothing else may change their configuration files in the meantime.
    */
   measure(order: MeasureOrder): Promise<Result<Measurement, LabError>> {
     const line = measureCommand(order.settings, order.keep);
@@ -559,7 +563,7 @@ export class Lab {
     return memberState(this, name) === undefined ? 'not-found' : 'wrong-state';
   }
 
-  /** Runs an action on the lab, and records its command line, its start and its outcome. */
+  /** Runs an action on the lab, and records when it started and how it ended. `line` is the equivalent CLI command. */
   async act<T>(
     line: string,
     work: (running: RunningLab) => Promise<Result<T, LabError>>,

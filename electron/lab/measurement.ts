@@ -40,7 +40,7 @@ export const measuredPaths = [
 
 export interface MeasureOrder {
   readonly settings: readonly TomlChange[];
-  /** Whether to keep the new settings. */
+  /** Whether to keep the new settings after the measurement. */
   readonly keep: boolean;
 }
 

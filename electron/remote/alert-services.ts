@@ -24,7 +24,7 @@ export interface AlertService {
    */
   readonly element: { readonly key: string | null; readonly name: string };
   readonly isUsed: boolean;
-  /** Excludes secrets, file paths and the element's name. */
+  /** The service's options, without secrets, file paths or the element's name. */
   readonly options: Readonly<Record<string, WireValue>>;
   /** The names of the options that contained a secret. */
   readonly secrets: readonly string[];
@@ -51,7 +51,7 @@ function servicesIn(shown: ShownSections): readonly AlertService[] {
         Object.entries(given).filter(([option]) => option !== key),
       );
       // If a config section has only one element (such as one Slack workspace), that element is implicitly the default.
-      // In the lab, the copy sits next to a built-in element, so it must be marked as the default explicitly.
+      // Once it is copied to the lab, the section also has a built-in element, so the default must be set explicitly.
       if (elements.length === 1 && 'default' in options) options['default'] = true;
       // HTTP POST endpoints can't be disabled, so the example endpoint that every Kapacitor has must be excluded by
       // name.
@@ -65,7 +65,7 @@ function servicesIn(shown: ShownSections): readonly AlertService[] {
         secrets,
       };
     });
-    // The default element comes first, because a member refuses to have several MQTT brokers unless one is the default.
+    // Copy the default element first, because a member rejects a second MQTT broker unless one of them is the default.
     return services.toSorted((a, b) => Number(b.options['default'] === true) - Number(a.options['default'] === true));
   });
 }

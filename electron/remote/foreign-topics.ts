@@ -1,6 +1,7 @@
 /**
- * Lists the topics of members without cluster routes, such as Kapacitor 1.5.4. Each such member has its own topics,
- * which have no owners. The list therefore merges all members' topics and shows the worst level for each.
+ * Lists the topics of members that lack the `/cluster` API routes, such as Kapacitor 1.5.4 servers. Each such member
+ * has its own topics, which have no owners. The list therefore merges all members' topics and shows the worst level for
+ * each.
  */
 import { z } from 'zod';
 import { levelOf } from '../clusters/alert-log.ts';

@@ -23,7 +23,7 @@ export async function recentElsewhere(api: KapacitorApi, seconds: number): Promi
   if (typeof used['username'] === 'string' && used['username'] !== '')
     return err(`its InfluxDB at ${first} needs a login, which the members do not reveal`);
   const url = new URL(first);
-  // `localhost` means the member's own computer.
+  // In the member's configuration, `localhost` means the member's machine, not ours, so use the member's host name.
   if (/^(localhost|127\.[\d.]+|\[::1\])$/.test(url.hostname)) url.hostname = new URL(api.shown).hostname;
   return recentInInflux(url.href, seconds);
 }

@@ -52,8 +52,8 @@ interface Reached {
   /** True if the member responds but has no member list, like Kapacitor 1.5.4. Null until this is known. */
   isForeign: boolean | null;
   /**
-   * Whether to try InfluxData's `kapacitorctl member list` when this member has no cluster routes. False once that has
-   * failed too.
+   * Whether to try InfluxData's `kapacitorctl member list` if this member's API has no cluster routes. Becomes false
+   * once that command has failed too.
    */
   hasVendorList: boolean;
   /** The latest member list that this member returned. Null while the member is not responding. */
@@ -116,7 +116,10 @@ export class RemoteCluster {
     return member === undefined ? null : new MemberClient(member.url, member.access ?? {});
   }
 
-  /** Returns the members so that they can be compared or changed. `onChange` is called for every non-GET request. */
+  /**
+   * Returns an API client for each reachable member, and the names of the others. `onChange` is called for every
+   * non-GET request that the clients send.
+   */
   reached(onChange: (name: string, change: SentChange) => void): RemoteMembers {
     const known = this.options.store.state.members;
     const running = known.filter(({ process }) => process === 'running');
@@ -292,7 +295,8 @@ export class RemoteCluster {
       const listsIt = ({ members }: ClusterView): boolean =>
         members.some((one) => one.id === id || member.url.endsWith(`//${one.api}`));
       member.listedIn ??= views.find((view) => view !== member.view && listsIt(view))?.['cluster-id'] ?? null;
-      // A removed member gets a new cluster ID, so its own list does not count.
+      // Only the lists from the member's original cluster count. A removed member still lists itself, but under a new
+      // cluster ID.
       const ofCluster = views.filter((view) => view['cluster-id'] === member.listedIn);
       if (ofCluster.length > 0 && !ofCluster.some(listsIt)) this.drop(member.name);
     }

@@ -20,7 +20,7 @@ export class RemoteLogs {
   private readonly kept: LogLine[] = [];
   private seq = 0;
 
-  /** Call this when the member responds. */
+  /** Adds a member as a source of log lines. Call this once the member is reachable. */
   open(name: string, client: MemberClient): void {
     this.close(name);
     this.sources.set(name, { client, stream: null });

@@ -42,13 +42,14 @@ function isInstalled(folder: string): boolean {
 }
 
 /**
- * Runs the installer in a copy of its package, which replaces the original only when complete. This prevents partial
- * installs and makes concurrent launches safe. Returns the error, or null on success.
+ * Runs the installer in a copy of the `electron` package, and moves the result into the original only when it is
+ * complete. This prevents partial installs and makes concurrent launches safe. Returns the error, or null on success.
  */
 async function install(folder: string, runner: string, output: NodeJS.WriteStream): Promise<string | null> {
   let copy: string | null = null;
   try {
-    // The copy is next to the package, so that it finds the same dependencies and can be moved with a simple rename.
+    // The copy is created next to the package, so that the installer finds the same dependencies and its output can be
+    // moved into place with a simple rename.
     copy = mkdtempSync(join(dirname(folder), '.electron-'));
     cpSync(folder, copy, { recursive: true, filter: (path) => path !== join(folder, 'dist') });
     const problem = await runInstaller(join(copy, 'install.js'), runner, output);

@@ -76,7 +76,8 @@ function withCause(error: unknown): unknown {
 
 const [, here = '', installer = ''] = process.argv;
 globalThis.fetch = watchedFetch;
-// Ctrl C reaches this process too. Ignore the signal, and clean up and exit only once the parent has exited.
+// Ctrl+C reaches this process too. Ignore the signal, and wait until the parent has exited before cleaning up and
+// exiting.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => undefined);
 process.on('disconnect', () => {
   rmSync(dirname(installer), { recursive: true, force: true, maxRetries: 3 });

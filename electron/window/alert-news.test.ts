@@ -21,7 +21,7 @@ const snapshot = (...alerts: readonly AlertRecord[]): StateNotice => ({
   state: aHost({ members: [aMember(1)], alerts: [...alerts] }),
 });
 
-/** The cluster first responded at `startMs`, ten seconds before `laterMs`. */
+/** Returns an `AlertNews` that got its first snapshot of the cluster at `startMs`, ten seconds before `laterMs`. */
 function settled(): AlertNews {
   const news = new AlertNews();
   news.take(snapshot(), startMs);

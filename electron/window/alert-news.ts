@@ -1,8 +1,8 @@
 /**
  * Decides which of a cluster's alerts trigger a notification. It has no side effects, and depends only on the time and
- * the cluster state that the host sends to pages. An alert qualifies when it becomes WARNING or CRITICAL, or gets
- * worse. Members also send their recent history to each new client, so notifications are suppressed for the first few
- * seconds.
+ * the cluster state that the host sends to pages. An alert qualifies when its level rises to WARNING or CRITICAL.
+ * Notifications are suppressed for the first few seconds, because members replay their recent alerts to each new
+ * client.
  */
 import type { StateNotice } from '../contract/notices.ts';
 import type { AlertRecord, LabMember, LevelName } from '../contract/state.ts';

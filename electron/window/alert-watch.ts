@@ -1,4 +1,4 @@
-/** Watches the connections that have alert notifications turned on, whether or not a window shows them. */
+/** Watches the remote clusters that have alert notifications turned on, whether or not they are open in the UI. */
 import { windowLink, type HostLinks } from '../contract/bridge.ts';
 import type { AlertRecord } from '../contract/state.ts';
 import { AlertNews } from './alert-news.ts';

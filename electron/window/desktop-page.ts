@@ -1,5 +1,6 @@
 /**
- * The main process's side of `window.desktop`: it receives the page's actions, and tells the page what to run or open.
+ * The main process's side of `window.desktop`. It receives the actions that the page offers for the menu, and tells the
+ * page which action to run or where to navigate.
  */
 import { ipcMain, type IpcMainEvent, type WebContents } from 'electron';
 import type { Place } from '../contract/app-link.ts';
@@ -8,8 +9,8 @@ import { isOurPage } from './wire-ipc.ts';
 
 export class DesktopPage {
   /**
-   * The page that last sent its menu actions or reported that it is ready. It can be told to open a place (`canOpen`)
-   * only once it has received the full list of labs.
+   * The page that last sent its menu actions or reported that it is ready. It can be told to navigate somewhere only
+   * after it has received the full list of labs; `canOpen` tracks this.
    */
   private page: WebContents | null = null;
   private canOpen = false;

@@ -9,7 +9,7 @@ import { placementSchema } from './window-placement.ts';
 /** A corrupt setting is ignored and does not affect the others. */
 const settingsSchema = z.object({
   placement: placementSchema.nullable().catch(null),
-  /** Whether labs keep running when the window is closed. */
+  /** Whether labs keep running when the app's window is closed. */
   runsInBackground: z.boolean().catch(false),
 });
 

@@ -153,7 +153,10 @@ export class Desktop {
   }
 }
 
-/** The link in the command-line arguments, or null. The OS passes it there when the user opens a link. */
+/**
+ * The link to this app among the command-line arguments, or null. When the user opens such a link, the OS passes it as
+ * an argument.
+ */
 export function linkAsked(words: readonly string[]): string | null {
   return words.find((word) => word.startsWith(linkScheme)) ?? null;
 }

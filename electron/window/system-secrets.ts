@@ -6,7 +6,10 @@ import { encryptedSecrets } from '../remote/secrets/encrypted-secrets.ts';
 import { memorySecrets } from '../remote/secrets/memory-secrets.ts';
 import type { SecretStore } from '../remote/secrets/secret-store.ts';
 
-/** Call this when the app is ready. Without a key store, Electron uses a fixed key, which offers no protection. */
+/**
+ * Call this when the app is ready. It checks for a system key store, because without one Electron encrypts with a fixed
+ * key, which offers no protection.
+ */
 export function systemSecrets(): SecretStore {
   const isSafe =
     safeStorage.isEncryptionAvailable() &&

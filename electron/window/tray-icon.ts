@@ -26,7 +26,7 @@ export class TrayIcon {
       this.tray = null;
       return;
     }
-    // The macOS menu bar has room for 16 points, which is 32 pixels on most Mac screens.
+    // Icons in the macOS menu bar are 16 pt high, which is 32 pixels on most Mac screens.
     const scaleFactor = process.platform === 'darwin' ? 2 : 1;
     this.tray ??= new Tray(nativeImage.createFromBuffer(readFileSync(this.file), { scaleFactor }));
     this.tray.setToolTip(`Kapacitor Lab: ${labs.join(', ')}`);

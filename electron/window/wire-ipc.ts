@@ -1,4 +1,4 @@
-/** Carries the connection over Electron's IPC. Accepts messages only from the main frame of our own page. */
+/** Connects the page to its host over Electron's IPC. Accepts messages only from the main frame of our own page. */
 import { ipcMain, type IpcMainEvent, type WebContents } from 'electron';
 import type { WireConnection, WireServer } from '../host/wire-server.ts';
 import { pageUrl } from './app-scheme.ts';
@@ -22,7 +22,7 @@ function connect(wire: WireServer, page: WebContents, connections: Map<number, W
   };
   const connection = wire.connect(send, () => {
     end();
-    // The page reconnects automatically.
+    // Tell the page that the connection is lost. It then reconnects automatically.
     if (!page.isDestroyed()) page.send('lab:lost');
   });
   connections.set(id, connection);

@@ -80,8 +80,8 @@ export type AlertsEvent =
    */
   | { readonly kind: 'publish'; readonly publication: Publication }
   /**
-   * An alert node did not publish an event, because the event's category is inhibited (rule D23). The core only records
-   * an observation.
+   * An alert node suppressed an event, because the event's category is inhibited (rule D23). The core only records that
+   * this happened.
    */
   | { readonly kind: 'inhibited'; readonly publication: Publication }
   /**
@@ -94,19 +94,20 @@ export type AlertsEvent =
   /** All handlers that are defined on topics, as opposed to inline in a task's script. Replaces the previous list. */
   | { readonly kind: 'handlers'; readonly specs: readonly HandlerSpec[] }
   /**
-   * A task with inline handlers starts. The state of its own topic is restored, and the topic's `collected` count
-   * starts at 0.
+   * A task with inline handlers is starting. The state of the task's own topic is restored, and that topic's
+   * `collected` count starts at 0.
    */
   | { readonly kind: 'open-inline'; readonly topic: string; readonly handlers: readonly HandlerSpec[] }
-  /** The task stops. Its topic is no longer listed, but the topic's state stays on disk. */
+  /** The task has stopped. Its topic is no longer listed, but the topic's state stays on disk. */
   | { readonly kind: 'close-inline'; readonly topic: string }
-  /** The task is deleted, together with its topic's state. */
+  /** The task has been deleted, so its topic's state is deleted too. */
   | { readonly kind: 'delete-inline'; readonly topic: string }
   | { readonly kind: 'attempted'; readonly attempt: number; readonly error: string | null; readonly durationMs: Millis }
   | { readonly kind: 'delete-topic'; readonly topic: string }
   /**
-   * Overwrites an event's state in one topic. When an alert node restores a group, its inline topic and its named topic
-   * may disagree about the event. The node then copies the state from one to the other, as 1.5.4 does.
+   * Overwrites an event's state in one topic. When an alert node restores a group's state, the node's own (inline)
+   * topic and the one set with `.topic()` may disagree about the event. The node then copies the state from one to the
+   * other, as 1.5.4 does.
    */
   | { readonly kind: 'update-event'; readonly topic: string; readonly event: string; readonly state: EventState }
   /** The shell detected that the event loop was blocked. The core also detects stalls independently. */

@@ -144,8 +144,8 @@ function readClocks(state: AlertsState, out: Outgoing, { nowMs, wallMs }: Now): 
 function noteStall(context: HandlingContext): void {
   const { state } = context;
   state.doubtUntilMs = state.nowMs + state.view.delayPerMemberMs;
-  // A peer that was dead or had stopped may have returned during the pause and sent alerts. Treat it as gone only since
-  // now, so that levels confirmed before the pause are no longer trusted.
+  // A peer that was dead or had stopped may have returned during the pause and sent alerts. Reset the time it was lost
+  // to now, so that levels confirmed before the pause are no longer trusted.
   for (const peer of state.peers.values()) {
     if (peer.goneMs !== null) peer.goneMs = state.nowMs;
     peer.silence = null;
@@ -261,8 +261,8 @@ function publish(context: HandlingContext, publication: Publication, origin: Ori
 }
 
 /**
- * As in Kapacitor 1.5.4, the last event to arrive determines the topic's state, and every handler gets the event
- * immediately.
+ * Handles an event on this member, without involving the topic's owners. As in Kapacitor 1.5.4, the last event to
+ * arrive determines the topic's state, and every handler gets the event immediately.
  */
 function handleHere(
   context: HandlingContext,
@@ -335,7 +335,8 @@ function answer(context: HandlingContext, from: MemberId, request: PeerRequest):
 
 /**
  * Records that a peer was heard from. If this member was cut off until now, other owners may already have handled the
- * events that now arrive. It then takes the same precautions as after a blocked event loop (rule D19).
+ * events that are about to arrive. So, as after a blocked event loop, it asks those owners before handling them (rule
+ * D19).
  */
 function hearFrom(context: HandlingContext, peer: Peer | undefined): void {
   if (peer !== undefined && hear(context.state, peer)) noteStall(context);

@@ -21,7 +21,7 @@ export function wait(context: HandlingContext, pending: Pending, waitMs: Millis)
   const { state, out } = context;
   pending.phase = 'waiting';
   wakePending(state, pending, state.nowMs + waitMs);
-  // Report the wait only once, even if other owners work on the event for a long time.
+  // Report only the first wait. It is repeated for as long as another owner says it is working on the event.
   if (!pending.hasYielded)
     out.observe({ kind: 'owner-waiting', ...eventRef(pending.key, pending.publication), rank: pending.rank, waitMs });
 }
@@ -61,8 +61,8 @@ export function ask(context: HandlingContext, pending: Pending): void {
   pending.mustYield = false;
   pending.asked.clear();
   if (of.length === 0) return settle(context, pending);
-  // Each request times out after a quarter of `delayPerMemberMs`. A member that seems healthy is asked twice, because
-  // it may just be busy.
+  // Each request times out after a quarter of `delayPerMemberMs`. Allow time for one retry, because a member that seems
+  // healthy may just be busy.
   pending.askUntilMs = state.nowMs + 2 * callTimeoutMs(state);
   for (const id of of) {
     pending.asked.add(id);
@@ -137,8 +137,8 @@ function stateOf(state: AlertsState, key: string): AskedState {
 }
 
 /**
- * Forgets which events this member reported as unknown to other owners, once `delayPerMemberMs` has passed. A copy that
- * arrives later than that is treated as stale anyway.
+ * `disclaimed` lists the events that other owners asked about before this member had received them. Entries expire
+ * after `delayPerMemberMs`, because a copy that arrives later than that is treated as stale anyway.
  */
 export function pruneDisclaimed({ disclaimed, nowMs, view }: AlertsState): void {
   for (const [key, atMs] of disclaimed) if (nowMs - atMs >= view.delayPerMemberMs) disclaimed.delete(key);
@@ -167,12 +167,15 @@ function hearLevel(pending: Pending, told: ReadonlyMap<string, Register>): void 
   pending.told = newerOf(pending.told ?? undefined, told.get(joinKey([topic, event, group]))) ?? null;
 }
 
-/** If two owners ask each other, the one with the lower rank proceeds. Ties go to the lower member ID. */
+/**
+ * If two owners ask each other about the same event, the one with the lower rank number handles it (0 is the first
+ * owner). Ties go to the lower member ID.
+ */
 function hasBetterClaim(state: AlertsState, pending: Pending, other: MemberId, otherRank: number): boolean {
   return otherRank < pending.rank || (otherRank === pending.rank && other < state.options.self);
 }
 
-/** Called when an ask request gets no response. Retries if there is time left and the member may still respond. */
+/** Called when an `ask` request gets no response. Retries if there is time left and the member may still respond. */
 export function askFailed(context: HandlingContext, from: MemberId, keys: readonly string[]): void {
   const { state } = context;
   const peer = state.peers.get(from);

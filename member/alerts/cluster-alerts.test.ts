@@ -23,7 +23,7 @@ function joined(topic: string): Bench {
   return bench;
 }
 
-/** Builds an event copy sent from member C to member A. */
+/** Builds the message in which member C sends member A a copy of an event. */
 function copyOf(
   bench: Bench,
   given: Publication,
@@ -216,7 +216,8 @@ describe('the first owner', () => {
       return sent;
     };
     expect(take(change('CRITICAL', 1))).toEqual(['h cpu OK>CRITICAL']);
-    // The owner checks with the other owners first, because one of them may already have sent this old OK event.
+    // This OK event is 3 s old, so another owner may already have sent it. The member asks the others before sending
+    // it.
     expect(take(change('OK', 2, 3000))).toEqual([]);
     expect(take(change('CRITICAL', 3))).toEqual(['h cpu CRITICAL>CRITICAL']);
     expect(take(change('CRITICAL', 5))).toEqual([]);
@@ -418,7 +419,8 @@ describe('the publisher', () => {
     const [again] = sends(bench.pass(200));
     if (again === undefined) throw new Error('not sent again');
     expect(again.to).toBe(C);
-    // Rule D19: a copy's age is measured from its first publication, so a retry sends the same time.
+    // A copy's age is measured from when the event was first published, so a retry carries the original timestamp (rule
+    // D19).
     expect(again.message).toEqual(toC.message);
     const outputs = bench.step({ kind: 'answer', from: C, token: again.token, message: { kind: 'accepted' } });
     expect(order(outputs)).toEqual(['persist group']);

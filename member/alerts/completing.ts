@@ -41,8 +41,8 @@ export function handle(context: HandlingContext, pending: Pending, cause: Handli
     pending.phase = 'waiting';
     return undefined;
   }
-  // The cause says why this member handles the event. An event forwarded from another topic keeps the cause it had
-  // there, unless this member is standing in for the first owner here.
+  // The cause says why this member handles the event. If this member is the topic's first owner, an event forwarded
+  // from another topic keeps the cause that it had in that topic.
   pending.cause = cause === 'first-owner' ? trail.cause : cause;
   const topic = ensureTopic(state, publication.topic);
   const staleness = staleOutcome(state, topic, pending);
@@ -52,8 +52,8 @@ export function handle(context: HandlingContext, pending: Pending, cause: Handli
   const before = registerOfGroup(topic, publication.event, group);
   const isRepeated = before?.key === key;
   const previousLevel = isRepeated ? before.previousLevel : (newest?.level ?? 'OK');
-  // If this event arrived late or is being processed again, other owners may have sent newer events since. So it is no
-  // proof that its level is still the current one.
+  // If this event arrived late or is being processed again, other owners may have sent newer events since. So the event
+  // does not prove that its level is still current.
   const isFresh = pending.askFirst === null || pending.askFirst === 'same-level';
   const confirmedMs = isFresh ? state.nowMs : null;
   const facts = { member: state.options.self, key, previousLevel, updatedWallMs: state.wallMs, group, confirmedMs };
@@ -99,16 +99,16 @@ function staleOutcome(state: AlertsState, topic: Topic, pending: Pending): 'late
 }
 
 /**
- * Whether `last`, the newest level known here, may be out of date: an owner that did not respond may have sent another
- * level since, or an earlier event is still pending here. If so, this event is sent even though it repeats the level,
- * because a duplicate delivery is better than a missed one.
+ * Whether `last`, the newest level that this member knows of, may be out of date. It may be if an owner did not
+ * respond, because that owner may have sent another level since, or if an earlier event is still pending here. In that
+ * case this event is sent even though it repeats the level, because a duplicate delivery is better than a missed one.
  */
 function mayHaveChanged(state: AlertsState, pending: Pending, last: Register): boolean {
   for (const id of pending.unanswered) if (!isConfirmedSince(last, state.peers.get(id))) return true;
   return hasPendingBefore(state, pending, last.timeNs);
 }
 
-/** Whether this member has itself sent or confirmed the level since it lost contact with the peer. */
+/** Whether this member has itself sent or confirmed the alert's last known level since it lost contact with `peer`. */
 function isConfirmedSince({ confirmedMs }: Register, peer: Peer | undefined): boolean {
   const lostMs = Math.min(peer?.goneMs ?? never, peer?.silence?.sinceMs ?? never);
   return confirmedMs !== null && confirmedMs >= lostMs;
@@ -155,7 +155,7 @@ function rememberCompletion({ state, out }: HandlingContext, completion: Complet
   if (state.completed.size > limit) forgetCompleted({ state, out }, Math.ceil(limit / 10));
 }
 
-/** The number of completed events that a member remembers. */
+/** The maximum number of completed events that a member remembers. */
 export function completedLimit({ options }: AlertsState): number {
   return options.statesBytesLimit / completionBytes;
 }
@@ -177,8 +177,8 @@ function forgetCompletion({ state, out }: Pick<HandlingContext, 'state' | 'out'>
 }
 
 /**
- * Updates the hash of the events completed in a topic in one minute: `sign` 1 adds this event's key, and -1 removes it.
- * Call this whenever an entry is added to or deleted from `state.completed`.
+ * Each topic has one hash per minute, covering the events completed in that minute. `sign` 1 adds this event's key to
+ * its hash, and -1 removes it. Call this whenever an entry is added to or deleted from `state.completed`.
  */
 export function hashCompletion(state: AlertsState, { topic, key, atWallMs }: Completion, sign: 1 | -1): void {
   let minutes = state.completedHashes.get(topic);
@@ -206,8 +206,8 @@ export function widenCompletion(context: HandlingContext, completion: Completion
   const added = owners.filter((id) => !completion.owners.includes(id));
   const wider = added.length === 0 ? completion : { ...completion, owners: [...completion.owners, ...added].sort() };
   state.completed.set(completion.key, wider);
-  // Store the completion again even if it is unchanged. Our acknowledgement of the later copy waits for this write, and
-  // therefore also for the first write of the completion, which may not be on disk yet.
+  // Store the completion again even if it is unchanged, because its first write may not be on disk yet. The new copy is
+  // only acknowledged after this write, so the completion is certain to be on disk by then.
   out.write('alert-completed', completion.key, wider);
   for (const id of added) {
     const peer = state.peers.get(id);
@@ -245,8 +245,8 @@ export function receiveCompletion(
   if (pending === undefined && !completion.owners.includes(self) && !currentOwners(state, topic).includes(self)) return;
   const ref = eventRef(key, { ...completion, timeNs: BigInt(completion.timeNs) });
   out.observe({ kind: 'completion-received', ...ref, by: completion.by });
-  // If this member has begun to send the event, it must finish and report its own completion. The two completions then
-  // show that the event was delivered twice.
+  // Another member has completed the event. If this member has already begun to send it, it must still finish and
+  // report its own completion. The two completions then show that the event was delivered twice.
   if (pending?.phase === 'handling' && pending.hasStarted) return;
   if (pending !== undefined) {
     removePending(state, out, pending);
@@ -268,12 +268,15 @@ function noteSecondDelivery({ state, out }: HandlingContext, known: Completion, 
   });
 }
 
-/** Whether events that were completed at this time have already been forgotten. */
+/** Whether this member has already forgotten the events that were completed at `atWallMs`. */
 export function isCompletedForgotten(state: AlertsState, atWallMs: number): boolean {
   return atWallMs <= state.completedSinceWallMs || ageMs(state, atWallMs) >= completedKeptMs(state);
 }
 
-/** Completed keys are kept for two full-sync intervals or for the retention time, whichever is longer (rule D21). */
+/**
+ * The keys of completed events are kept for two full-sync intervals or for the retention time, whichever is longer
+ * (rule D21).
+ */
 export function completedKeptMs({ view, options }: AlertsState): Millis {
   return Math.max(2 * view.fullSyncIntervalMs, options.retentionMs);
 }

@@ -55,7 +55,7 @@ function rowJson({ name, tags, columns, values }: DataSeries): Result<string, st
     for (const row of values) {
       const cells: string[] = [];
       for (const [i, value] of row.entries()) {
-        // Only the first column can be the time. A field may also be called `time`.
+        // Only the first column can be the timestamp. A later column named `time` is an ordinary field.
         const cell = cellJson(value, i === 0 && columns[0] === 'time');
         if (cell === null) return err(`json: unsupported value: ${String(value).replace('Infinity', 'Inf')}`);
         cells.push(cell);

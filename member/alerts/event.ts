@@ -80,7 +80,7 @@ export type HandlerEffect =
   | { readonly kind: 'send' }
   /** Forwards the event to other topics. */
   | { readonly kind: 'publish'; readonly topics: readonly string[] }
-  /** Combines the events of an interval into one event for another topic. */
+  /** Combines all events within an interval into one event, and publishes it to another topic. */
   | {
       readonly kind: 'aggregate';
       readonly intervalNs: bigint;
@@ -96,7 +96,7 @@ export interface PreparedHandler {
 }
 
 /**
- * Turns a definition into a runnable handler. The caller provides this function, because the core knows nothing about
- * options or lambdas.
+ * Turns a definition into a runnable handler. This function is injected, because the alerts core knows nothing about
+ * handler options or lambda expressions.
  */
 export type PrepareHandler = (spec: HandlerSpec) => Result<PreparedHandler, string>;

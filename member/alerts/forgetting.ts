@@ -10,8 +10,8 @@ import type { AlertsState, Register, Topic } from './state.ts';
 import { dropOtherGroups, uncount } from './topics.ts';
 
 /**
- * A fraction of the memory limit. Memory use is checked whenever this much new state has been added. If the limit is
- * exceeded, states are evicted until this much is free.
+ * A fraction of the memory limit. Memory use is checked each time new states add up to this fraction. If the limit is
+ * exceeded, states are evicted until the same fraction is free.
  */
 const slack = 0.1;
 
@@ -23,8 +23,8 @@ interface Place {
 }
 
 /**
- * Evicts event states if they exceed the memory limit. `out` is null while the stored state is being restored. Evicted
- * states are then removed from memory but stay on disk.
+ * Evicts event states if they exceed the memory limit. `out` is null while the stored state is being restored. In that
+ * case, evicted states are removed from memory but stay on disk.
  */
 export function boundStates(state: AlertsState, out: Outgoing | null): void {
   const limit = state.options.statesBytesLimit;

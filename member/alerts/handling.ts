@@ -30,7 +30,9 @@ export interface HandlingContext {
   readonly finished: (pending: Pending) => void;
 }
 
-/** Replaces the standalone handlers. Unchanged ones keep their queues. */
+/**
+ * Replaces the standalone handlers (those defined on a topic, not in a TICKscript). Unchanged ones keep their queues.
+ */
 export function replaceHandlers(context: HandlingContext, specs: readonly HandlerSpec[]): void {
   const { state } = context;
   const wanted = new Map(specs.map((spec) => [handlerName(spec), spec]));
@@ -152,8 +154,8 @@ export function dispatch(
         previousLevel: facts.previousLevel,
       });
     else if (effect.kind === 'aggregate') {
-      // If `round` is above 0, the event was withdrawn from the handlers' queues and is now being dispatched again.
-      // This aggregate handler already collected it the first time.
+      // Collect the event only once. If `round` is above 0, the event was withdrawn from the handlers' queues and is
+      // being dispatched again, so this aggregate handler already has it.
       if (round === 0) runtime.gathered.push(publication);
     } else
       enqueue(context, runtime, {
@@ -207,9 +209,9 @@ function forward(
 }
 
 /**
- * An event that this member has acknowledged as an owner is always queued, regardless of queue length. It stays pending
- * until every handler has made an attempt, and the total size of such events is limited (rule D18). Other events are
- * rejected when the queue is full, as in Kapacitor 1.5.4.
+ * If this member has acknowledged an event as an owner, the event is queued even if the queue is full. Such events stay
+ * pending until every handler has made an attempt, and are limited by their total size instead (rule D18). Other events
+ * are rejected when the queue is full, as in Kapacitor 1.5.4.
  */
 function enqueue(context: HandlingContext, runtime: HandlerRuntime, item: QueuedEvent): void {
   const isKept = item.work !== null || item.retry !== null;
@@ -228,7 +230,8 @@ function pump(context: HandlingContext, runtime: HandlerRuntime): void {
     const item = runtime.queue.shift();
     if (item === undefined) return;
     if (item.work !== null) {
-      // The event was withdrawn while queued, because another owner completed it or the copy may be stale.
+      // Skip an event that was withdrawn while queued. That happens if another owner completed it, or if this copy of
+      // it may be stale.
       if (!isCurrent(state, item, item.work)) continue;
       item.work.hasStarted = true;
     }

@@ -18,8 +18,8 @@ export class Inhibitors {
   readonly #byCategory = new Map<string, Set<Inhibitor>>();
 
   /**
-   * An alert node creates one inhibitor per `.inhibit` call and group. An inhibitor has no effect until `isInhibiting`
-   * is set.
+   * For each `.inhibit` call, an alert node creates one inhibitor per group. An inhibitor has no effect until
+   * `isInhibiting` is set.
    */
   add(category: string, tags: Readonly<Record<string, string>>): Inhibitor {
     const inhibitor: Inhibitor = { category, tags, isInhibiting: false };

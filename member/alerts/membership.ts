@@ -32,7 +32,8 @@ export function followMembers(context: HandlingContext, view: MembersView): void
   for (const { id, status } of view.members) {
     if (id === state.options.self) continue;
     const peer = state.peers.get(id) ?? addPeer(state, id);
-    // Record when a peer is gone, except right after startup: the status then comes from the store and may be stale.
+    // Record the time at which the peer went away. Skip this right after startup, when its status comes from the store
+    // and may be stale.
     if (!isGone(status)) peer.goneMs = null;
     else if (before.isInitialized && !wasGone.has(id)) {
       peer.goneMs = state.nowMs;
@@ -58,8 +59,8 @@ function addPeer(state: AlertsState, id: MemberId): ReturnType<typeof newPeer> {
 }
 
 /**
- * Called when this member is removed from the cluster. Hands its shared alert data to the shell to be saved for the
- * operator, and deletes that data from its own state and store (rule D11).
+ * Called when this member is removed from the cluster. Outputs the member's shared alert data so that it can be backed
+ * up for the operator, then deletes that data from its state and store (rule D11).
  */
 function setAside({ state, out }: HandlingContext): void {
   const rows: [AlertsTable, string, JsonValue][] = [];

@@ -14,7 +14,8 @@ export type PeerAnswer = AcceptedAnswer | BusyAnswer | AskAnswer | SyncAnswer;
 export type PublicationsRequest = {
   readonly kind: 'publications';
   /**
-   * When the oldest copy was published, by the sender's wall clock. Owners use this to detect old copies (rule D19).
+   * When the oldest event in `copies` was published, by the sender's wall clock. Owners use this to detect stale copies
+   * (rule D19).
    */
   readonly sentWallMs: number;
   readonly copies: readonly PublicationCopy[];
@@ -87,14 +88,14 @@ export type TopicDeletion = {
 };
 
 /**
- * Hashes of the sender's data for the topic range bounded by `after` and `upTo`. The response contains the differences.
- * The `resume` field continues a response that was too long for one message.
+ * Hashes of the sender's data for the topics between `after` and `upTo`. The peer responds with the data that differs.
+ * If a response was too long for one message, `resume` says where to continue.
  */
 export type SyncRequest = {
   readonly kind: 'sync';
-  /** The range begins after this topic. If null, it begins with the first topic. */
+  /** The range begins after this topic. If null, it has no lower bound. */
   readonly after: string | null;
-  /** The range ends with this topic. If null, it ends with the last topic. */
+  /** The last topic in the range. If null, the range has no upper bound. */
   readonly upTo: string | null;
   readonly topics: readonly TopicDigest[];
   /** Hash of all topic deletions. */
@@ -149,8 +150,8 @@ export type SyncAnswer = {
 };
 
 /**
- * The state of one event ID in a topic. If members disagree, the state with the greatest (event time, level, member)
- * wins (rule D23).
+ * The state of one event ID in a topic. If members disagree, the state with the latest event time wins. Ties go to the
+ * higher level, then to the higher member ID (rule D23).
  */
 export type WireRegister = {
   readonly topic: string;
@@ -162,13 +163,13 @@ export type WireRegister = {
   readonly details: string;
   /** The member that handled the event. */
   readonly member: string;
-  /** The event's key. Empty on a member that has never been in a cluster. */
+  /** The event's deduplication key. Empty on a member that has never been in a cluster. */
   readonly key: string;
-  /** The event ID's level before this event. */
+  /** The level that this event ID had before the event. */
   readonly previousLevel: Level;
   /**
-   * The wall-clock time when the event was handled. Deleting the topic removes this state only if this time is not
-   * later than the deletion.
+   * The wall-clock time when the event was handled. A topic deletion removes this state only if the event was handled
+   * at or before the time of the deletion.
    */
   readonly updatedWallMs: number;
   /** The event's measurement and group. Members running earlier versions neither send nor store it. */

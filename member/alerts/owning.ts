@@ -30,8 +30,8 @@ export function receiveCopy(context: HandlingContext, copy: ReceivedCopy, from: 
   if (held !== undefined) {
     out.observe({ kind: 'duplicate-dropped', ...eventRef(key, publication), from, reason: 'same-event' });
     for (const id of copy.owners) held.union.add(id);
-    // Write the row again even if it is unchanged. The acknowledgement waits for this write, and therefore also for the
-    // original write, which may not be on disk yet.
+    // Store the pending event again even if it is unchanged, because its first write may not be on disk yet. This copy
+    // is only acknowledged after this write, so the event is certain to be on disk by then.
     persistPending(out, held);
     return true;
   }
@@ -47,8 +47,8 @@ export function receiveCopy(context: HandlingContext, copy: ReceivedCopy, from: 
 }
 
 /**
- * Accepts events that this member published to topics it owns itself. They wait in its outbox until it has room for
- * more pending events.
+ * Accepts the events that this member published to topics that it owns itself. They stay in the outbox until the member
+ * has room for more pending events.
  */
 export function receiveOwn(context: HandlingContext): void {
   const { state, out } = context;
@@ -72,8 +72,9 @@ function doubt(
 }
 
 /**
- * Handles a pending event immediately, waits for the owners ranked ahead of this one, or asks the other owners. Also
- * used after a restart, when this member or another owner may already have sent the event.
+ * Decides what to do with a pending event: handle it immediately, wait for the owners ranked ahead of this member, or
+ * ask the other owners first. Also used after a restart, when this member or another owner may already have sent the
+ * event.
  */
 export function begin(context: HandlingContext, pending: Pending): void {
   const { state } = context;

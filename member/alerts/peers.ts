@@ -13,7 +13,10 @@ import type { AlertsState, Call, OutboxEntry, Peer, Register } from './state.ts'
 import { askedEvent, registerOfGroup, toWireRegister } from './topics.ts';
 import { toWirePublication } from './wire.ts';
 
-/** Maximum number of entries in one call, and maximum size in bytes. A single entry may be larger. */
+/**
+ * Limits for one call: the number of entries and their total size in bytes. An entry that exceeds the size limit is
+ * sent on its own.
+ */
 const batchLimit = 200;
 const batchBytes = 1_000_000;
 /** Maximum number of concurrent calls carrying publications. The transport keeps them in order. */
@@ -21,8 +24,8 @@ const callLimit = 8;
 const askCallLimit = 4;
 const askBatchLimit = 1_000;
 /**
- * How many completions (notices that an event has been handled) are queued for an unresponsive peer. The peer receives
- * older ones when it syncs.
+ * Maximum number of completions (notices that an event has been handled) queued for an unresponsive peer. Older ones
+ * are dropped; the peer catches up when it syncs.
  */
 const tellLimit = 10_000;
 const firstBackoffMs = 100;
@@ -115,8 +118,8 @@ function takeBatch<Entry>(
 function sendPublications(state: AlertsState, out: Outgoing, peer: Peer): void {
   const sequences: number[] = [];
   const copies: PublicationCopy[] = [];
-  // A copy's age is measured from its publication, even if it is sent again, because other owners may have taken over
-  // since then (rule D19).
+  // A copy's age counts from when the event was first published, even if the copy is being resent. What matters is how
+  // long other owners have had to take over the event (rule D19).
   let oldestMs = 0;
   const { entries, bytes } = takeBatch(peer, peer.publications, (sequence) => state.outbox.get(sequence)?.bytes ?? 0);
   for (const sequence of entries) {
@@ -279,8 +282,8 @@ export function hear(state: AlertsState, peer: Peer): boolean {
 }
 
 /**
- * Called when a call to the peer fails. After a delay, the same entries are resent first, in smaller batches. An entry
- * that is rejected even when sent alone moves to the back of the queue.
+ * Handles a failed call to the peer. Its entries return to the front of the queue and are resent after a delay, in
+ * smaller batches. An entry that is rejected even when sent alone moves to the back of the queue.
  */
 export function peerFailed(state: AlertsState, peer: Peer, failed: Call, isRejected: boolean): void {
   peer.retryAtMs = state.nowMs + peer.backoffMs;

@@ -1,5 +1,6 @@
 /**
- * An event as created by one member's task (see resources/docs/glossary.md), before an owner is chosen to handle it.
+ * A publication is an event as one member's task created it, before an owner is chosen to handle it (see
+ * resources/docs/glossary.md).
  */
 
 export type Level = 'OK' | 'INFO' | 'WARNING' | 'CRITICAL';
@@ -12,7 +13,10 @@ export type DataValue = number | bigint | string | boolean | null;
 export interface DataSeries {
   readonly name: string;
   readonly tags: Readonly<Record<string, string>>;
-  /** `time` comes first, then the field names in byte order (for batches also the tag names). */
+  /**
+   * `time` comes first, then the field names in byte order. For a batch, the names also include any tags that belong to
+   * the points rather than to the whole batch.
+   */
   readonly columns: readonly string[];
   /** Column 0 holds nanosecond timestamps as bigints. They are printed in RFC 3339 format. */
   readonly values: readonly (readonly DataValue[])[];
@@ -38,7 +42,7 @@ export interface Publication {
   readonly recoverable: boolean;
   /** The alert node's `stateChangesOnly` setting. If true, owners drop events that are not state changes (rule D16). */
   readonly stateChangesOnly: boolean;
-  /** 0 if the node has no interval. */
+  /** The interval passed to `stateChangesOnly`, as in `.stateChangesOnly(10m)`. 0 if there is none. */
   readonly stateChangesIntervalNs: bigint;
   /**
    * The ID of the replay that created the event, or null. The member that runs the replay handles its events (rule

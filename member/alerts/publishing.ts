@@ -12,7 +12,7 @@ import type { AlertsState, OutboxEntry, Trail } from './state.ts';
 import { toCopy } from './peers.ts';
 import { publicationBytes } from './size.ts';
 
-/** The topic's current owners by rank. */
+/** The topic's current owners, in rank order. */
 export function currentOwners(state: AlertsState, topic: string): readonly MemberId[] {
   const known = state.owners.get(topic);
   if (known !== undefined) return known;
@@ -50,8 +50,8 @@ export function hasRoom({ pendingBytes, options }: AlertsState): boolean {
 }
 
 /**
- * Sends a publication to its topic's owners. If this member is itself an owner and its pending queue has room, returns
- * the copy that it should process.
+ * Sends a publication to its topic's owners. If this member is itself an owner and its pending queue has room, the
+ * function returns this member's own copy for the caller to process.
  */
 export function publishShared(
   state: AlertsState,
@@ -95,8 +95,8 @@ function queueFor(state: AlertsState, owner: MemberId, sequence: number): void {
 }
 
 /**
- * Takes the next event from the outbox that this member published to a topic it owns itself. Undefined if there is
- * none, or if the member's queue of pending events is still full.
+ * Events for a topic that this member owns wait in the outbox while its queue of pending events is full. Takes the next
+ * such event, or returns undefined if there is none or the queue is still full.
  */
 export function nextOwn(state: AlertsState): OutboxEntry | undefined {
   while (state.ownPublications.length > 0 && state.view.isInitialized && hasRoom(state)) {

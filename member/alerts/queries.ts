@@ -1,4 +1,4 @@
-/** Read-only access to the alerts core. Use it between steps. */
+/** Read-only access to the alerts core. Call these functions only between calls to its `step`. */
 import type { MemberId } from '../base/ids.ts';
 import type { MemberStatus } from '../base/observation.ts';
 import { compileGlob } from '../base/glob.ts';
@@ -15,7 +15,7 @@ export interface TopicSummary {
   readonly level: Level;
   /** How many events in this topic have reached this member since it started. */
   readonly collected: number;
-  /** True for a task's own topic (rule D13). */
+  /** True for an inline topic: the private topic of a task's alert node, for the handlers in its script (rule D13). */
   readonly isInline: boolean;
 }
 
@@ -77,7 +77,7 @@ export interface OwnerSeen {
   readonly status: MemberStatus;
 }
 
-/** The topic's owners by rank. Empty for a task's own topic and on an uninitialized member. */
+/** The topic's owners by rank. Empty for an inline topic, or if this member is not in a cluster yet. */
 export function topicOwners(state: AlertsState, topicId: string): readonly OwnerSeen[] {
   const { isInitialized, members, redundancy } = state.view;
   if (!isInitialized || state.topics.get(topicId)?.isInline === true) return [];
@@ -99,7 +99,7 @@ export function pendingCount(state: AlertsState, topicId: string): number {
 /** Statistics about the events that this member has not finished processing. */
 export interface Waiting {
   /**
-   * Events that this member holds as an owner of their topic, because no owner is known to have finished handling them.
+   * Events in topics that this member owns. It keeps each one until it knows that some owner has finished handling it.
    */
   readonly owned: number;
   /** Events published by this member's tasks that some owners have not received yet. */

@@ -5,8 +5,8 @@ import type { Register } from './state.ts';
 /** The estimated fixed size of an event, not counting its message, details and data. */
 const frameBytes = 500;
 /**
- * The largest event that is sent to other members in full. The size estimate counts one byte per character, but a
- * character can take three. Even then, the event fits the 16 MiB limit for messages between members.
+ * The size of the largest event that is sent to other members in full. The size estimate counts one byte per character,
+ * but a character can take three bytes. Even then, the event fits within the 16 MiB limit for messages between members.
  */
 const largestEventBytes = 4_000_000;
 

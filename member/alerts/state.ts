@@ -32,8 +32,8 @@ export interface AlertsState {
   readonly deletions: Map<string, number>;
   readonly handlers: Map<string, HandlerRuntime[]>;
   /**
-   * Standalone handlers of deleted topics. As in Kapacitor 1.5.4, they are listed but get no events until they are
-   * replaced.
+   * Handlers whose topic was deleted while this member was not in a cluster. As in Kapacitor 1.5.4, they are still
+   * listed but get no events until they are replaced.
    */
   readonly deaf: Set<HandlerSpec>;
 
@@ -46,14 +46,14 @@ export interface AlertsState {
   readonly ownPublications: number[];
   nextSequence: number;
   /**
-   * How many times this member has published each event. The count gives every repeat of an identical event its own
-   * number, the ordinal (rule D15).
+   * How many times this member has published each event. Identical events are numbered from this count, so that they
+   * can be told apart. That number is called the ordinal (rule D15).
    */
   readonly ordinals: Map<string, { count: number; atMs: Millis }>;
   readonly pending: Map<string, Pending>;
   /**
-   * Pending events from `stateChangesOnly` nodes, by event ID and group. They are tracked here because an event updates
-   * the stored state (`Register`) only when this member has finished with it.
+   * Pending events from `stateChangesOnly` nodes, by event ID and group. The stored state (`Register`) doesn't reflect
+   * them yet, because it is updated only after this member has finished with an event.
    */
   readonly pendingChanges: Map<string, Set<Pending>>;
   pendingBytes: number;
@@ -64,16 +64,16 @@ export interface AlertsState {
   readonly disclaimed: Map<string, Millis>;
   readonly completed: Map<string, Completion>;
   /**
-   * `completed` may lack events that were completed up to this time. They were evicted because there were too many to
-   * keep.
+   * Events that were completed at or before this time may be missing from `completed`, because entries were evicted
+   * when it got too large.
    */
   completedSinceWallMs: number;
   /** Hashes of the completed events' keys, by topic and minute. Members compare them when they sync. */
   readonly completedHashes: Map<string, Map<number, [number, number, number]>>;
 
   /**
-   * The handler for each running delivery attempt, by attempt number. The event is stored on the handler rather than
-   * here, because a `Map` that has grown can keep deleted entries in memory for a long time.
+   * The handler for each running delivery attempt, by attempt number. The event being delivered is stored on the
+   * handler rather than in this map, because a large `Map` can keep deleted entries in memory for a long time.
    */
   readonly attempts: Map<number, HandlerRuntime>;
   nextAttempt: number;
@@ -84,8 +84,8 @@ export interface AlertsState {
   /** True if this member is about to stop. Other owners then handle the events that it has not begun to handle. */
   isStopping: boolean;
   /**
-   * When this member finished its first sync with all other live members after startup. They may have handled events
-   * published before then (rule D19).
+   * When this member finished its first sync with all other live members after startup. Events published before then
+   * may already have been handled by those members (rule D19).
    */
   syncedWallMs: number | null;
   /**
@@ -107,7 +107,7 @@ export interface Topic {
   readonly events: Map<string, Register>;
   /**
    * If several groups share an event ID, `events` holds only the state of the group with the newest event. This map
-   * holds the latest state of each other group, under the key of its row in the store.
+   * holds the latest state of each of the remaining groups, keyed by its row key in the store.
    */
   readonly otherGroups: Map<string, { readonly event: string; readonly register: Register }>;
   /** Number of events at each level. The topic's own level is calculated from these. */
@@ -132,7 +132,7 @@ export interface Register {
   readonly group: string | null;
   /**
    * When this member last handled a fresh event (not a late or reprocessed one) with this level. Null if another member
-   * handled it, or if that was before this member started.
+   * handled the event, or if it was handled before this member last started.
    */
   readonly confirmedMs: Millis | null;
 }
@@ -145,8 +145,8 @@ export interface Trail {
   readonly ordinal: string;
   readonly via: readonly string[];
   /**
-   * For an event forwarded from another topic: why that topic's owner handled it. For an event straight from a task:
-   * `first-owner`.
+   * If the event was forwarded from another topic, the reason why that topic's owner handled it. If it came straight
+   * from a task, always `first-owner`.
    */
   readonly cause: HandlingCause;
 }
@@ -176,8 +176,8 @@ export interface OutboxEntry {
 }
 
 /**
- * Why the other owners are asked. `same-level`: as far as this member knows, the event is not a state change. It is
- * dropped if the other owners agree (rule D16).
+ * Why this member asks the other owners before handling an event. `same-level`: as far as this member knows, the event
+ * is not a state change. The event is dropped if the other owners agree (rule D16).
  */
 export type AskReason = 'stale-copy' | 'stalled' | 'not-synced' | 'newer-owner' | 'same-level';
 
@@ -186,7 +186,10 @@ export interface Pending {
   readonly key: string;
   readonly publication: Publication;
   readonly trail: Trail;
-  /** The topic's owners, as listed in the first copy of the event to arrive. Their order determines the ranks. */
+  /**
+   * The topic's owners, as listed in the first copy of the event to arrive. An owner's position in this list is its
+   * rank.
+   */
   readonly owners: readonly MemberId[];
   readonly ownersVersion: number;
   readonly union: Set<MemberId>;
@@ -199,12 +202,16 @@ export interface Pending {
   askFirst: AskReason | null;
   readonly asked: Set<MemberId>;
   /**
-   * True if another owner is working on the event or has priority. This member then waits another `delayPerMemberMs`.
+   * True if another owner is already handling the event, or should go first. This member then waits another
+   * `delayPerMemberMs`.
    */
   mustYield: boolean;
   hasYielded: boolean;
   askUntilMs: Millis;
-  /** Owners that could not be asked or did not respond. They may have sent a different level. */
+  /**
+   * Owners that could not be asked or did not respond. Any of them may already have delivered a different level for
+   * this event ID.
+   */
   readonly unanswered: Set<MemberId>;
   /**
    * The newest state that the other owners reported for this event ID and group. Null if they were not asked or
@@ -218,7 +225,7 @@ export interface Pending {
    */
   attemptsLeft: number;
   hasStarted: boolean;
-  /** Increases when the event is withdrawn from the handlers' queues. Queue entries with an older round are skipped. */
+  /** Incremented to withdraw the event from the handlers' queues: queue entries with a lower `round` are skipped. */
   round: number;
 }
 
@@ -237,13 +244,16 @@ export interface QueuedEvent {
   readonly event: AlertEvent;
   /** A reference to the event. It is created once and shared, because every observation about the event contains it. */
   readonly ref: EventRef;
-  /** The pending event, if this member handles it as an owner in a cluster. Otherwise null. */
+  /**
+   * The event's `Pending` entry, if this member is handling it as one of the topic's owners in a cluster. Otherwise
+   * null.
+   */
   readonly work: Pending | null;
   readonly round: number;
   readonly retry: Retry | null;
 }
 
-/** A failed attempt that is retried until it succeeds or the retry period expires (rule D18). */
+/** A failed delivery that is retried until it succeeds or the retry period expires (rule D18). */
 export interface Retry {
   readonly id: string;
   readonly publication: Publication;
@@ -274,11 +284,11 @@ export interface Peer {
   backoffMs: Millis;
   /** How many times calls carrying events have failed. Each failure halves the batch size and doubles the timeout. */
   halvings: number;
-  /** The first and the last failed call since the last successful one. Null while calls succeed. */
+  /** The times of the first and the latest failed call since the last successful one. Null while calls succeed. */
   silence: { readonly sinceMs: Millis; untilMs: Millis } | null;
   /**
-   * When this member learned that the peer was dead or had stopped. Null if that was before this member started, or if
-   * the peer has sent a request since.
+   * When this member learned that the peer was dead or had stopped. Null if the peer was already gone when this member
+   * started, or if the peer has since sent a request.
    */
   goneMs: Millis | null;
   sync: SyncRound | null;

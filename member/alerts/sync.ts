@@ -1,8 +1,9 @@
 /**
  * Anti-entropy (rule D23). Each member fetches the data that it lacks from every other member: at every full-sync
  * interval, when a member joins or returns, and when the owners change. Members compare hashes instead of data. For
- * each topic, one hash covers its registers (the state of each event ID). The keys of completed events have one hash
- * per minute. Responses are limited to 1 MiB. Since every member does this, all end up with the same data.
+ * each topic, one hash covers its registers (the state of each event ID). The keys of completed events are grouped by
+ * minute, with one hash per group. Responses are limited to 1 MiB. Since every member does this, all end up with the
+ * same data.
  */
 import { ownersOf } from './owners.ts';
 import { joinKey } from './event-key.ts';
@@ -28,7 +29,7 @@ const answerLimitBytes = 900_000;
 const digestLimitBytes = 200_000;
 const callTimeoutMs = 10_000;
 
-/** Starts fetching missing data from a peer, one round at a time. */
+/** Starts fetching missing data from a peer, unless a sync with that peer is already in progress. */
 export function startSync(context: HandlingContext, peer: Peer): void {
   if (peer.sync !== null) return;
   peer.sync = { after: null, upTo: null, resume: null, registers: 0, completions: 0 };
@@ -103,8 +104,8 @@ export function answerSync(state: AlertsState, request: SyncRequest, from: Membe
 }
 
 /**
- * Builds a sync response. Entries are ordered by topic, then by part (registers before completions), then by ID. The
- * response starts where the previous one ended, and stops at the size limit.
+ * Builds a sync response. Entries are ordered by topic, then by part (event states, called registers, come before
+ * completions), then by ID. The response starts where the previous one ended, and stops at the size limit.
  */
 class AnswerParts {
   readonly registers: WireRegister[] = [];
@@ -123,7 +124,10 @@ class AnswerParts {
     return part === resume.part ? id <= resume.id : part === 'registers';
   }
 
-  /** Returns false if the response is full. The entry must then be sent in the next response. */
+  /**
+   * Reserves room for an entry in the response. Returns false if the response is full, in which case the entry must go
+   * in the next one.
+   */
   take(value: WireRegister | Completion, last: SyncPosition): boolean {
     this.#bytes += JSON.stringify(value).length;
     if (this.#bytes > answerLimitBytes && this.registers.length + this.completions.length > 0) return false;

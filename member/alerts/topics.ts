@@ -206,7 +206,10 @@ export function fromWireRegister(wire: WireRegister): Register {
   };
 }
 
-/** A hash that matches on all members with the same registers for the topic, regardless of arrival order. */
+/**
+ * Hashes the topic's event states (registers). Members with the same states get the same hash, regardless of the order
+ * in which the states arrived.
+ */
 export function registersHash(topic: Topic): string {
   if (topic.hash !== null) return topic.hash;
   const lines: string[] = [];

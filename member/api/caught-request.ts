@@ -1,6 +1,6 @@
 /**
- * Describes a handler request that a member redirected to a lab's inbox. The member posts the event as JSON, with this
- * object in the `caught` property. The member masks secrets before sending it.
+ * Describes the request that a handler would have sent, had the member not redirected the alert to a lab's inbox. The
+ * member posts the event to the inbox as JSON, with this object in the `caught` property. Secrets are masked.
  */
 import { z } from 'zod';
 

@@ -21,7 +21,7 @@ export type ToMember =
   | { readonly kind: 'thaw' }
   /** Replaces all active faults. */
   | { readonly kind: 'link-faults'; readonly faults: readonly LinkFault[] }
-  /** Sent after the lab has written the same values to the configuration file. */
+  /** Changes where alerts are redirected to. The lab has already written the new values to the configuration file. */
   | ({ readonly kind: 'redirect-alerts' } & AlertRedirect);
 
 /** The values of `[alert] redirect-to` and `redirect-only-outside`. */

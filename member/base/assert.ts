@@ -1,4 +1,7 @@
-/** Thrown when our own code violates an invariant, even in production. Invalid input never causes it. */
+/**
+ * Thrown when our own code violates an invariant. The checks also run in production. Invalid input never causes this
+ * error.
+ */
 export class AssertionError extends Error {
   override readonly name = 'AssertionError';
 }

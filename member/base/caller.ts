@@ -38,7 +38,8 @@ const lineLength = 160;
  */
 export async function isOwnCaller(connection: Connection, { read, ownUser }: CallerSystem): Promise<boolean> {
   if (ownUser === undefined) return false;
-  // The kernel returns its list in chunks, so a line can be missed if other connections open or close during the read.
+  // Try twice: the kernel returns its list in chunks, so a line can be missed if other connections open or close during
+  // the read.
   for (let attempts = 0; attempts < 2; attempts++) {
     const tables = await Promise.all(['/proc/net/tcp', '/proc/net/tcp6'].map((path) => read(path).catch(() => '')));
     if (tables.every((table) => table === '')) return false;
@@ -55,7 +56,7 @@ export function callingUser(tables: string, connection: Connection): number | un
   if (localAddress === undefined || localPort === undefined) return undefined;
   const [caller, called] = [hexAddress(remoteAddress), hexAddress(localAddress)];
   const [callerPort, calledPort] = [remotePort, localPort].map((port) => hex(port, 4));
-  // An IPv4 connection is in the IPv6 list if the caller uses IPv6 sockets for everything, as Java does.
+  // An IPv4 connection appears in /proc/net/tcp6 if the caller uses IPv6 sockets for everything, as Java does.
   for (const digits of isIpv4(remoteAddress) ? [8, 32] : [32]) {
     // Both ends must match: another user may have a connection from the same port to somewhere else.
     const ends = ` ${caller.slice(-digits)}:${callerPort} ${called.slice(-digits)}:${calledPort} `;

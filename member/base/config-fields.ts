@@ -18,8 +18,8 @@ export interface Field<T> {
   readonly help: string;
   readonly default: T;
   /**
-   * Validates a value that already has the right type (see `Check`). Declared as a method so that fields of all types
-   * can be stored in one table.
+   * Validates a value that already has the right type (see `Check`). This is a method because TypeScript checks method
+   * parameters less strictly, which lets one table hold fields of all types.
    */
   check(value: T): string | null;
   /** The values to offer in editors. Empty if there are too many, or if they are just true and false. */

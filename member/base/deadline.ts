@@ -1,6 +1,7 @@
 /**
- * A time in milliseconds on a monotonic clock, with fractions if the clock provides them. A core never reads a clock.
- * Instead, every input includes the time, and the core reports its next wake-up deadline.
+ * A time in milliseconds on a monotonic clock, with fractions if the clock provides them. The cores (the state machines
+ * for gossip, the cluster and alerts) never read a clock. Instead, every input includes the time, and each core reports
+ * when it next needs to be woken.
  */
 export type Millis = number;
 

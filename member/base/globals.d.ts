@@ -1,5 +1,5 @@
-// The two globals that exist wherever the pure layers run (Node, browsers, workers). Declared here, so that the
-// complete type libraries are not needed.
+// The two globals that the platform-independent code uses. They exist in Node, browsers and workers alike. Declaring
+// them here avoids loading the full Node or DOM type libraries.
 interface TextEncoder {
   encode(input?: string): Uint8Array<ArrayBuffer>;
 }

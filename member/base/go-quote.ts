@@ -38,7 +38,7 @@ function escaped(character: string): string {
   if (isPrintable(character)) return character;
   const code = character.codePointAt(0) ?? 0xfffd;
   if (code < 0x80) return `\\x${code.toString(16).padStart(2, '0')}`;
-  // Go would have read a lone surrogate as U+FFFD.
+  // Go strings can't contain a lone surrogate: Go would have decoded it as U+FFFD.
   if (code >= 0xd800 && code <= 0xdfff) return '\ufffd';
   return code < 0x10000 ? `\\u${code.toString(16).padStart(4, '0')}` : `\\U${code.toString(16).padStart(8, '0')}`;
 }

@@ -38,7 +38,7 @@ export function randomUuid(random: Random): string {
   return `${hex.slice(0, 8)}-${hex.slice(8, 12)}-${hex.slice(12, 16)}-${hex.slice(16, 20)}-${hex.slice(20)}`;
 }
 
-/** The 16 bytes of a UUID, in written order. */
+/** The 16 bytes of a UUID, in the order in which they appear in the string. */
 export function uuidBytes(uuid: string): Uint8Array {
   const hex = uuid.replaceAll('-', '');
   const bytes = new Uint8Array(16);

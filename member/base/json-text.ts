@@ -14,8 +14,8 @@ export function jsonText(text: string): string {
 }
 
 /**
- * Escapes each common character with its own `replace`. A callback per character would be slow, because alert details
- * often contain JSON or HTML, which is full of such characters.
+ * Uses a separate `replace` for each of the common special characters. A callback per character would be slow, because
+ * alert details often contain JSON or HTML, which is full of such characters.
  */
 function escapeText(text: string): string {
   // Backslashes must be replaced first, because the other replacements introduce new ones.

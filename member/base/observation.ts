@@ -75,8 +75,8 @@ export type ClusterObservation =
     }
   | { readonly kind: 'handler-set-aside'; readonly topic: string; readonly handler: string; readonly reason: string }
   /**
-   * This member refused to change a handler, because its clock is `aheadMs` ahead of the other member's (negative if it
-   * is behind).
+   * This member refused to change a handler, because its clock differs too much from another member's. `aheadMs` is how
+   * far ahead this member's clock is (negative if it is behind).
    */
   | { readonly kind: 'clock-differs'; readonly member: string; readonly aheadMs: number }
   | {
@@ -90,7 +90,7 @@ export type ClusterObservation =
 
 /**
  * Identifies an event in the same way on every member: by topic, event ID, event time (RFC3339 with nanoseconds) and
- * level. `key` also includes the group and a counter that tells otherwise identical events apart.
+ * level. `key` also includes the group, and a counter that distinguishes events that are otherwise identical.
  */
 export interface EventRef {
   readonly topic: string;
@@ -106,7 +106,7 @@ export interface EventFacts {
   /** The measurement. */
   readonly name: string;
   readonly task: string;
-  /** Nanoseconds as text. */
+  /** The duration in nanoseconds, as a decimal string. */
   readonly duration: string;
   readonly tags: Readonly<Record<string, string>>;
 }
@@ -136,7 +136,10 @@ export type AlertObservation =
         readonly latencyMs: number;
         readonly cause?: HandlingCause;
       })
-  /** Two owners handled the same event. This is detected when the second owner reports completion (invariant 7). */
+  /**
+   * Two owners handled the same event, which is detected when the second one reports completion. Every duplicate
+   * delivery must have a recorded cause (invariant 7 in resources/docs/cluster.md).
+   */
   | ({ readonly kind: 'delivered-twice' } & EventRef & {
         readonly by: readonly string[];
         readonly cause: HandlingCause;

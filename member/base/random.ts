@@ -1,6 +1,6 @@
 /**
- * A random number generator. Each core keeps one in its state. The shell seeds it from the system, while the simulator
- * uses its own seed. The same seed and inputs always produce the same outputs.
+ * A random number generator, passed to state machines such as gossip. A real member seeds it from the operating system,
+ * while the simulator uses its own seed. The same seed and inputs always produce the same outputs.
  */
 export interface Random {
   /** An unsigned 32-bit integer. */

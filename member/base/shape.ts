@@ -44,8 +44,8 @@ export function written(wire: Wire, check: Check): Check {
 }
 
 /**
- * Gives the check for a container, such as a list, a wire format that is derived from its item's format. If the item is
- * itself a container (a list of lists), the check gets no wire format, because such a value can't be sent.
+ * Attaches a wire format to `check`, which validates a container such as a list. The format is derived from that of the
+ * items. Nested containers (a list of lists) get no wire format, because they can't be sent.
  */
 function within({ wire }: Check, wireOf: (part: WirePart) => Wire, check: Check): Check {
   return wire !== undefined && isPart(wire) ? written(wireOf(wire), check) : check;

@@ -14,9 +14,9 @@ export interface StoreWrite {
 }
 
 /**
- * `sync`: whatever the core outputs after this batch waits until the batch is on disk (used for acknowledgements, rule
- * D21). `group`: the batch is written within milliseconds, and nothing waits for it (used for the topic state of a
- * standalone member, and for counters).
+ * A batch of writes. With `sync`, the core's later outputs are held back until the batch is on disk (used for
+ * acknowledgements, rule D21). With `group`, the batch is written within milliseconds, and nothing waits for it (used
+ * for the topic state of a standalone member, and for counters).
  */
 export interface StoreBatch {
   readonly durability: 'sync' | 'group';

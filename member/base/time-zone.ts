@@ -9,13 +9,13 @@ export interface TimeZone {
 export const utc: TimeZone = { offset: () => 0, name: () => 'UTC' };
 
 const daySeconds = 86_400;
-/** Clocks change only on the quarter hour, and at most once a day. */
+/** A zone's UTC offset changes only on the quarter hour, and at most once a day. */
 const stepSeconds = 900;
 
 /**
  * This machine's time zone. `readNames` is called lazily and returns the zone's current abbreviations by offset. If it
  * returns none, the JavaScript runtime's limited set of abbreviations is used instead. Lambdas need the offset for
- * every point, so it is cached for the day around the requested time.
+ * every point, so it is cached for the whole day that contains the requested time.
  */
 export function localZone(readNames: () => ReadonlyMap<number, string> = () => new Map()): TimeZone {
   let names: ReadonlyMap<number, string> | undefined;

@@ -94,7 +94,8 @@ test('the changes between two files turn the settings of one into those of the o
     fc.property(made, made, (before, now) => {
       const changes: readonly TomlChange[] = tomlChanges(before, now);
       const changed = changes.reduce(withTomlChange, before);
-      // `fc.pre` below skips cases with an empty `[[list]]` block. A change always names a key, so it can't create one.
+      // `fc.pre` below skips cases with an empty `[[list]]` block. A change always names a key, so it can't create a
+      // block without keys.
       const settings = (text: string): unknown => JSON.parse(JSON.stringify(toml.parse(text)));
       fc.pre(!/\[\[list\]\]\n(\[|$)/.test(now));
       expect(settings(changed)).toEqual(settings(now));

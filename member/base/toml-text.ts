@@ -74,7 +74,7 @@ export function tomlEntries(text: string): readonly TomlEntry[] {
   return entries;
 }
 
-/** Key names are case-insensitive, as they are in the member. */
+/** Key names are case-insensitive, as they are when a member reads its configuration. */
 export function tomlEntry(entries: readonly TomlEntry[], path: string): TomlEntry | undefined {
   return entries.find((entry) => isSame(entry.path, path));
 }

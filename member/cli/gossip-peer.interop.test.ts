@@ -1,7 +1,7 @@
 /**
  * Tests clusters that mix our gossip-peer with a program based on the real memberlist library. That program accepts the
- * same flags and prints the same lines. We can't ship the library, so the suite is skipped with a message if it is
- * missing.
+ * same flags and prints the same lines. We can't ship the library, so the suite is skipped with a message unless
+ * `MEMBERLIST_PEER` points to that program.
  */
 import { randomInt } from 'node:crypto';
 import { spawn, type ChildProcess } from 'node:child_process';
@@ -106,8 +106,8 @@ async function startPeer(kind: 'ours' | 'theirs', name: string, flags: readonly 
 }
 
 /**
- * Starts ours-1, theirs-1, ours-2 and theirs-2. They join through the first peer started, which runs the real
- * memberlist library if `number` is odd.
+ * Starts four peers: `ours-1` and `ours-2` run our gossip code, and `theirs-1` and `theirs-2` run the real memberlist
+ * library. The others join through `ours-1` if `number` is even, or through `theirs-1` if it is odd.
  */
 async function startMixed(number: number, flags: readonly string[] = []): Promise<readonly Peer[]> {
   const kinds =

@@ -1,8 +1,8 @@
 #!/usr/bin/env node
 /**
  * gossip-peer runs our gossip layer as a standalone program. Its flags, stdin commands and JSON lines on stdout match
- * those of memberlist-peer, which runs the real library. The two can therefore be mixed in one cluster and compared.
- * Additional commands: `cut NAME in|out|both` and `heal`.
+ * those of memberlist-peer, which runs HashiCorp's memberlist library. The two can therefore be mixed in one cluster
+ * and compared. Additional commands: `cut NAME in|out|both` and `heal`.
  */
 import { randomBytes } from 'node:crypto';
 import { createInterface } from 'node:readline';

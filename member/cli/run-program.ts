@@ -9,7 +9,7 @@ import { createRequire } from 'node:module';
 import { dirname } from 'node:path';
 import { Script } from 'node:vm';
 
-/** The same wrapper that Node puts around a CommonJS module, without the parts that a bundle does not use. */
+/** The function wrapper that Node puts around a CommonJS module. */
 const head = '(function (exports, require, module, __filename, __dirname) {';
 const tail = '\n})';
 

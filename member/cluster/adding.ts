@@ -24,7 +24,7 @@ export interface Adding {
   readonly deadlineMs: Millis;
   phase: 'hello' | 'sync' | 'invite' | 'retry' | 'yield' | 'greet';
   member: MemberId | null;
-  /** The epoch of the last invitation that was sent. */
+  /** The membership epoch offered in the last invitation. A member's epoch increases each time it joins. */
   epoch: number;
   /** When to resume the current phase, if it is not waiting for an RPC response. */
   resumeAtMs: Millis;
@@ -170,7 +170,7 @@ export class Adder {
       return this.#error(adding, 'conflict', describeCopy(adding.address, `the member at ${record.rpc}`));
     const { departedEpoch, departedProof } = hello;
     if (record !== undefined && departedEpoch >= record.epoch) {
-      // The member being added left this cluster earlier, but the local member was never notified.
+      // The member being added left this cluster earlier, but we were never notified.
       if (context.isProvenEnd(record.id, departedEpoch, departedProof))
         this.#keeper.remove(
           context.removal({ id: record.id, epoch: departedEpoch, by: record.id, rpc: record.rpc, isTold: true }),
@@ -180,8 +180,8 @@ export class Adder {
   }
 
   /**
-   * The new member claims to be in this cluster, but the local record for it is missing or outdated. Syncs with that
-   * member, then sends another hello.
+   * Called when the new member claims to be in this cluster already, but our record of it is missing or outdated. Syncs
+   * with that member, then repeats the `hello` call.
    */
   #sync(adding: Adding): void {
     const context = this.#context;
@@ -288,8 +288,8 @@ export class Adder {
   }
 
   /**
-   * Handles two members inviting each other when the peer has the lower cluster ID. This member yields, and waits until
-   * it has accepted the peer's invitation.
+   * If two members invite each other, the one with the lower cluster ID wins. Here the peer has won, so this member
+   * waits for the peer's invitation and continues once it has accepted it.
    */
   #yield(adding: Adding): void {
     const { member } = adding;
@@ -316,8 +316,8 @@ export class Adder {
       this.#withdraw(adding);
       return this.#differentSecret(adding);
     }
-    // The new member does not know the cluster key. It may have left the cluster since its last response, so send
-    // another hello. If this keeps happening, its key is outdated.
+    // The new member does not know the cluster key. It may have left the cluster since its last response, so start over
+    // with a `hello` call. If this keeps happening, its key is outdated.
     if (failure.kind === 'untrusted' && adding.hellos < helloLimit) return this.#hello(adding);
     if (failure.kind === 'untrusted') {
       const claim = `member at ${address} says that it is in this cluster, but does not know its key`;

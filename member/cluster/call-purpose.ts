@@ -5,7 +5,7 @@ import type { HandlerChanging } from './handler-changing.ts';
 import type { HandlerEntry } from './handler-entry.ts';
 import type { Removing } from './removing.ts';
 
-/** Why a call was made, which determines where its result is routed. */
+/** Why a call to another member was made. This determines which part of the core gets the result. */
 export type CallPurpose =
   | { readonly kind: 'adding'; readonly adding: Adding }
   | { readonly kind: 'looking-for-namesake' }
@@ -16,8 +16,8 @@ export type CallPurpose =
   | { readonly kind: 'sync-members'; readonly member: MemberId; readonly generation: number }
   | { readonly kind: 'sync-handlers'; readonly member: MemberId }
   /**
-   * Sends handler entries to another member in chunks: `entries` in this call, `rest` in later ones. `changing` is set
-   * if a user is waiting for the result.
+   * Sends handler entries to another member in chunks: `entries` in this call, `rest` in later ones. `changing` is the
+   * handler change that a user is waiting for, if any.
    */
   | {
       readonly kind: 'push-handlers';

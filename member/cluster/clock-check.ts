@@ -14,7 +14,7 @@ export interface ClockSeen {
 /**
  * Checks this member's clock. Handler changes are ordered by time, so a member whose clock is wrong must not change
  * handlers. The clock counts as correct if a majority of members, including this one, roughly agree with it. Returns
- * undefined in that case. Otherwise, of the clocks that disagree, returns the one with the smallest difference.
+ * undefined in that case. Otherwise returns the closest of the clocks that disagree.
  */
 export function findClockFault(clocks: readonly ClockSeen[]): ClockSeen | undefined {
   const others = clocks

@@ -103,8 +103,8 @@ export class ClusterContext {
   }
 
   /**
-   * Encodes this member's gossip metadata. Fails if the addresses and roles make it too long. `createCluster` checks
-   * this and refuses to start, so it doesn't happen in a running member.
+   * Encodes this member's gossip metadata. Fails if the addresses and roles make it too long. In that case
+   * `createCluster` refuses to start, so this never fails in a running member.
    */
   metadata(): Result<Uint8Array, string> {
     const record = this.selfRecord();
@@ -213,15 +213,15 @@ export class ClusterContext {
     this.#call(purpose, { address, request, credentials, timeoutMs, reconnects });
   }
 
-  /** Calls a member that may be outside this cluster, but must know this cluster's join secret. */
+  /** Calls a member that may not be in this cluster yet. The call is authenticated with the join secret. */
   callNewcomer(purpose: CallPurpose, address: string, request: ClusterRequest, timeoutMs: Millis): void {
     const { joinSecret } = this.options;
     this.#call(purpose, { address, request, credentials: null, joinSecret, timeoutMs });
   }
 
   /**
-   * Call this when a call has ended. Returns why the call was made, and forgets the call. Returns undefined if the
-   * call's result is no longer needed.
+   * Removes a finished RPC call from the pending calls and returns its purpose. Returns undefined if its result is no
+   * longer needed.
    */
   takeCall(call: number): CallPurpose | undefined {
     const purpose = this.#calls.get(call);
@@ -244,8 +244,8 @@ export class ClusterContext {
 
   /**
    * Call this when this member leaves its cluster. It notifies the alerts core before this step's writes are committed,
-   * so that the core empties its tables before the departure is stored. If the process crashes in between, it restarts
-   * as a member of the cluster and then leaves again.
+   * so that the alert tables are emptied before the departure is stored. If the process crashes between the two, it
+   * restarts as a member of the cluster and then leaves again.
    */
   membersLeftEarly(): void {
     this.#early.push({ kind: 'members-changed' }, { kind: 'handlers-changed' });

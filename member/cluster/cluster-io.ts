@@ -30,8 +30,9 @@ export interface ClusterOptions {
   /** A secret that both the adding member and the new member must know (rule D28). Empty means none. */
   readonly joinSecret: string;
   /**
-   * Says what this member has to protect, such as `it has tasks`, or null if nothing. Whoever adds the member to
-   * another cluster gains access to all of it, so outsiders may do that only if the result is null.
+   * Describes what is worth protecting on this member, such as `it has tasks`, or returns null if there is nothing.
+   * Whoever adds the member to another cluster gains access to all of it. So without a join secret, outsiders may add
+   * it only if this returns null.
    */
   readonly belongings: () => string | null;
   /** Returns a keyed hash as text. It can't be forged without the key. */
@@ -40,13 +41,13 @@ export interface ClusterOptions {
   readonly isReachableFromOutside: boolean;
   /** Returns the number of alerts that this member still has to send. Called when the member is about to be removed. */
   readonly backlog: () => { readonly undelivered: number; readonly isDone: boolean };
-  /** Why this member may not join a cluster, or null (rule D5). */
+  /** Why this member may not join a cluster, such as an unreadable licence file (rule D5). Null if it may join. */
   readonly clusteringRefusal: string | null;
   /** IDs imported from a Kapacitor 1.5.4 installation. Used only if the store has no identity yet (rule D1). */
   readonly importedIds: { readonly memberId: string; readonly clusterId: string } | null;
   /** In production this must be the system's random source, because it is used to generate keys. */
   readonly random: Random;
-  /** The rows of a table when the process started. */
+  /** Returns the rows that a table held when the process started. */
   readonly rows: (table: ClusterTable) => StoreRows;
 }
 
@@ -108,7 +109,7 @@ export type ClusterEvent =
       readonly request: ClusterRequest;
     }
   | { readonly kind: 'called'; readonly call: number; readonly result: Result<ClusterResponse, RpcFailure> }
-  /** Another member refused a call made by a different part of this member, such as the alerts core. */
+  /** Another member refused a call that one of our other components, such as the alerts core, had made. */
   | { readonly kind: 'refused'; readonly member: MemberId; readonly refusal: Refusal }
   | { readonly kind: 'gossip-event'; readonly event: GossipEvent }
   /** The result of `join-gossip`. */
@@ -121,8 +122,8 @@ export type ClusterOutput =
   /** Save this data where an operator can find it (rules D9, D11). It must be on disk before the next `persist`. */
   | { readonly kind: 'set-aside'; readonly name: string; readonly content: JsonValue }
   /**
-   * Call another member. Before the timeout, the shell must feed back exactly one input of kind `called` with the same
-   * call number.
+   * Call another member. The shell must report the result within the timeout, with exactly one `called` input that has
+   * the same call number.
    */
   | {
       readonly kind: 'call';
@@ -144,16 +145,16 @@ export type ClusterOutput =
   /** Join gossip through this address, then report the result with `gossip-joined`. */
   | { readonly kind: 'join-gossip'; readonly member: MemberId; readonly address: string }
   | { readonly kind: 'update-metadata'; readonly meta: Uint8Array }
-  /** Leave gossip, then restart it with no known peers. */
+  /** Leave the gossip group, then restart the gossip layer with no known peers. */
   | { readonly kind: 'restart-gossip'; readonly meta: Uint8Array }
-  /** This member's accepted keys or its sending key have changed. */
+  /** The keys that this member accepts, or the key that it sends with, have changed. */
   | { readonly kind: 'keys-changed' }
   /** The member list, a member's profile or a member's status has changed. */
   | { readonly kind: 'members-changed' }
   | { readonly kind: 'handlers-changed' }
   /**
-   * Sent once after `start`, when the check for a duplicate has passed: no other member with this member's ID is
-   * running at its former address (see `namesake.ts`).
+   * Sent once after `start`, when this member has checked that no other member with the same ID is running at its
+   * previous address (see `namesake.ts`).
    */
   | { readonly kind: 'settled' }
   /**

@@ -116,7 +116,8 @@ export class Cluster implements Core<ClusterEvent, ClusterOutput> {
     context.nowMs = nowMs;
     context.wallMs = wallMs;
     this.#take(event);
-    // Outputs for gossip events that arrive before startup are deferred, because the state may be only partly loaded.
+    // Gossip events can arrive before startup has finished. Hold back their outputs, because the state may be only
+    // partly loaded.
     if (!this.#isStarted) return [];
     // Wait until it is clear that no other running member has this ID. This process may have been started on a copy of
     // another member's data folder.
@@ -202,8 +203,8 @@ export class Cluster implements Core<ClusterEvent, ClusterOutput> {
   }
 
   /**
-   * Returns the reason to refuse a call, or null if it may be accepted (rules D28, D10). `request` is null for calls
-   * from other cores, which only members may make.
+   * Returns the reason to refuse a call, or null if it may be accepted (rules D28, D10). `request` is null if the call
+   * is meant for another core, such as the alerts core. Only members may make such calls.
    */
   admit(credentials: Credentials | null, request: ClusterRequest | null): Refusal | null {
     if (request !== null && isOpenToStrangers(request)) return null;
@@ -332,8 +333,8 @@ export class Cluster implements Core<ClusterEvent, ClusterOutput> {
   }
 
   /**
-   * Checks the credentials again, because the data just received may have removed this member or the caller from the
-   * cluster.
+   * Responds to a sync request. It checks the credentials again first, because the data in that request may have
+   * removed this member or the caller from the cluster.
    */
   #answerSync(token: number, credentials: Credentials | null): void {
     const refusal = this.admit(credentials, null);
@@ -423,7 +424,7 @@ export class Cluster implements Core<ClusterEvent, ClusterOutput> {
     else statuses.forgotten(id);
   }
 
-  /** Called after the membership keeper has taken this member out of its cluster. */
+  /** Called after `MembershipKeeper` has taken this member out of its cluster. */
   #left(): void {
     this.#drainer.clear();
     this.#adder.abort();

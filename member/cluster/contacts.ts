@@ -35,7 +35,7 @@ interface Contact {
   syncedGeneration: number;
 }
 
-/** Any two members compare their data this often, or at the full-sync interval if that is shorter. */
+/** Each pair of members compares its data this often, or at the full-sync interval if that is shorter. */
 const longestSyncIntervalMs = 30_000;
 const syncTimeoutMs = 5_000;
 const firstBackoffMs = 250;
@@ -87,7 +87,7 @@ export class Contacts {
     for (const settling of this.#settlings.values()) hurry(settling, this.#context.nowMs);
   }
 
-  /** Schedules an early comparison, because this member's data may differ from the peer's. */
+  /** Moves the next sync with `member` earlier. Call this when that member's data may differ from ours. */
   compareSoon(member: MemberId): void {
     const contact = this.#contacts.get(member);
     if (contact !== undefined)

@@ -1,7 +1,7 @@
 /**
- * Creates, changes and deletes standalone handlers on a user's request. A change requires that every owner of the topic
- * responds and that this member's clock is correct (rule D24). It is then stored durably on this member and sent to the
- * other members. This member waits briefly for the live members to confirm before responding to the user.
+ * Creates, changes and deletes standalone handlers at a user's request. A change is allowed only if every owner of the
+ * topic responds and this member's clock is correct (rule D24). It is then stored durably on this member and sent to
+ * the other members. This member waits briefly for the live members to confirm before responding to the user.
  */
 import { earliest, type Millis } from '../base/deadline.ts';
 import type { MemberId } from '../base/ids.ts';

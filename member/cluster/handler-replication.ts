@@ -1,6 +1,6 @@
 /**
- * Replicates handlers to all members. It sends changes immediately, and compares all entries when two members' digests
- * differ.
+ * Replicates handlers to all members. Changes are sent immediately. When two members' digests (hashes of their
+ * handlers) differ, they compare all entries.
  */
 import type { MemberId } from '../base/ids.ts';
 import type { Result } from '../base/result.ts';
@@ -20,7 +20,8 @@ export class HandlerReplication {
   readonly #keeper: MembershipKeeper;
   /**
    * How many times in a row this member has compared handlers with each peer. If a reply is incomplete, the next
-   * comparison starts immediately. After 1,000 rounds, it waits for the next regular sync instead.
+   * comparison starts immediately. After 1,000 comparisons in a row, this member waits for the next regular sync
+   * instead.
    */
   readonly #rounds = new Map<MemberId, number>();
 
@@ -41,7 +42,7 @@ export class HandlerReplication {
     this.#keeper.collectTombstones();
   }
 
-  /** Compares this member's digest with the one that the peer sent in a regular sync. */
+  /** Compares the hash of this member's handlers with the hash that the peer sent in a regular sync. */
   compareWith(member: MemberId, theirDigest: string): void {
     const { handlers } = this.#context;
     const record = this.#context.membership.get(member);
@@ -63,9 +64,9 @@ export class HandlerReplication {
     const own = this.#ownMembership();
     const collected = summary
       .filter((item) => item.isDeleted && item.acks.includes(own) && handlers.get(item.key) === undefined)
-      // The peer still has a tombstone that this member acknowledged but no longer has. Normally this member dropped
-      // it. After a restore from backup, though, it may have been lost, along with all newer tombstones. `droppable`
-      // excludes that case, because it accepts only tombstones older than the ones that are always kept.
+      // The peer still has a tombstone that this member acknowledged but no longer has. Normally this member dropped it
+      // on purpose. But a restore from backup could also have lost it, along with all newer tombstones. `droppable`
+      // rules that out: it accepts a tombstone only if this member still has enough newer ones.
       .filter(handlers.droppable())
       .map(({ key }) => key);
     for (const item of summary) if (item.isDeleted) this.#acknowledgeSame(item.key, item);

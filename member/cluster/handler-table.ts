@@ -1,6 +1,6 @@
 /**
- * The replicated standalone handlers. Every member has all of them. If changes are concurrent, the one with the latest
- * stamp wins. Deleted handlers leave tombstones (rule D12).
+ * The standalone handlers (those defined on a topic, not in a TICKscript), replicated to every member. If changes are
+ * concurrent, the one with the latest timestamp wins. Deleted handlers leave tombstones (rule D12).
  */
 import { digest } from './digest.ts';
 import { isLaterEntry, type HandlerEntry, type HandlerSummary, type TombstoneAcks } from './handler-entry.ts';
@@ -45,7 +45,9 @@ export class HandlerTable {
     return this.entries().flatMap(({ definition }) => (definition === null ? [] : [definition]));
   }
 
-  /** Members with the same entries produce the same hash, regardless of who has acknowledged a tombstone. */
+  /**
+   * Hashes the entries. Acknowledgements of tombstones are ignored, so members with the same entries get the same hash.
+   */
   digest(): string {
     this.#digest ??= digest(
       this.entries().map(
@@ -56,8 +58,9 @@ export class HandlerTable {
   }
 
   /**
-   * Stores a peer's entry if it is newer than the known one. Returns true if it was stored. Even a stamp far in the
-   * future is accepted. All subsequent changes get an even later stamp, so a wrong clock never blocks them.
+   * Stores a peer's entry if it is newer than the known one. Returns true if it was stored. Even a timestamp far in the
+   * future is accepted. Our own later changes then get an even later timestamp, so a peer's wrong clock can't block
+   * them.
    */
   apply(entry: HandlerEntry): boolean {
     this.#clock.observe(entry.stamp);
@@ -87,8 +90,8 @@ export class HandlerTable {
   }
 
   /**
-   * Returns a predicate for the tombstones that may be dropped once all members have acknowledged them. The newest
-   * tombstones are always kept, so only older ones qualify.
+   * Returns a function that tests whether a tombstone is old enough to be dropped once all members have acknowledged
+   * it. The newest `keptTombstones` are always kept.
    */
   droppable(): (tombstone: { readonly stamp: Stamp }) => boolean {
     const stamps = this.tombstones().map(({ stamp }) => stamp);

@@ -78,7 +78,7 @@ describe("D28: replacing a cluster's keys", () => {
     world.start('c');
     expect(a.up.identity.keys.map(({ secret }) => secret)).not.toContain(c.up.identity.key);
     world.runFor(15_000);
-    // Rule D10: the member still learns of its removal, and keeps none of the cluster's keys.
+    // Despite its outdated key, the member learns that it was removed, and keeps none of the cluster's keys (rule D10).
     expect([c.up.state, c.list()]).toEqual(['uninitialized', ['c alive']]);
     expect(JSON.stringify([...c.rows])).not.toContain(a.up.identity.key);
   });

@@ -24,8 +24,8 @@ interface Request {
 }
 
 /**
- * For each retired key, a member keeps a proof that lets it recognize that key later. Only this many are kept. After
- * more rotations than this, members no longer recognize the key in an old backup.
+ * The maximum number of proofs kept for retired keys. A proof tells a member that still uses such a key, for example
+ * one restored from a backup, that the key is outdated. After more rotations than this, that member can't be told.
  */
 const proofLimit = 64;
 /** If the rotation takes longer than this, the response to the user lists the members that are not done yet. */
@@ -92,8 +92,8 @@ export class KeyRotation {
   }
 
   /**
-   * Earlier versions sent the cluster's original key unencrypted, so it can't be trusted. Once all members support key
-   * rotation, the first member in the list starts a rotation to replace it.
+   * Earlier versions sent the cluster's original key unencrypted, so that key can't be trusted. Once all members
+   * support key rotation, the first member in the member list starts a rotation to replace it.
    */
   #replaceOriginal(): void {
     const { identity, isInitialized, self, membership } = this.#context;

@@ -27,7 +27,8 @@ export interface MemberRecord extends MemberProfile {
 }
 
 /**
- * Records that a membership has ended, along with any earlier memberships of the same member. Kept forever (rule D10).
+ * Records that a membership has ended. It also ends any earlier memberships of the same member. The record is kept
+ * forever (rule D10).
  */
 export interface RemovedRecord {
   readonly id: MemberId;

@@ -172,7 +172,7 @@ export class MembershipKeeper {
     context.handlers.clear();
     context.statuses.clear();
     context.forgetCalls();
-    // The cluster's keys are removed together with the identity (rule D28).
+    // The old cluster's keys are stored in the identity, so replacing the identity discards them too (rule D28).
     const fresh = context.newIdentity({
       memberId: context.self,
       clusterId: clusterId(randomUuid(context.random)),
@@ -191,7 +191,10 @@ export class MembershipKeeper {
     this.#onLeft();
   }
 
-  /** Drops old tombstones that all current members have acknowledged (rule D12). */
+  /**
+   * Drops the tombstones of deleted handlers once they are old enough and all current members have acknowledged them
+   * (rule D12).
+   */
   collectTombstones(): void {
     const context = this.#context;
     const memberships = context.membership.members().map(({ id, epoch }) => membershipKey(id, epoch));
@@ -217,7 +220,9 @@ export class MembershipKeeper {
     this.checkSettings();
   }
 
-  /** Reports settings that differ between members, once for each change (rule D6). */
+  /**
+   * Reports settings that differ between members (rule D6). They are reported again only when the differences change.
+   */
   checkSettings(): void {
     const mismatches = findSettingsMismatches(this.#context.membership.members());
     const text = JSON.stringify(mismatches);
@@ -258,7 +263,7 @@ export class MembershipKeeper {
   }
 }
 
-/** Topic and ID from the key of a handler entry, for observations. */
+/** Splits a handler's key into its topic and handler ID, for use in observations. */
 export function handlerNames(key: string): { readonly topic: string; readonly handler: string } {
   const { topic, id } = splitHandlerKey(key);
   return { topic, handler: id };

@@ -1,7 +1,7 @@
 /**
- * Decides which members belong to the cluster. Records and removals can arrive in any order, and the merged result is
- * always the same. A removal permanently overrides every record for the same member with the same or a lower epoch
- * (rule D10).
+ * Decides which members belong to the cluster. Member records and removals can arrive in any order, and the merged
+ * result is always the same. A member's epoch increases each time it joins a cluster. A removal permanently overrides
+ * every record for that member with the same or a lower epoch (rule D10).
  */
 import { present } from '../base/assert.ts';
 import type { MemberId } from '../base/ids.ts';
@@ -19,8 +19,8 @@ export interface MembershipChange {
 }
 
 /**
- * How much each epoch of a member's record adds to `ownersVersion`. A revision adds only 1, and the revision count is
- * capped below this weight, so a higher epoch always gives a higher version.
+ * A member adds `epoch * epochWeight + revision` to `ownersVersion`. The revision is capped below this weight, so a
+ * higher epoch always gives a higher version.
  */
 const epochWeight = 65_536;
 
@@ -37,7 +37,9 @@ export class Membership {
     return this.#generation;
   }
 
-  /** Call this after any other change that must be propagated to the other members. */
+  /**
+   * Increases `generation`. Call this after a change made outside this class that must also reach the other members.
+   */
   touch(): void {
     this.#generation++;
   }
@@ -68,8 +70,8 @@ export class Membership {
   }
 
   /**
-   * A version number that is equal on all members that agree on the membership. It increases with every change,
-   * including changes from a merge (rule D20).
+   * The version of the member list. Members that agree on the membership compute the same number. It increases with
+   * every change, including changes merged from other members (rule D20).
    */
   ownersVersion(): number {
     let version = 0;

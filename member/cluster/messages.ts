@@ -21,13 +21,13 @@ export interface HelloReply {
   readonly kind: 'hello';
   readonly member: MemberId;
   readonly rpc: string;
-  /** How long the member has been running. 0 if the member runs an earlier version, which does not report this. */
+  /** How long the member has been running, or 0 if it runs an earlier version that does not report its uptime. */
   readonly upMs: number;
   readonly clusterId: ClusterId;
   readonly state: ClusterState;
   /**
-   * The member's epoch in its current cluster. The epoch numbers its memberships: it goes up each time the member is
-   * added to a cluster.
+   * The member's epoch in its current cluster. The epoch is a counter that goes up each time the member is added to a
+   * cluster.
    */
   readonly epoch: number;
   /** The highest epoch that the member has ever had. The epoch in an invitation must be higher. */
@@ -36,14 +36,14 @@ export interface HelloReply {
   readonly departedEpoch: number;
   readonly departedProof: string;
   /**
-   * One proof for each old key that a key rotation dropped, newest last. They let the caller see if its own keys are
-   * outdated.
+   * One MAC for each old key that a key rotation dropped, newest last. The caller computes the same MACs from its own
+   * keys. If all of them are in this list, its keys are outdated.
    */
   readonly replacedKeys: readonly string[];
-  /** Set if the caller was removed from the cluster whose ID it sent. */
+  /** Set if the caller has been removed from the cluster that it named in its request. */
   readonly removal: RemovedRecord | null;
   readonly versions: VersionRanges;
-  /** Why the member may not join a cluster (rule D5). */
+  /** Why the member may not join a cluster, such as an unreadable licence file (rule D5). Null if it may join. */
   readonly clusteringRefusal: string | null;
 }
 
@@ -66,7 +66,10 @@ export type InviteRefusal =
   /** The invited member is already in this cluster, with this record. */
   | { readonly kind: 'already-member'; readonly record: MemberRecord }
   | { readonly kind: 'other-cluster'; readonly clusterId: ClusterId }
-  /** The invited member has itself just invited the caller, and its cluster ID is lower (rule D8). */
+  /**
+   * The two members are inviting each other at the same time. The invited member's cluster ID is lower, so its
+   * invitation wins (rule D8).
+   */
   | { readonly kind: 'invites-adder'; readonly clusterId: ClusterId }
   /** The invited member is currently adding another member. */
   | { readonly kind: 'busy'; readonly reason: string }
@@ -109,8 +112,8 @@ export interface SyncMembersRequest {
    */
   readonly handlersDigest: string;
   /**
-   * Keys are sent only in requests: a caller knows that it is calling a member's address, whereas a response goes to
-   * whoever called.
+   * The cluster keys. They are sent only in requests, because a request goes to a known member's address, whereas a
+   * response goes to whoever called.
    */
   readonly keys: readonly ClusterKey[];
   readonly sendingKey: string;
@@ -158,8 +161,8 @@ export interface TellRemovedRequest {
 }
 
 /**
- * The response to a removal notice. `isKnown` is true if the called member is the removed member and now knows that it
- * has left the cluster.
+ * The response to a removal notice. `isKnown` is true if the notice reached the removed member, which therefore now
+ * knows that it is no longer in the cluster.
  */
 export interface TellRemovedReply {
   readonly kind: 'tell-removed';
@@ -182,14 +185,14 @@ export interface DrainReply {
   readonly isDone: boolean;
 }
 
-/** Checks whether a member responds before a handler is changed (rule D24). */
+/** Sent before a handler is changed, to check that a member is responding (rule D24). */
 export interface ProbeRequest {
   readonly kind: 'probe';
 }
 
 export interface ProbeReply {
   readonly kind: 'probe';
-  /** The called member's wall clock. Null if the member runs an earlier version. */
+  /** The called member's wall-clock time. Null if it runs an earlier version, which does not report it. */
   readonly wallMs: number | null;
 }
 
@@ -215,7 +218,9 @@ export type ClusterResponse =
   | DrainReply
   | ProbeReply;
 
-/** Whether outsiders may make this request. All other requests need the cluster's credentials. */
+/**
+ * Whether a caller from outside the cluster may make this request. All other requests need the cluster's credentials.
+ */
 export function isOpenToStrangers(request: ClusterRequest): boolean {
   return request.kind === 'hello' || request.kind === 'invite' || request.kind === 'settle-invitation';
 }

@@ -136,7 +136,7 @@ class MetadataReader {
 
   number(): number {
     let value = 0;
-    // Seven groups of seven bits stay below 2^53, so the number is exact.
+    // Read at most 7 bytes of 7 bits each. That keeps the value below 2^53, so it is exact.
     for (let group = 0; group < 7; group++) {
       const byte = this.byte();
       value += (byte & 0x7f) * 2 ** (7 * group);

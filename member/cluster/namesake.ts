@@ -1,8 +1,8 @@
 /**
- * Detects another member with the same ID, which happens if a backup is restored on a second host while the first is
- * still running. The two members then advertise different addresses under one ID. The member that started later calls
- * the other address, gets a response, and refuses to join the cluster. That call also alerts the earlier member, which
- * keeps running with a warning.
+ * Detects another member with the same ID. This happens if a member's backup is restored on a second host while the
+ * original is still running. The two members then advertise different addresses under one ID. The member that started
+ * later calls the other address, gets a response, and refuses to join the cluster. From that call the earlier member
+ * also learns of the conflict, and it keeps running with a warning.
  */
 import type { Millis } from '../base/deadline.ts';
 import type { Result } from '../base/result.ts';
@@ -14,8 +14,8 @@ import { memberWrite } from './stored-state.ts';
 /** Long enough for a busy member to respond. If the other host is down, startup is delayed by this long. */
 const askTimeoutMs = 5_000;
 /**
- * How long a member remembers the address of another member with the same ID. While both are running, each learns the
- * other's address at least every 30 s and checks it again.
+ * How long a member remembers the address of another member with the same ID. While both are running, each is told the
+ * other's address again at least every 30 s, and rechecks it.
  */
 const rememberedMs = 120_000;
 /**
@@ -44,7 +44,7 @@ export class Namesake {
   }
 
   /**
-   * Checks which member responds at `rpc`, an address that is recorded under this member's ID. If that is not this
+   * Checks which member responds at `rpc`, an address that is recorded under this member's ID. If `rpc` is not this
    * member's current address, either this member has moved or another member has the same ID.
    */
   ask(rpc: string): void {

@@ -15,7 +15,9 @@ import { describeVersionMismatch, findVersionMismatch } from './versions.ts';
 /** An invitation is rejected as implausible if its epoch exceeds the member's last epoch by more than this. */
 const epochStep = 1_000;
 
-/** How long after startup anyone may add a member that has no join secret and nothing to protect. */
+/**
+ * If a member has no join secret and nothing to protect, anyone may add it to a cluster for this long after startup.
+ */
 const openForMs = 3_600_000;
 
 const secretAdvice = 'Set [rpc] join-secret to the same text on both members and restart them';
@@ -114,9 +116,9 @@ export class Newcomer {
   }
 
   /**
-   * Why this member needs a join secret before it can be added to a cluster, such as `it has topic handlers`. Without
-   * one, any outsider could add it to their own cluster. Null if it has a secret, is unreachable from outside, or has
-   * nothing to protect (rule D28).
+   * Returns the reason why this member needs a join secret before it can be added to a cluster, such as `it has topic
+   * handlers`. Without a secret, any outsider could add it to their own cluster. Returns null if it has a secret, is
+   * unreachable from outside, or has nothing to protect (rule D28).
    */
   #belongings(): string | null {
     const { options, handlers, upMs } = this.#context;
@@ -127,8 +129,9 @@ export class Newcomer {
   }
 
   /**
-   * Refuses an incoming invitation while this member has an open invitation of its own. If two members invite each
-   * other, the one with the higher cluster ID gives way and is not refused here.
+   * Refuses an incoming invitation while this member has an open invitation of its own. The exception is when two
+   * members invite each other: the one with the higher cluster ID gives way, and does not refuse the other's
+   * invitation.
    */
   #rival(request: InviteRequest): InviteRefusal | null {
     for (const { member } of this.#context.invitations.values()) {
@@ -151,8 +154,8 @@ export class Newcomer {
       revision: 1,
       addedBy: request.adder,
     };
-    // Record the departure from the old cluster. A member that this one invited to that cluster earlier may still call,
-    // and must then be told that this member has left.
+    // Record that we left the old cluster. A member that we once invited to that cluster may still call us, and must
+    // then be told that we have left.
     context.depart(context.selfRecord().epoch);
     context.setIdentity({
       memberId: context.self,

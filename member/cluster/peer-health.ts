@@ -71,8 +71,8 @@ export class PeerHealth {
       this.#context.call(comparing, record.rpc, { kind: 'probe' }, checkTimeoutMs);
       return;
     }
-    // Neither case is a connection problem: a refusal is still a response, and a member that is down is reported
-    // separately.
+    // Don't report a connection problem if the peer refused the call, because it did respond. Don't report one if the
+    // peer is down either, because that is reported separately.
     if (result.error.kind === 'refused' || statuses.of(member).status !== 'alive') {
       peer.silentSinceMs = null;
       this.#tell(peer, 'calls', null);
@@ -83,8 +83,9 @@ export class PeerHealth {
   }
 
   /**
-   * Checks that the member's address really leads to that member. If it led to another one last time (`wasWrong`),
-   * opens a new connection. The old one would still go to the wrong host even after the host name has been corrected.
+   * Checks that the member's address really leads to that member. If it led to a different member last time
+   * (`wasWrong`), opens a new connection, because the old connection would still go to the wrong host even after the
+   * host name has been corrected.
    */
   #checkAddress(member: MemberId, rpc: string, wasWrong: boolean): void {
     const hello = this.#context.hello();
@@ -112,8 +113,8 @@ export class PeerHealth {
   clockCompared({ member, askedWallMs }: Extract<CallPurpose, { kind: 'comparing-clocks' }>, result: Ended): void {
     const record = this.#context.membership.get(member);
     if (record === undefined || !result.ok || result.value.kind !== 'probe' || result.value.wallMs === null) return;
-    // The peer read its clock at some point between the request and now, which can be a long interval on a busy host.
-    // Any reading within that interval counts as a clock skew of 0.
+    // The peer read its clock at some point between our request and now, which can be a long interval on a busy host.
+    // So if the time it reported falls within that interval, the clock skew counts as 0.
     const theirs = result.value.wallMs;
     const aheadMs = Math.max(0, askedWallMs - theirs) + Math.min(0, this.#context.wallMs - theirs);
     const peer = this.#peerOf(member);

@@ -18,7 +18,7 @@ import type { RpcFailure } from './rpc-port.ts';
 export interface Removing {
   readonly request: number;
   readonly member: MemberId;
-  /** The member's current epoch. The removal overrides all of its records with this epoch or a lower one. */
+  /** The member's current epoch. The removal supersedes every record of that member with this epoch or a lower one. */
   readonly epoch: number;
   readonly rpc: string;
   phase: 'draining' | 'spreading';
@@ -29,7 +29,7 @@ export interface Removing {
   undelivered: number;
   /** Members that have not responded yet. */
   readonly waiting: Set<MemberId>;
-  /** The first version of the membership data that no longer includes the member. */
+  /** The first version of the membership data that no longer lists the member being removed. */
   generation: number;
   wasTold: boolean;
 }
@@ -47,8 +47,8 @@ const tellTimeoutMs = 2_000;
 const firstBackoffMs = 500;
 const longestBackoffMs = 30_000;
 /**
- * The long retry interval for notifying a removed member whose address now belongs to a different member. Retries
- * continue because the removed member may still return to that address.
+ * How long to wait before trying again to notify a removed member, if a different member now answers at its address.
+ * Retries continue because the removed member may still return to that address.
  */
 const strangerBackoffMs = 600_000;
 
@@ -149,7 +149,7 @@ export class Remover {
     else if (telling !== undefined) this.#backOff(telling, result);
     if (!result.ok && result.error.kind === 'refused') this.#keeper.refused(member, result.error.refusal);
     const removal = this.#context.membership.removal(member);
-    // The call may be untrusted because the removed member has already learned of its removal from another member and
+    // An `untrusted` error may mean that the removed member has already learned of its removal from another member and
     // deleted the cluster key. Ask it whether that is the case.
     if (!result.ok && result.error.kind === 'untrusted' && removal !== undefined)
       return this.#keeper.askWhetherOver(member, removal.rpc);
@@ -229,8 +229,8 @@ export class Remover {
   }
 
   /**
-   * Handles this member's own removal. Notifies the peers, using the credentials of the membership that just ended.
-   * Unreachable peers find out the next time they call this member.
+   * Handles this member's own removal. Notifies the peers, using the credentials it had while it was still in the
+   * cluster. Unreachable peers find out the next time they call this member.
    */
   #leave(removing: Removing, removal: RemovedRecord): void {
     const context = this.#context;

@@ -1,6 +1,6 @@
 /**
- * The interface for calls between members. The cores decide what is sent and who may send it. An adapter only sends the
- * request, returns the response, and enforces the timeout.
+ * The interface for calls between members. The cluster and alert logic decides what is sent and who may send it. An
+ * implementation of this interface only sends the request, returns the response, and enforces the timeout.
  */
 import type { Millis } from '../base/deadline.ts';
 import type { Result } from '../base/result.ts';

@@ -14,8 +14,8 @@ export interface SettingsMismatch {
 }
 
 /**
- * The largest value among the members applies to all of them (rule D6). A redundancy of 0 counts as the largest,
- * because it makes every member an owner.
+ * For each setting, all members use the largest value configured on any of them (rule D6). A redundancy of 0 counts as
+ * the largest, because it makes every member an owner.
  */
 export function agreeOnSettings(members: readonly MemberRecord[]): AgreedSettings {
   const isEveryMember = members.some((member) => member.redundancy === 0);

@@ -28,7 +28,7 @@ export class StatusBoard {
     this.#seen.set(id, { status, incarnation: 0, sinceWallMs: wallMs, isInGossip: false });
   }
 
-  /** Marks a member as alive if its status is not known yet. Call this after contact with the member. */
+  /** Marks a member as alive if its status is not known yet. Call this after communicating with the member. */
   met(id: MemberId, wallMs: number): void {
     if (!this.#seen.has(id))
       this.#seen.set(id, { status: 'alive', incarnation: 0, sinceWallMs: wallMs, isInGossip: false });

@@ -26,8 +26,9 @@ export interface Identity {
   readonly replacedKeys: readonly string[];
   readonly state: ClusterState;
   /**
-   * The highest membership epoch that this member has ever had, or has reported as not accepted (see `settle` in
-   * newcomer.ts). Invitations with this epoch or a lower one are rejected as stale.
+   * The highest membership epoch that this member has used up. An epoch is used up when the member joins with it, or
+   * tells an inviter that it never accepted that invitation (see `settle` in newcomer.ts). Invitations with this epoch
+   * or a lower one are rejected as stale.
    */
   readonly lastEpoch: number;
 }
@@ -35,7 +36,10 @@ export interface Identity {
 /** The end of this member's membership in a cluster that it has left. */
 export interface Departure {
   readonly epoch: number;
-  /** Proves to the former cluster's members that this member has left. Empty if an earlier version wrote the record. */
+  /**
+   * Proves to the members of the former cluster that this member has left. Empty if an earlier version of this program
+   * wrote the record.
+   */
   readonly proof: string;
 }
 
@@ -166,7 +170,7 @@ function readIdentity(value: JsonValue): Identity | undefined {
   };
 }
 
-/** Earlier versions wrote only the epoch. */
+/** Also accepts a plain number, because earlier versions stored only the epoch. */
 function readDeparture(value: JsonValue): Departure | undefined {
   if (typeof value === 'number') return { epoch: value, proof: '' };
   if (!isObject(value)) return undefined;

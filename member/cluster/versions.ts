@@ -16,7 +16,7 @@ export interface VersionRanges {
 export type VersionedService = keyof VersionRanges;
 
 export const ownVersionRanges: VersionRanges = {
-  // RPC protocol version 1 did not use TLS.
+  // Version 1 of the RPC protocol is not supported, because it did not use TLS.
   rpc: { min: 2, max: 2 },
   metadata: { min: 1, max: 1 },
   store: { min: 1, max: 1 },

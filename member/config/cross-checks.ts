@@ -59,12 +59,14 @@ function httppost({ httppost }: MemberConfig): string | null {
   return null;
 }
 
-/** Checks all workspaces, in every section that has them. */
+/** Checks every element of the sections that are keyed by `workspace`, such as `[[slack]]`. */
 function workspaces(config: MemberConfig): string | null {
   return workspaceProblem(config, () => true);
 }
 
-/** For changes made through the API, only the element whose `workspace` option is empty is checked, as 1.5.4 does. */
+/**
+ * Checks only the unnamed workspace (its `workspace` option is empty), as 1.5.4 does for changes made through the API.
+ */
 function unnamedWorkspace(config: MemberConfig): string | null {
   return workspaceProblem(config, (name) => name === '');
 }
@@ -155,7 +157,10 @@ function load({ load: { enabled, dir } }: MemberConfig): string | null {
   return `[load] dir = ${JSON.stringify(dir)}: must be an absolute path when enabled`;
 }
 
-/** Checked at startup, because a global deadman applies to every task. */
+/**
+ * A global deadman is added to every task, so an invalid interval would break them all. It is therefore checked at
+ * startup.
+ */
 function deadman({ deadman: { global, interval } }: MemberConfig): string | null {
   if (!global || interval > 0n) return null;
   return `[deadman] interval = "${formatGoDuration(interval)}": must be longer than 0s when global`;

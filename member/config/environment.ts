@@ -96,9 +96,9 @@ function applyList(
 }
 
 /**
- * Sets string entries in a table from environment variables such as `KAPACITOR_HTTPPOST_0_HEADERS_x`. The last part of
- * the name is the entry's key. A key that the user chose, like `x`, must be in the file already and is spelled exactly
- * as it is there. A predefined key (`field.keys`) is written in upper case.
+ * Sets string entries in a table from environment variables. For example, `KAPACITOR_HTTPPOST_0_HEADERS_x` sets the
+ * entry `x` in `headers`. A user-defined key like `x` must already be in the configuration file, and the variable must
+ * spell it the same way. A predefined key (`field.keys`) is upper-cased in the variable's name.
  */
 function applyMap(
   table: RawConfig,

@@ -106,7 +106,8 @@ describe('a message is placed at the line that it is about', () => {
       Object.entries<Field<unknown>>(fields).flatMap(([key, field]) => {
         const text = `data_dir = "/data"\n\n${repeats ? `[[${name}]]` : `[${name}]`}\n\n${key} = ${wrong(field)}\n`;
         const [line, message] = problem(text);
-        // Some `[[list]]` sections first report that another, required option is missing. Skip those cases.
+        // In some `[[list]]` sections, the first error is about a missing required option, not the one under test. Skip
+        // those cases.
         const isChecked = !repeats || String(message).includes(` ${key} = `);
         return isChecked && line !== 5 ? [`${name}.${key}: ${line}`] : [];
       }),

@@ -50,12 +50,13 @@ export function explainConfig(file: string, environment: Environment): Explained
   return { problem: null, warnings: loaded.value.warnings.map(placed), values: Object.fromEntries(values) };
 }
 
-/** The sections as `GET /config` shows them: name → options of each element. */
+/** The sections as `GET /config` shows them. Each section name maps to a list with one set of options per entry. */
 export type ShownSections = Readonly<Record<string, readonly Readonly<Record<string, WireValue>>[]>>;
 
 /**
  * Adds the changes made through the API. For secrets, the API shows only whether they are set, so a changed secret
- * can't be detected. Elements added through the API are numbered after those in the file.
+ * can't be detected. In a repeated section such as `[[influxdb]]`, entries added through the API are numbered after
+ * those in the file.
  */
 export function withOverrides(values: ExplainedValues, shown: ShownSections): ExplainedValues {
   const all: Record<string, ExplainedValue> = { ...values };
@@ -121,7 +122,10 @@ function lineOf(message: string, file: string, entries: readonly TomlEntry[]): n
   return null;
 }
 
-/** The elements of a section that have this name, or all elements if no name is given. */
+/**
+ * The paths of the entries with this name in a repeated section such as `[[slack]]`. Returns all entries if no name is
+ * given.
+ */
 function elementsNamed(
   section: string,
   name: string | undefined,

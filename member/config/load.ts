@@ -109,9 +109,9 @@ function withKnownKeys(table: RawConfig, known: readonly string[]): RawConfig {
 }
 
 /**
- * Some repeatable sections (`[[name]]`) have a built-in element in Kapacitor 1.5.4. Adds that element if the file omits
- * the section. If the file has exactly one element and the section has `soleIsBuiltIn`, the built-in element supplies
- * the options that the file leaves unset.
+ * In Kapacitor 1.5.4, some repeatable sections (`[[name]]`) have a built-in default element. This adds that element if
+ * the file omits the section. If the file has exactly one element and the section is marked `soleIsBuiltIn`, the
+ * built-in element supplies the options that the file leaves unset.
  */
 function withBuiltInElements(file: RawConfig): RawConfig {
   const raw: RawConfig = { ...file };
@@ -162,7 +162,7 @@ function readAll(raw: RawConfig, warnings: string[]): Result<MemberConfig, strin
     if (!read.ok) return read;
     config[name] = read.value;
   }
-  // The loops above have set every key in the schema, and each field has checked its value.
+  // The cast is safe: the loops above have set every key in the schema, and every value has been validated.
   return ok(config as MemberConfig);
 }
 
@@ -223,8 +223,8 @@ function readFields(
 }
 
 /**
- * Reads a value as 1.5.4 does. A duration may be written as the number 0, or as an empty string, which keeps the
- * default. A TOML table is merged with the default table.
+ * Reads a value as 1.5.4 does. For a duration, the number 0 means `0s`, and an empty string keeps the default. A TOML
+ * table is merged with the default table.
  */
 function readField(field: Field<unknown>, raw: unknown, start: unknown): Result<unknown, string> {
   const isDuration = field.kind === 'duration';
@@ -236,7 +236,7 @@ function readField(field: Field<unknown>, raw: unknown, start: unknown): Result<
   return checkValue(field, field.zeroIsDefault && isEmpty(value.value) ? field.default : value.value);
 }
 
-/** Kapacitor 1.5.4 accepts any string as a level, and logs everything if it doesn't recognize it. */
+/** An unknown log level causes only a warning, because Kapacitor 1.5.4 accepts it and logs everything. */
 function unknownLevel({ logging: { level } }: MemberConfig): readonly string[] {
   const { choices } = sections.logging.fields.level;
   if (choices.includes(level.toUpperCase())) return [];

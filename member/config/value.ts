@@ -15,13 +15,13 @@ export const wanted: Readonly<Record<FieldKind, string>> = {
   tables: 'a table of tables',
 };
 
-/** Reads one value from the file or from an override. The error starts with "must be". */
+/** Reads one value from the configuration file or from an API override. Every error message starts with "must be". */
 export function readValue(field: Field<unknown>, raw: unknown): Result<unknown, string> {
   const value = typedValue(field, raw);
   return value.ok ? checkValue(field, value.value) : value;
 }
 
-/** Converts the value to the field's type without checking whether it is allowed. */
+/** Converts the value to the field's type. Unlike `readValue`, it doesn't validate the result. */
 export function typedValue(field: Field<unknown>, raw: unknown): Result<unknown, string> {
   const value = coerce(field.kind, raw);
   return value === undefined ? err(`must be ${wanted[field.kind]}`) : ok(value);
@@ -81,7 +81,9 @@ export function valueFromText(kind: FieldKind, text: string): unknown {
   }
 }
 
-/** The value as shown in error messages. Long values are shortened. Secrets and passwords in URLs are never shown. */
+/**
+ * The value as shown in error messages. Long values are shortened. Secret options and any passwords in URLs are hidden.
+ */
 export function shown(field: Field<unknown>, raw: unknown): string {
   if (field.secret) return '(a secret)';
   const json = hidePasswords(typeof raw === 'bigint' ? raw.toString() : (JSON.stringify(raw) ?? String(raw)));

@@ -61,8 +61,8 @@ test('a member loads the code for mail, MQTT, SNMP and Kafka only with the first
   const started = await members.startNew('[smtp]\nenabled = true\nfrom = "a@b"\nto = ["a@b"]\nport = 1');
   const requests = /(?<=REQUEST )(?:lmdb|nodemailer|mqtt|net-snmp|kafkajs)(?= parent: \.\n)/g;
   const loaded = (): readonly string[] => [...new Set(started.member.log().match(requests))];
-  // Defining a task with a handler does not load the handler's library either. The library is loaded only when the
-  // handler gets its first event.
+  // Defining a task with a handler does not load the handler's library. That happens only when the handler gets its
+  // first event.
   const alert = "|alert()\n        .crit(lambda: \"v\" > 1)\n        .topic('t')\n        .mqtt('t')";
   await started.api.define({ id: 't', script: `stream\n    |from()\n    ${alert}` });
   await started.api.write('m v=0 1000000000');

@@ -28,7 +28,10 @@ export function readConfig(place: ConfigPlace): Result<LoadedConfig, string> {
   return loaded.ok || path === null ? loaded : err(`${path}: ${loaded.error}`);
 }
 
-/** Returns null if the built-in defaults apply. Passing `/dev/null` also selects the defaults. */
+/**
+ * Returns the path of the configuration file, or null if the built-in defaults apply. The path `/dev/null` also selects
+ * the defaults.
+ */
 function findConfig(place: ConfigPlace): string | null {
   const given = place.path === '' ? (place.environment['KAPACITOR_CONFIG_PATH'] ?? '') : place.path;
   if (given !== '') return given === '/dev/null' ? null : given;

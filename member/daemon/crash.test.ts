@@ -41,8 +41,8 @@ test('after SIGKILL at random moments, every acknowledged task and handler exist
   let kills = 0;
   while (next < writes) {
     const running = await members.start(folder);
-    // The member is killed during one of the next writes rather than after a fixed time, so that slow and fast machines
-    // run the same number of rounds.
+    // Kill the member after a random number of writes rather than after a fixed time, so that it is killed equally
+    // often on slow and fast machines.
     const killedAfter = next + 10 + randomBelow(random, 40);
     let timer: NodeJS.Timeout | undefined;
     while (next < writes && running.process.exitCode === null && running.process.signalCode === null) {

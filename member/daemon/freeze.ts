@@ -29,7 +29,7 @@ export function freeze(): void {
   const path = join(tmpdir(), thawFileName(process.pid));
   const worker = new Worker(helper, { eval: true, workerData: { flag, path } });
   worker.unref();
-  // Waits until the helper is running, because nothing else could wake this thread.
+  // Block only once the helper is running, because nothing else can wake this thread.
   worker.once('online', () => {
     Atomics.wait(new Int32Array(flag), 0, 0);
   });

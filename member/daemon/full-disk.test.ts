@@ -10,8 +10,8 @@ const members = useMembers();
 const canMount = process.getuid?.() === 0 && spawnSync('unshare', ['-m', 'true']).status === 0;
 
 /**
- * Starts a member on a small file system that only it can see, so the test accesses the data folder through the
- * member's /proc entry.
+ * Starts a member on a small file system. Only the member can see that file system, so the test accesses the data
+ * folder through the member's /proc entry.
  */
 async function startOnSmallDisk() {
   const folder = await members.folder();

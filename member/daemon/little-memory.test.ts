@@ -1,4 +1,6 @@
-/** Tests a member with a 64 MB heap whose task groups by a tag with values that never repeat. */
+/**
+ * Tests a member with a 64 MB heap. Its task groups by a tag whose values never repeat, so memory use keeps growing.
+ */
 import { expect, test } from 'vitest';
 import type { MemberApi } from './testing/member-api.ts';
 import { useMembers } from './testing/use-members.ts';

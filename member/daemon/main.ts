@@ -31,8 +31,8 @@ export interface DaemonOptions {
 
 const stopLimitMs = 30_000;
 /**
- * The exit status of a member that must stay out of its cluster. It is listed in `RestartPreventExitStatus` in
- * `kapacitor.service`, so systemd does not restart the member.
+ * The exit status of a member that must not rejoin its cluster, for example because another member uses its ID. It is
+ * listed in `RestartPreventExitStatus` in `kapacitor.service`, so systemd does not restart the member.
  */
 const stayOutStatus = 3;
 

@@ -55,7 +55,7 @@ export function millis(ns: bigint): number {
   return Number(ns) / 1_000_000;
 }
 
-/** If an option is 0, the LAN default applies. */
+/** If an option is 0, the default for a local network (`lanSettings`) applies. */
 function gossipSettings({ cluster }: MemberConfig): GossipSettings {
   return {
     ...lanSettings,

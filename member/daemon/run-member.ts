@@ -1,7 +1,7 @@
 /**
  * Starts a member from its configuration. Resources are opened in an order that leaves nothing behind after a failure.
- * The ports come first (if one is in use, the member exits before writing anything), then the store, the member and its
- * tasks. Finally the API starts serving requests. Shutdown uses the reverse order.
+ * The network ports come first (if one is in use, the member exits before writing anything), then the store, the member
+ * and its tasks. Finally the API starts serving requests. Shutdown uses the reverse order.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

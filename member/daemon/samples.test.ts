@@ -25,9 +25,9 @@ describe('stream samples', () => {
     expect(alerts).toEqual(sample.expectedAlerts);
   });
 
-  // Points are sent at their original pace, because a deadman depends on the clock. If the machine stalls for more than
-  // half the deadman's interval, a host appears silent even though the data has no gap. In that case the test is
-  // retried.
+  // Points are sent at their original pace, because a deadman alert depends on the clock. If the machine stalls for
+  // more than half the deadman's interval, a host appears silent even though the data has no gap. In that case the
+  // sample is played again.
   test('deadman', async () => {
     const sample = readSample('deadman');
     let played = await playStream(api, sample, inbox, true);

@@ -3,8 +3,9 @@ import type { EnduringStore } from '../shell/store/enduring-store.ts';
 import type { Member, OperationError } from './compose/member.ts';
 
 /**
- * Wraps the operations that modify the cluster or its handlers so that they are rejected while data can't be saved.
- * Otherwise, a crash would undo the change on this member only. Alerting is not affected.
+ * Wraps the operations that modify the cluster or its handlers, so that they are rejected while the store can't save
+ * data. Otherwise, this member would lose the change in a crash, while the other members kept it. Alerting is not
+ * affected.
  */
 export function savedChanges(
   member: Member,

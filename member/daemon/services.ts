@@ -89,7 +89,7 @@ import { createWakeTimer, type WakeTimer } from '../shell/tasks/wake-timer.ts';
 
 /**
  * How long a member waits for its InfluxDB subscriptions to be updated before it joins a cluster. This must be well
- * below 9 s, when `member add` gives up.
+ * below 9 s, because `member add` gives up after that long.
  */
 const subscriptionsLimitMs = 3_000;
 /** How long shutdown waits for tasks to process the points that have already arrived. */
@@ -119,7 +119,7 @@ export interface Services {
   readonly router: Router;
   /** Undefined if no credentials are required. */
   readonly admit: Admission | undefined;
-  /** The fast path for plain writes. */
+  /** The fast path for ordinary `POST /write` requests. */
   readonly takeWrite: (query: Query, body: Buffer) => LaneOutcome;
   /** Redirects all subsequent handler requests to a lab's inbox. */
   redirectAlerts(redirect: AlertRedirect): void;
@@ -158,7 +158,8 @@ export async function startServices(options: ServicesOptions): Promise<Result<Se
   const { log, store, config } = options;
   const live = new LiveConfig(config, store, log);
   const sender = createHttpSender();
-  // Overrides are not validated here, because an override accepted by an earlier version must not prevent startup.
+  // Validate only the configuration file, not the overrides made through the API. An override that an earlier version
+  // accepted must not prevent startup.
   const unusable = endpointProblem(config) ?? influxProblem(config, sender);
   if (unusable !== undefined) return err(unusable);
   const admitting = await openAdmission({ config, store, sender, logger: log.with(['service', 'auth']) });

@@ -59,7 +59,7 @@ function sharedSubscription(isInCluster: boolean, config: MemberConfig): readonl
 
 /**
  * Finds mistakes in the cluster setup. A member with a join secret is presumably meant to join a cluster, so it is
- * checked even before it does.
+ * checked even before it has joined one.
  */
 export function setUpMistakes({ config, addresses, gossip }: SetUp, isInCluster: boolean): readonly string[] {
   const secret = config.rpc['join-secret'];

@@ -1,6 +1,7 @@
 /**
- * A queue of messages that piggyback on outgoing packets, each a limited number of times. The messages sent least often
- * go first. Ties are broken by length (longest first, to fill packets efficiently) and then by age (newest first).
+ * A queue of messages that piggyback on outgoing packets, each a limited number of times. Messages that have been sent
+ * the fewest times go first. Ties are broken by length (longest first, to fill packets efficiently) and then by age
+ * (newest first).
  */
 import { assert } from '../base/assert.ts';
 
@@ -20,7 +21,7 @@ interface Entry {
 
 export interface FilledPacket {
   readonly messages: readonly Uint8Array[];
-  /** The tokens of broadcasts that have finished. */
+  /** The tokens of the broadcasts that reached their transmit limit with this packet. */
   readonly finished: readonly BroadcastToken[];
 }
 

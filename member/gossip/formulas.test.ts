@@ -1,4 +1,7 @@
-/** Test vectors from the real memberlist library for formulas, versions and join addresses. */
+/**
+ * Checks our formulas, version handling and join address parsing against test vectors from HashiCorp's memberlist
+ * library.
+ */
 import { describe, expect, test } from 'vitest';
 import { adjustAwareness, scaleByAwareness, type Awareness } from './awareness.ts';
 import { parseIp, formatIp } from './ip-address.ts';

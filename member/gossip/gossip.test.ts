@@ -406,8 +406,9 @@ describe('the state machine', () => {
       }
     }
     expect(gossip.members().map((member) => member.name)).toEqual(['me']);
-    // Some random packets happen to be valid. One that starts with the byte 08 is a `user-message`, and one that starts
-    // with 00 80 is a ping, which gets a reply. Only the first few rejected packets each second cause an `observation`.
+    // Some random packets happen to be valid. One that starts with the byte 0x08 is a `user-message`, and one that
+    // starts with 0x00 0x80 is a ping, which gets a reply. Only the first few rejected packets each second cause an
+    // `observation`.
     expect([...kinds.keys()].sort()).toEqual(['observation', 'send-packet', 'user-message']);
     expect(kinds.get('observation')).toBeLessThanOrEqual(20);
     expect(kinds.get('send-packet')).toBeLessThanOrEqual(20);

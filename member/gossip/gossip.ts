@@ -54,7 +54,7 @@ export interface Gossip extends Core<GossipInput, GossipOutput> {
    */
   members(): readonly GossipMember[];
   readonly name: string;
-  /** This member's local health score, from 0 (healthy) to 7. */
+  /** This member's estimate of its own health, from 0 (healthy) to 7 (worst). */
   healthScore(): number;
 }
 
@@ -179,8 +179,8 @@ function isAlone(state: GossipState): boolean {
 }
 
 /**
- * Runs everything that is due. Probes finish before new ones start, so if a probe ends exactly on a tick, the next one
- * can start immediately.
+ * Runs everything that is due. Expired probes are finished before new ones start, so if a probe ends exactly when the
+ * next is due, that one can start immediately.
  */
 function wake(state: GossipState): void {
   for (const outcome of expireStreams(state)) handleStreamOutcome(state, outcome);

@@ -10,9 +10,9 @@ export interface JoinOperation {
   readonly request: number;
   /** Join addresses that have not been parsed yet. */
   readonly entries: string[];
-  /** The current entry's untried IP addresses. */
+  /** The IP addresses that the current join address resolved to and that have not been tried yet. */
   readonly targets: Endpoint[];
-  /** The host name that the shell is currently resolving, if any. */
+  /** The host name whose DNS lookup is in progress, if any. */
   resolving: { readonly query: number; readonly address: JoinAddress } | null;
   contacted: number;
   readonly errors: string[];

@@ -33,9 +33,9 @@ export interface GossipOptions {
    */
   readonly encryption?: { readonly keys: readonly Uint8Array[]; readonly aesGcm: AesGcm };
   /**
-   * A filter for messages that announce a member as alive, whoever sent them. Returns a reason to reject the member's
-   * record, or null to accept it. Must be pure. It is not called when this member announces itself, at startup or after
-   * updating its record.
+   * Called for each message that announces a member as alive, no matter who sent it. Returns a reason to reject the
+   * member's record, or null to accept it. Must be pure. It is not called when this member announces itself, at startup
+   * or after updating its record.
    */
   readonly aliveVeto?: (offered: OfferedMember) => string | null;
 }

@@ -9,7 +9,7 @@ export interface GossipMember {
   readonly name: string;
   readonly host: string;
   readonly port: number;
-  /** The application's own data, at most 512 bytes. */
+  /** Metadata from the application. Gossip passes it on without interpreting it. At most 512 bytes. */
   readonly meta: Uint8Array;
   readonly versions: ProtocolVersions;
   readonly incarnation: number;
@@ -25,11 +25,14 @@ export type GossipEvent =
   | { readonly kind: 'leave'; readonly member: GossipMember }
   /** The metadata changed. */
   | { readonly kind: 'update'; readonly member: GossipMember }
-  /** Any change of status, including suspicion. Follows the join or leave event for the same change. */
+  /**
+   * Any change of status, including to `suspect`. If the change also causes a `join` or `leave` event, that event comes
+   * first.
+   */
   | { readonly kind: 'status'; readonly member: GossipMember; readonly previous: MemberStatus | null }
   /** The member's record was removed, some time after it died or left. */
   | { readonly kind: 'forgotten'; readonly name: string }
-  /** Two processes use the same name. The known record stays unchanged. */
+  /** Two processes use the same member name. The record that we already have stays unchanged. */
   | { readonly kind: 'conflict'; readonly name: string; readonly ours: Endpoint; readonly theirs: Endpoint }
   | { readonly kind: 'user-message'; readonly payload: Uint8Array }
   | { readonly kind: 'user-state'; readonly state: Uint8Array; readonly isJoin: boolean };
@@ -43,8 +46,8 @@ export type GossipOutput =
   | { readonly kind: 'send-packet'; readonly to: Endpoint; readonly bytes: Uint8Array }
   | { readonly kind: 'dial-stream'; readonly stream: StreamId; readonly to: Endpoint }
   /**
-   * `to` is the other side's gossip address, if known. An accepted stream can come from any port, so its own address
-   * does not identify the other member.
+   * `to` is the other side's gossip address, if known. It is included because an incoming stream can come from any
+   * port, so the socket's remote address does not identify the other member.
    */
   | {
       readonly kind: 'write-stream';

@@ -62,7 +62,7 @@ function probe(state: GossipState, member: MemberRecord): void {
     sendMessage(state, endpointOf(member), ping);
     return;
   }
-  // Notify the suspect so that it can refute the suspicion immediately.
+  // The member is suspected of being down. Tell it so along with the ping, so that it can refute that immediately.
   const suspect: Suspect = { kind: 'suspect', incarnation: member.incarnation, node: member.name, from: state.name };
   sendToMember(state, member, [writePacketMessage(ping), writePacketMessage(suspect)]);
 }
@@ -159,6 +159,7 @@ function succeed(state: GossipState, current: Probe, via: 'direct' | 'relay' | '
   state.probe = null;
   const roundTripMs = state.nowMs - current.sentMs;
   observe(state, { kind: 'probe-acked', member: current.member, seqNo: current.ping.seqNo, via, roundTripMs });
-  // A successful probe improves this member's own health score, unless it failed to send the direct ping.
+  // A successful probe improves this member's own health score (lower is better), unless the direct ping could not be
+  // sent.
   if (!current.hasPacketFailed) changeHealth(state, -1);
 }

@@ -51,7 +51,7 @@ export const lanSettings: GossipSettings = {
 export const limits = {
   metaBytes: 512,
   labelBytes: 255,
-  /** Maximum number of records in the member table. Additional names are rejected. */
+  /** Maximum number of records in the member table. Once it is full, new members are rejected. */
   members: 16_384,
   inboundQueue: 1_024,
   userBroadcasts: 1_024,

@@ -20,7 +20,7 @@ import { createEncryption } from './wire/encryption.ts';
 import type { Envelope } from './wire/envelope.ts';
 import type { MessageSource } from './wire/message.ts';
 
-/** A command that completes once this member has finished gossiping its own announcement. */
+/** A command that is waiting until this member has finished gossiping an announcement about itself. */
 interface BroadcastWait {
   readonly request: number;
   readonly deadlineMs: Millis;
@@ -152,7 +152,7 @@ function reply(state: GossipState, request: number, result: Result<GossipReply, 
 const rejectionsPerSecond = 10;
 
 /**
- * Reports that incoming data was dropped. Only the first few drops each second are reported, because the reports are
+ * Reports that incoming data was dropped. Only the first few drops in each second are reported, because the reports are
  * stored and a flood could otherwise exhaust memory.
  */
 export function observeRejection(state: GossipState, from: Endpoint, reason: string): void {

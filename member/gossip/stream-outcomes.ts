@@ -90,7 +90,7 @@ function concludeRequest(state: GossipState, to: Endpoint, purpose: StreamPurpos
       if (failure !== null) observeRejection(state, to, `full sync failed: ${failure}`);
       return;
     case 'ping':
-      // If there is no response, nothing needs to be done here, because the probe has its own deadline.
+      // A failed ping needs no handling here, because the probe that sent it times out on its own.
       return;
   }
 }

@@ -45,7 +45,7 @@ export type StreamOutcome =
       readonly from: Endpoint;
       readonly reading: Exclude<StreamReading, { kind: 'incomplete' }>;
     }
-  /** The reply to our request, or null if none is expected. The stream is closed. */
+  /** The reply to our request. `message` is null if no reply was expected. The stream has already been closed. */
   | {
       readonly kind: 'reply';
       readonly to: Endpoint;

@@ -1,6 +1,6 @@
 /**
- * A member's six version bytes: the protocol and application versions that it supports, and the ones that it currently
- * uses.
+ * A member's six version bytes: the minimum, maximum and current version of the gossip protocol, and the same three for
+ * the application (the "delegate").
  */
 export interface ProtocolVersions {
   readonly protocolMin: number;
@@ -52,15 +52,15 @@ export interface VersionedRecord {
   readonly isAlive: boolean;
   readonly versions: ProtocolVersions;
   /**
-   * Whether at least five version bytes were received. If not, the record does not narrow the version range that all
-   * members support.
+   * Whether the record has at least five version bytes, enough to include its minimum and maximum versions. If not, it
+   * is ignored when calculating the version range that all members support.
    */
   readonly hasRange: boolean;
 }
 
 /**
- * Checks whether all members can communicate: each record's current versions must be in the range that all live members
- * support. Returns memberlist's error text, or null.
+ * Checks whether all members can communicate: the versions that each member currently uses must be supported by all
+ * live members. Returns the same error message as HashiCorp's memberlist, or null.
  */
 export function findIncompatibility(
   remote: readonly VersionedRecord[],

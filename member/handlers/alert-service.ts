@@ -47,7 +47,7 @@ interface ServiceDefinition<Name extends string, S extends Section<Fields>, O ex
   readonly testOptions: (service: Service<S>) => TestOptions;
   /** Maps test options to handler options or event fields, where the names differ. */
   readonly testNames?: { readonly [option: string]: (keyof O & string) | keyof AlertEvent };
-  /** Returns the test event's fields that can't simply be copied from the test's options, but need converting. */
+  /** Builds the test event's fields that have to be converted from the test options rather than just copied. */
   readonly testEvent?: (options: TestOptions) => Partial<AlertEvent>;
   /** The error to report while the service is disabled, if Kapacitor 1.5.4 has a specific message for that case. */
   readonly notEnabled?: string;
@@ -56,14 +56,15 @@ interface ServiceDefinition<Name extends string, S extends Section<Fields>, O ex
   /** Checks the response of a service that has its own error format. Returns the error, or null on success. */
   readonly judge?: (answer: Answer) => string | null;
   /**
-   * For a repeatable section, such as `[[slack]]`, picks the element whose `global` option counts. Default: the first.
+   * If the section can be repeated, like `[[slack]]`, only one element's `global` option takes effect. This picks that
+   * element. Default: the first.
    */
   readonly global?: (service: Service<S>) => Element | undefined;
 }
 
 /**
- * Builds a request to the service. If the service has a single configuration table, such as `[smtp]`, this is called
- * only while the service is enabled.
+ * Builds a request to the service. If the service's configuration section can't be repeated, like `[smtp]`, this is
+ * called only while the service is enabled.
  */
 type RequestOf<S extends Section<Fields>> = (
   event: AlertEvent,
@@ -133,7 +134,7 @@ export function alertService<const Name extends string, S extends Section<Fields
   return { kind, script, form: handlerForm(schema, definition.form), prepare, service };
 }
 
-/** The handler's options and the event for a service test. */
+/** Builds the handler options and the test event that a service test uses. */
 function testAlert(
   given: TestOptions,
   schema: Options,
@@ -151,7 +152,7 @@ function testAlert(
     else if (name === 'level' && value === 'RECOVERY') event[name] = 'OK';
     else if (name in event) event[name] = value;
   }
-  // The level can be any string the user entered, hence the cast.
+  // The cast is needed because the level is whatever string the user entered, which may not be a valid level.
   return { options, event: event as unknown as AlertEvent };
 }
 

@@ -51,7 +51,8 @@ export interface AlertService {
   /** Creates the test message. `options` is guaranteed to hold a correctly typed value for every option. */
   readonly test: (options: TestOptions, environment: HandlerEnvironment, nowNs: bigint) => Result<Delivery, string>;
   /**
-   * Returns the handler's settings if the configuration adds it to every alert node (`global = true`), otherwise null.
+   * If the configuration adds this handler to every alert node (`global = true`), returns the handler's settings.
+   * Otherwise returns null.
    */
   readonly global: (config: HandlerEnvironment['config']) => { readonly isStateChangesOnly: boolean } | null;
 }
@@ -85,7 +86,9 @@ export interface RunnableHandler extends Verdict {
 
 export const send: HandlerEffect = { kind: 'send' };
 
-/** Creates a handler whose events never leave the alerts core. */
+/**
+ * Creates a handler that sends nothing to the outside world, such as `publish` or `aggregate`. The alerts core runs it.
+ */
 export function internal(effect: HandlerEffect): RunnableHandler {
   return {
     effect,

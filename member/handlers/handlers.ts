@@ -32,7 +32,7 @@ export function checkHandlerSpec(spec: HandlerSpec): Result<null, string> {
   return spec.kind === '' ? err('handler Kind must not be empty') : ok(null);
 }
 
-/** The work limit for preparing a handler or rendering one event (see `spend`). */
+/** The work budget for preparing a handler or rendering one event (see `spend` in base/work.ts). */
 const handlerWork = 100_000_000;
 
 /**
@@ -76,8 +76,8 @@ export class HandlerRunner {
   readonly #ports: HandlerPorts;
   #usual: Preparation;
   /**
-   * Like `#usual`, but fills in example settings for services that are not configured. Used only for alerts that are
-   * redirected to the lab's inbox.
+   * A second cache of prepared handlers, in which unconfigured services get example settings. Used only for alerts that
+   * are redirected to the lab's inbox.
    */
   #trial: Preparation;
 

@@ -9,7 +9,8 @@ export function hideSecrets(text: string, secrets: readonly string[], mask: stri
     .toSorted((a, b) => b.length - a.length)
     .map((form) => {
       const pattern = form.replace(/[^\w\s]/g, String.raw`\$&`);
-      // A short password may occur inside many words, so only whole words are replaced.
+      // A short secret may happen to occur inside ordinary words, so it is masked only where it appears as a whole
+      // word.
       return form.length < shortSecret ? String.raw`(?<!\w)${pattern}(?!\w)` : pattern;
     });
   return patterns.length === 0 ? text : text.replace(new RegExp(patterns.join('|'), 'g'), () => mask);

@@ -8,7 +8,8 @@ import { err, ok, type Result } from '../base/result.ts';
 import type { JsonValue } from '../base/store.ts';
 
 /**
- * Every option needs an initial value, because parsing continues after the first error in order to collect all errors.
+ * One handler option. `initial` is required because parsing continues after an error to collect all errors, so even an
+ * invalid option needs a value.
  */
 export interface Option<Value> {
   readonly initial: Value;

@@ -99,7 +99,7 @@ export interface MailRequest {
 export interface MqttRequest {
   readonly port: 'mqtt';
   readonly server: {
-    /** `tcp://`, `ssl://` or `ws://`. */
+    /** The broker's URL, beginning with `tcp://`, `ssl://` or `ws://`. */
     readonly url: string;
     readonly clientId: string;
     /** Empty means no login. */
@@ -136,7 +136,7 @@ export interface TrapRequest {
 export interface TrapVariable {
   readonly oid: string;
   readonly type: 'counter64' | 'integer' | 'null' | 'text' | 'timeticks';
-  /** Numbers are written as decimal digits. */
+  /** The value as a string. For the numeric types, this is the number in decimal. */
   readonly value: string;
 }
 
@@ -149,8 +149,8 @@ export interface DeliveryAnswer {
 export type Answer = HttpAnswer | TcpAnswer | ExecAnswer | DeliveryAnswer | null;
 
 /**
- * The ports that execute handler requests. `limitMs` is the request timeout. If it is null, programs run without a
- * timeout and other requests use the port's default. Connections are kept open for reuse.
+ * The ports (I/O interfaces) that execute handler requests. `limitMs` is the request timeout. If it is null, programs
+ * run without a timeout and other requests use their default timeout. Connections are kept open for reuse.
  */
 export interface HandlerPorts {
   http(request: HttpRequest, limitMs: number | null): Promise<Result<HttpAnswer, string>>;

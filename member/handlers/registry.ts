@@ -12,7 +12,10 @@ export function handlerKind(name: string): HandlerKind | undefined {
   return byName.get(name);
 }
 
-/** Handlers that have a configuration section and a service test, keyed by the name that the two share. */
+/**
+ * Handlers that have a configuration section and a service test. The key is the section's name, which is also the
+ * test's name.
+ */
 export const alertServices: ReadonlyMap<string, AlertService & { readonly kind: string }> = new Map(
   handlerKinds.flatMap(({ kind, service }) => (service === undefined ? [] : [[service.name, { ...service, kind }]])),
 );

@@ -18,7 +18,7 @@ export interface ScriptHandler {
   readonly help: HelpTable;
   readonly create: ScriptCall;
   readonly properties: Readonly<Record<string, ScriptProperty>>;
-  /** Returns the error message from Kapacitor 1.5.4 if the combination of options is invalid. */
+  /** Returns an error message, worded as in Kapacitor 1.5.4, if the combination of options is invalid. */
   readonly problem?: (options: ScriptOptions) => string | undefined;
 }
 

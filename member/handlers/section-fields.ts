@@ -14,7 +14,7 @@ export const globalWithState = {
   }),
 } as const;
 
-/** Fields for services that support several workspaces. */
+/** Fields for services that can be configured several times, once per workspace, such as Slack. */
 export const workspace = {
   default: bool('Alerts that name no workspace go to this one.'),
   workspace: text('A name of your choice. Scripts and handlers refer to it.'),

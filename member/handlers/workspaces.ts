@@ -1,4 +1,4 @@
-/** An element in a configuration section that lists workspaces, one of which is the default. */
+/** One entry in a configuration section that lists workspaces, such as `[[slack]]`. One entry is the default. */
 interface Workspace {
   readonly workspace: string;
   readonly default: boolean;

@@ -7,7 +7,7 @@
  */
 import type { TagTable } from './tag-table.ts';
 
-/** The same structure as `Column` in member/tick/lambda, so compiled lambdas read it without copying. */
+/** The same structure as `Column` in member/tick/lambda, so compiled lambdas can read it without copying. */
 export interface FieldColumn {
   readonly type: FieldType;
   /**
@@ -21,7 +21,7 @@ export interface FieldColumn {
 
 export type FieldType = 'float' | 'int' | 'string' | 'bool';
 
-/** Integers are numbers within the safe range, and bigints outside it. */
+/** An integer is stored as a `number` if it is within the safe integer range, and as a `bigint` otherwise. */
 export type FieldValue = number | bigint | string | boolean;
 
 export interface Field {

@@ -44,7 +44,10 @@ export class TagTable {
   readonly #sets: (TagSet | undefined)[] = [];
   /** All distinct key lists. Sets with the same keys share one list. */
   readonly #shapes: (readonly string[])[] = [];
-  /** Maps a key list's text to its index. Used once there are too many lists for a linear search. */
+  /**
+   * Maps each key list, as a single string, to its index in `#shapes`. Used once there are too many lists for a linear
+   * search.
+   */
   readonly #shapeNumbers = new Map<string, number>();
   #hashes = new Int32Array(64);
   /** Tag set IDs, or -1 for a free slot. The size is a power of two, and at most half of the slots are used. */
@@ -80,8 +83,8 @@ export class TagTable {
   }
 
   /**
-   * Returns the shared `TagSet` for these tags. `keys` must be unique and in byte order. It is copied, but `values` is
-   * not and must not be modified afterwards.
+   * Returns the shared `TagSet` for these tags. The keys must be unique and in byte order. The table copies `keys` but
+   * keeps `values` as is, so the caller must not modify `values` afterwards.
    */
   intern(keys: readonly string[], values: readonly string[]): TagSet {
     return this.at(this.number(keys, values));
@@ -164,8 +167,8 @@ export class TagTable {
 }
 
 /**
- * How many distinct lists of tag keys are searched one by one. Further lists are looked up in a `Map`. Most tables
- * never need that, because series in the same measurement tend to have the same keys.
+ * Up to this many distinct lists of tag keys are found by linear search. Any further lists are looked up in a `Map`.
+ * Most tables never need the map, because series in the same measurement tend to have the same keys.
  */
 const fewShapes = 16;
 
@@ -180,8 +183,8 @@ export function areEqual(a: readonly string[], b: readonly string[]): boolean {
 }
 
 /**
- * FNV-1a over the UTF-16 code units, with a terminator after each value. The result is mixed, because the low bits
- * select the slot.
+ * FNV-1a over the UTF-16 code units, with a terminator after each value. A final step mixes the high bits into the low
+ * ones, because only the low bits select the slot.
  */
 function hashOf(shape: number, values: readonly string[]): number {
   let hash = 0x811c9dc5 ^ shape;

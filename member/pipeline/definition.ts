@@ -1,6 +1,6 @@
 /**
- * Types that describe a compiled script. `definePipeline` (define.ts) creates one, and `startPipeline` (start.ts) runs
- * it.
+ * Types that describe a compiled script. `definePipeline` (define.ts) compiles a script, and `startPipeline` (start.ts)
+ * runs the result.
  */
 import type { Result } from '../base/result.ts';
 import type { TimeZone } from '../base/time-zone.ts';

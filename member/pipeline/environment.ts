@@ -87,7 +87,7 @@ export interface AlertPort {
   globalHandlers(): readonly GlobalHandler[];
   /** Called when the task stops. The topic's handlers are removed, but its state is kept for a later run. */
   closeInlineTopic(topic: string): void;
-  /** Publishes an event. An error means that the event was dropped, and is counted by the alert node. */
+  /** Publishes an event. An error means that the event was dropped. The alert node counts these errors. */
   publish(publication: Publication): Result<void, string>;
   /** Called when an event is suppressed because its category is inhibited. */
   inhibited(publication: Publication): void;
@@ -179,7 +179,10 @@ export type LogValue =
   | { readonly durationNs: bigint }
   | readonly string[];
 
-/** A line for the member's log. The logger adds `service=kapacitor`, the task master's name and the task's ID. */
+/**
+ * A line for the member's log. The logger adds `service=kapacitor`, the task master's name (`main`, or a replay's ID)
+ * and the task's ID.
+ */
 export interface LogEntry {
   readonly level: LogLevel;
   readonly message: string;

@@ -24,7 +24,7 @@ const rowFunctions: Readonly<Record<string, readonly [type: ValueType, read: (co
   duration: ['duration', (context) => intFromBig(context.durationNs)],
 };
 
-/** The work limits for parsing an expression, and for evaluating it once (see `spend`). */
+/** The work budgets for parsing an expression and for evaluating it once (see `spend` in base/work.ts). */
 const compileWork = 50_000_000;
 const matchWork = 5_000_000;
 /**

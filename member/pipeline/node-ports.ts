@@ -12,7 +12,7 @@ export interface LoopbackPort {
   write(body: WriteBody): Result<void, string>;
 }
 
-/** A value from a file. Lists and maps can't be loaded, so only their type is stored. */
+/** A value from a file that a `sideload` node reads. Lists and maps are not supported, so only their type is stored. */
 export type SideloadValue = string | number | boolean | null | { readonly kind: 'list' | 'map' };
 
 /**
@@ -28,7 +28,10 @@ export interface SideloadSource {
 }
 
 export interface SideloadPort {
-  /** Reads a source's files. A source that is already open is shared. An error prevents the task from starting. */
+  /**
+   * Reads the files in the folder at `url`. If that source is already open, it is reused. An error prevents the task
+   * from starting.
+   */
   open(url: string): Result<SideloadSource, string>;
 }
 

@@ -27,7 +27,7 @@ export interface PipelineRun {
   finish(): void;
   /** Processes all deadlines that have passed. */
   wake(now: Millis): void;
-  /** The time of the next required `wake` call. Check it again after every `write` and `wake`. */
+  /** When `wake` must be called next. Check it again after every `write` and `wake`. */
   nextDeadline(): Millis;
   /**
    * Number of rows queued at nodes that are waiting for a response. While it is high, the caller should throttle
@@ -56,7 +56,7 @@ export interface PipelineRun {
   prepareSnapshot(done: () => void): void;
   /** The node state that persists across a restart. Null if no node has any. */
   snapshot(): JsonValue | null;
-  /** Flushes all buffered data, and releases topics and inhibitors. */
+  /** Flushes all buffered data, releases the task's alert topics, and stops inhibiting other alerts. */
   close(): void;
 }
 

@@ -1,4 +1,7 @@
-/** Creates a run from a graph: one machine per node, the edges between the machines, and the state that they share. */
+/**
+ * Starts a task's pipeline from its graph. Creates one machine (the running form of a node) per node, the edges between
+ * the machines, and the state that they share.
+ */
 import { earliest, never } from '../base/deadline.ts';
 import type { Millis } from '../base/deadline.ts';
 import { err, ok } from '../base/result.ts';
@@ -253,8 +256,8 @@ class Run implements PipelineRun {
   }
 
   /**
-   * Finishes each machine once all upstream machines have finished and have no more data for it. If forced, finishes
-   * all machines without waiting.
+   * Finishes each machine (running node) once all upstream machines have finished and have no more data for it. With
+   * `isForced`, finishes all machines without waiting.
    */
   private finishMachines(isForced: boolean): void {
     for (const machine of this.machines) {
@@ -355,8 +358,8 @@ class Run implements PipelineRun {
   }
 
   /**
-   * Restores the nodes' state. A snapshot with different nodes comes from an earlier version of the script and is
-   * ignored.
+   * Restores the nodes' state. If the snapshot's nodes differ from the task's, it comes from an earlier version of the
+   * script and is ignored.
    */
   private restore(snapshot: JsonValue | null): void {
     if (snapshot === null || typeof snapshot !== 'object' || Array.isArray(snapshot)) return;

@@ -1,9 +1,12 @@
-/** Which points a stream task reads, according to its dbrps and the measurements in its `from` nodes. */
+/**
+ * Which points a stream task reads, based on its databases and retention policies (`dbrps`) and on the measurements in
+ * its `from` nodes.
+ */
 export class WantedPoints {
   private readonly dbrps: readonly Dbrp[];
   private readonly measurements: ReadonlySet<string>;
   /**
-   * Whether a `from` node reads every measurement, because its measurement name is empty. Rows from several
+   * True if any `from` node has no measurement name and therefore reads every measurement. Rows from several
    * measurements may then reach the same node, so their order matters.
    */
   readonly needsOrder: boolean;

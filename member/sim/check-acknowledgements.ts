@@ -11,7 +11,7 @@ import type { SimStore } from './sim-store.ts';
 import type { LeavingAnswer } from './sim-rpc.ts';
 import type { SimMember } from './sim-world.ts';
 
-/** Returns a description of the data missing from the disk, or null if none is missing. */
+/** Describes any data that the response acknowledges but that is not yet on disk. Returns null if there is none. */
 export function checkAcknowledgement(
   { store, id, member }: SimMember,
   { call, answer }: LeavingAnswer,
@@ -43,7 +43,8 @@ function checkCluster(store: SimStore, request: ClusterRequest, response: Cluste
       for (const entry of request.entries) {
         const row = rows.find(({ key }) => key === entry.key);
         const isCovered = row !== undefined && compareStamps(row.stamp, entry.stamp) >= 0;
-        // A tombstone may be missing, because it is deleted once all members have acknowledged it.
+        // A deleted handler's tombstone may be missing from the disk, because it is purged once all members have
+        // acknowledged it.
         if (!isCovered && entry.definition !== null) return `handler ${entry.key}`;
       }
       return null;
@@ -80,8 +81,8 @@ function checkAlerts(
       return null;
     case 'completions':
       for (const { key, topic, timeNs, owners } of request.completions) {
-        // A member that has already started to handle the event need not store the peer's completion. It finishes the
-        // event and then stores its own.
+        // A completion is another owner's notice that it has handled the event. A member that has already started
+        // handling the event need not store that notice, because it will store its own completion when it finishes.
         const isOwner = owners.some((owner) => owner === self) && !hasBegun(topic, timeNs);
         if (isOwner && !store.rows('alert-completed').has(key)) return `completion ${key}`;
       }

@@ -36,7 +36,7 @@ const faultKinds: readonly FaultKind[] = [
 
 export interface DrawnOptions {
   readonly members: number;
-  /** Members that start alone and may be added later. */
+  /** The number of members that start outside the cluster and may be added later. */
   readonly spares: number;
   readonly redundancy: number;
   readonly delayPerMemberMs: number;

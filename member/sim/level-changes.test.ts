@@ -60,8 +60,8 @@ test('an owner that was down sends a change, although the other owner, now dead,
   world.start(third);
   await world.run(20_000);
   await change('CRITICAL');
-  // This repeated CRITICAL must not be delivered. The surviving owner has just sent one itself, so it knows that the
-  // level is unchanged.
+  // This repeated CRITICAL must not be delivered. `first` has just sent a CRITICAL itself, so it knows that the level
+  // is unchanged.
   await change('CRITICAL');
   world.start(second);
   await world.run(20_000);

@@ -1,6 +1,6 @@
 /**
- * Compares the predictions on the window's *What if* page with simulated clusters in which a topic's first owner
- * crashes repeatedly.
+ * Compares the predictions on the app's *What if* page with simulated clusters in which a topic's first owner crashes
+ * repeatedly.
  */
 import { describe, expect, test } from 'vitest';
 import { predict, type ClusterSettings } from '../../renderer/features/configuration/what-if/predictions.ts';

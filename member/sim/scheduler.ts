@@ -6,7 +6,9 @@ import { assert } from '../base/assert.ts';
  */
 const standstillSteps = 100_000;
 
-/** An event in virtual time. Time jumps from event to event, ordered by (time, sequence). */
+/**
+ * An event in virtual time. The clock jumps from one event to the next. Events due at the same time run in `seq` order.
+ */
 export interface Scheduled {
   readonly atMs: number;
   readonly seq: number;

@@ -1,4 +1,4 @@
-/** Simulated UDP and TCP sockets for gossip, behind the real port interface. */
+/** Simulated UDP and TCP sockets for gossip. They implement `GossipNetworkPort`, just as the real sockets do. */
 import type { GossipNetworkInput } from '../gossip/input.ts';
 import type { GossipNetworkOutput } from '../gossip/output.ts';
 import type { GossipNetworkPort } from '../daemon/compose/ports.ts';

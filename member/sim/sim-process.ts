@@ -15,7 +15,9 @@ const epochWallMs = 1_790_812_800_000;
 const resolutionMs = 0.01;
 
 export interface ClockSkew {
-  /** Virtual milliseconds that pass per millisecond on this clock. The value is close to 1. */
+  /**
+   * How many milliseconds of simulated time pass while this clock advances by one millisecond. The value is close to 1.
+   */
   readonly rate: number;
   readonly wallOffsetMs: number;
 }

@@ -34,7 +34,7 @@ export interface WorldSettings {
   readonly alertLimits?: Required<MemberOptions>['alertLimits'];
 }
 
-/** An event that a handler has sent. It counts as received, whatever happens to the member afterwards. */
+/** An event that a handler has sent. It counts as delivered even if the member crashes right afterwards. */
 export interface Delivery {
   readonly atMs: number;
   readonly member: string;

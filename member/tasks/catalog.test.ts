@@ -15,8 +15,8 @@ import { createTemplate, deleteTemplate, patchTemplate } from './change-template
 import type { WireObject } from '../base/wire-value.ts';
 
 /**
- * A fake language for these tests. Scripts are words: `bad` does not parse, `needs:x` requires a variable, `dbrp:DB`
- * names a database.
+ * A fake language for these tests. A script is a list of words: `bad` is a parse error, `needs:x` requires a variable,
+ * and `dbrp:DB` names a database.
  */
 const language: TaskLanguage = {
   define(script: string, options: DefineOptions) {

@@ -26,7 +26,9 @@ export interface Catalog {
   readonly templates: ReadonlyMap<string, Template>;
 }
 
-/** The parts of the language and the pipeline that tasks need. */
+/**
+ * The TICKscript functions that tasks need: parsing lambda and regex variables, and turning a script into a pipeline.
+ */
 export interface TaskLanguage extends VarCompiler {
   define(script: string, options: DefineOptions): Result<PipelineDefinition, DefineError>;
 }
@@ -86,8 +88,8 @@ function merged<T>(held: ReadonlyMap<string, T>, changed: ReadonlyMap<string, T 
 }
 
 /**
- * Loads the catalog from the store. The `unreadable` list names the rows that could not be read and were left
- * unchanged.
+ * Loads the catalog from the store. Rows that can't be read are left in the store unchanged, and are listed in
+ * `unreadable`.
  */
 export function loadCatalog(
   taskRows: StoreRows,

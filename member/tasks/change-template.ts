@@ -32,10 +32,10 @@ export function createTemplate(
 }
 
 /**
- * Every task that uses the template gets the template's new script, type and ID, and enabled tasks restart. If an
- * enabled task can't run with the new script, all tasks stay unchanged and the request fails, but the template keeps
- * the new script, as in 1.5.4. In that case a new ID is not applied, because the tasks would refer to a missing
- * template.
+ * Updates a template. Every task that uses it gets its new script, type and ID, and enabled tasks restart. If an
+ * enabled task can't run the new script, the request fails and no task changes, but the template still keeps the new
+ * script, as in 1.5.4. If the failed request also renames the template, nothing is saved, because the tasks would refer
+ * to a missing template.
  */
 export function patchTemplate(
   catalog: Catalog,

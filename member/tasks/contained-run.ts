@@ -7,7 +7,7 @@ import { err, type Result } from '../base/result.ts';
 import { allow, sizeProblem } from '../base/work.ts';
 import type { PipelineRun } from '../pipeline/run.ts';
 
-/** The work budget for one step, plus an extra budget per incoming point. One unit is about a nanosecond. */
+/** The work budget for one step, plus an extra budget per incoming point. One unit of work takes about a nanosecond. */
 const stepWork = 200_000_000;
 const pointWork = 20_000;
 

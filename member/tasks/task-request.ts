@@ -1,4 +1,7 @@
-/** Reads the body of a POST or PATCH for a task or template, without checking it against the catalog. */
+/**
+ * Reads the body of a POST or PATCH for a task or template, without checking it against the existing tasks and
+ * templates.
+ */
 import { err, ok, type Result } from '../base/result.ts';
 import type { Dbrp, TaskType } from '../pipeline/definition.ts';
 import { badRequest, type ApiError } from './api-error.ts';

@@ -56,7 +56,7 @@ function puppet(own: Partial<PipelineRun> = {}): { readonly state: Puppet; reado
   return { state, definition };
 }
 
-/** The definitions in these tests use nothing from their environment. */
+/** An empty object is enough, because the fake pipelines in these tests never use their environment. */
 const environment = {} as PipelineEnvironment;
 const body: WriteBody = { blocks: [], runs: [], rowCount: 1 };
 

@@ -116,8 +116,8 @@ export class TaskRunner {
   }
 
   /**
-   * Call this when a response for a node has arrived. The `work` callback passes it to the node. Afterwards, the run's
-   * next deadline may have changed, or the run may have failed.
+   * Call this when a response for a node has arrived. `work` passes the response to the node. This method then checks
+   * whether the run has failed or its next deadline has changed.
    */
   act(id: string, work: () => void): void {
     if (this.running.has(id)) this.ask(id, work);
@@ -139,8 +139,8 @@ export class TaskRunner {
   }
 
   /**
-   * The longest queue in front of a node that is waiting for a response. While this is above `backlogLimit`, the caller
-   * should throttle writers.
+   * The length of the longest input queue among the nodes that are waiting for a response. While this is above
+   * `backlogLimit`, the caller should throttle writers.
    */
   backlog(): number {
     let longest = 0;
@@ -153,7 +153,7 @@ export class TaskRunner {
     return this.running.get(id)?.run.backlog() ?? 0;
   }
 
-  /** Stops the task that keeps state for the most groups, if there is one. */
+  /** Stops the task with the most groups (the highest cardinality), if there is one. */
   endLargest(reasonOf: (groups: number) => string): void {
     let largest: Running | undefined;
     let most = 0;
@@ -213,7 +213,10 @@ export class TaskRunner {
     return answer;
   }
 
-  /** Runs a node's response callback after its task has stopped. An exception is still reported as a task failure. */
+  /**
+   * Runs a node's callback for a response that arrived after its task had stopped. An exception is still reported as a
+   * task failure.
+   */
   private actLate(id: string, work: () => void): void {
     try {
       work();

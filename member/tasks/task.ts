@@ -61,7 +61,10 @@ export function rowOfTask(task: Task): JsonValue {
   };
 }
 
-/** Undefined if the row is invalid. The caller must report this and leave the row unchanged. */
+/**
+ * Parses a stored row. Returns undefined if it is invalid, in which case the caller must report it and leave the row
+ * unchanged.
+ */
 export function taskOfRow(row: JsonValue): Task | undefined {
   if (!isWireObject(row)) return undefined;
   const { id, templateId, type, script, dbrps, vars, status, error, created, modified, lastEnabled } = row;

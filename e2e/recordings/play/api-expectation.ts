@@ -12,7 +12,10 @@ export interface Answered {
   readonly names: Names;
 }
 
-/** Returns the step with the recorded response. Throws if the two responses differ in values that should be stable. */
+/**
+ * Returns the step with its expected response, built from two runs of that step. Throws if the runs differ in values
+ * that should be stable.
+ */
 export function recorded(
   step: ApiStep,
   first: Answered,
@@ -60,7 +63,7 @@ function expectationOf(
   return { ...head, ...body, ...(body.json === undefined ? {} : { json: withoutRaces(step, body.json) }) };
 }
 
-/** Only an error's status code is compared, unless the step sets `exact`. */
+/** For an error response, only the status code is compared. If the step sets `exact`, the message is compared too. */
 function errorOf({ exact }: ApiStep, { json, text }: Seen): Expectation {
   const wording = isObject(json) && typeof json['error'] === 'string' ? json['error'] : text?.trim();
   if (wording === undefined) return {};

@@ -22,7 +22,10 @@ export interface ApiStep extends Partial<Call> {
    */
   readonly poll?: Readonly<Record<string, string>>;
   readonly pollMs?: number;
-  /** Values to save from the response. Use `header:<name>` for a header. Later steps refer to them as `@name@`. */
+  /**
+   * Values to save from the response. Each entry maps a name to a path in the JSON body, or to a header
+   * (`header:<header name>`). Later steps refer to the value as `@name@`.
+   */
   readonly save?: Readonly<Record<string, string>>;
   /**
    * Collects the requests that handlers posted to `@OUT@/<label>`. `@OUT@` stands for the URL of the test's own HTTP
@@ -55,7 +58,10 @@ export interface LogSession {
   readonly during?: readonly ApiStep[];
   /** How long to keep reading the log stream. */
   readonly ms?: number;
-  /** Compares only lines that match the `where` filter, and only the fields listed in `keys`. The order matters. */
+  /**
+   * Compares only lines that match the `where` filter, and only the fields listed in `keys`. The lines must be in the
+   * recorded order.
+   */
   readonly where?: Readonly<Record<string, string>>;
   readonly keys: readonly string[];
   /** For each key, a regular expression that its value must match in every log line. */

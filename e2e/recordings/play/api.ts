@@ -129,7 +129,7 @@ function filled(call: Call, { names, servers }: Pick<Stage, 'names' | 'servers'>
   };
 }
 
-/** `exp=+600` means ten minutes from now. */
+/** Builds a JSON Web Token. A claim value with a sign is in seconds from now: `exp=+600` expires in ten minutes. */
 function webToken(claims: string, algorithm: string, secret: string): string {
   const nowSeconds = Math.floor(Date.now() / 1000);
   const pairs = claims

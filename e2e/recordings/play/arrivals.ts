@@ -1,7 +1,7 @@
 /** Collects what a server under test has sent to a fake service, and detects when it has stopped sending. */
 import { comesTrue } from './comes-true.ts';
 
-/** How long to wait for unexpected extra posts once everything recorded has arrived. */
+/** How long to wait for unexpected extra posts once all the expected ones have arrived. */
 const briefMs = 100;
 /** How long to wait for missing items, allowing for a busy machine. */
 export const patienceMs = 3000;

@@ -10,11 +10,14 @@ export interface CaseRecording {
   readonly given: Readonly<Record<string, string>>;
   /** Line protocol files to send to Kapacitor, in order. By default, `input.lp` goes to the task's first database. */
   readonly writes?: readonly (Dbrp & { readonly file: string })[];
-  /** Plays `influx.lp` as a batch recording for this time range. */
+  /** Replays the data in `influx.lp` as a batch recording that covers this time range. */
   readonly replay?: { readonly start: string; readonly stop: string };
   /** A database that is deleted before the task is defined. Unless `create` is false, it is then created again. */
   readonly influx?: Dbrp & { readonly create?: boolean };
-  /** If true, the script is a template, which is replaced by `template2.tick` before any data is written. */
+  /**
+   * If true, the script is defined as a template. That template is updated to `template2.tick` before any data is
+   * written.
+   */
   readonly template?: boolean;
   readonly tasks?: readonly FurtherTask[];
   readonly handlers?: readonly { readonly topic: string; readonly handler: unknown }[];
@@ -60,7 +63,7 @@ export interface FurtherTask {
 
 /** One step: a `request`, a `write`, a `wait` or a `mark`. With `statusOnly`, a response's body is not recorded. */
 export interface CaseStep {
-  /** Relative to `/kapacitor/v1`. */
+  /** An API request. Its `path` is relative to `/kapacitor/v1`. */
   readonly request?: { readonly method?: string; readonly path: string; readonly body?: unknown };
   readonly statusOnly?: boolean;
   readonly write?: string;

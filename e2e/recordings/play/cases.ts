@@ -1,4 +1,4 @@
-/** Runs a TICKscript on a server and compares everything that it produces. */
+/** Runs a TICKscript on a server and compares all of its output with the recorded output. */
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -410,7 +410,7 @@ async function clear({ id, recording, servers }: Stage): Promise<void> {
 function comparable(outcome: Outcome, isWallClock: boolean): Outcome {
   const text = JSON.stringify(outcome)
     .replaceAll(anyUuid, '@UUID@')
-    // The text may be plain, quoted in JSON, or escaped for HTML.
+    // Mask the host name. The quotes around it may be plain, escaped for JSON, or escaped for HTML.
     .replaceAll(/(Hostname(?:&#34;|\\?")\s*:\s*(?:&#34;|\\?"))[^&"\\]*/g, '$1@HOSTNAME@');
   if (!isWallClock) return JSON.parse(text);
   const present = /20[2-9]\d-\d\d-\d\d[T ]\d\d:\d\d:\d\d(\.\d+)?(Z| (\+|&#43;)0000 UTC)/g;

@@ -46,7 +46,8 @@ export function open(base: string, call: Call): Promise<{ response: IncomingMess
   if (call.gzip === true) headers['content-encoding'] ??= 'gzip';
   if (body.length > 0 || !['GET', 'HEAD', 'OPTIONS'].includes(method)) headers['content-length'] ??= `${body.length}`;
   return new Promise((resolve, reject) => {
-    // Keep escapes that are already in the recording. Send brackets unescaped, as browsers and command-line tools do.
+    // Don't encode the recorded path's `%` escapes a second time. Send brackets unescaped, as browsers and command-line
+    // tools do.
     const path = encodeURI(call.path).replaceAll('%5B', '[').replaceAll('%5D', ']').replaceAll('%25', '%');
     const sent = request({ hostname, port, method, path, headers, agent: false }, (response) =>
       resolve({ response, request: sent }),

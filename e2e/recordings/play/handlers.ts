@@ -142,7 +142,7 @@ async function play(unfilled: HandlerRecording, servers: Servers): Promise<Outco
     const answer = recording.via === 'test' ? await testService(servers, recording) : undefined;
     if (recording.via !== 'test') await raiseAlerts(servers, recording, id, standIns.witness);
     await events.settle(settleMs ?? quietMs, wantedEvents?.length);
-    // If no requests are expected, wait out the full quiet period.
+    // If no requests are expected, pass no count, so that `settle` waits the full time for any unexpected ones.
     await requests.settle(settleMs ?? quietMs, wantedRequests?.length || undefined);
     const seen = { ...(answer === undefined ? { events: events.all } : { answer }), requests: requests.all };
     const address = new RegExp(`https?://[^/":]*:${new URL(servers.url).port}\\b`, 'g');

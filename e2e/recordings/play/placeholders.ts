@@ -3,7 +3,10 @@ import { randomBytes } from 'node:crypto';
 
 export type Names = readonly (readonly [placeholder: string, value: string])[];
 
-/** Returns an ID that is always eight characters long, because the CLI sizes each column to fit its longest value. */
+/**
+ * Returns a random ID of exactly eight characters. The CLI sizes each column to fit its longest value, so IDs of
+ * varying length would change the recorded output.
+ */
 export function newId(): string {
   return `c${randomBytes(4).toString('hex').slice(0, 7)}`;
 }

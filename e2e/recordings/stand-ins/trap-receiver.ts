@@ -1,4 +1,4 @@
-/** Receives SNMP v2c traps, and parses only the part of BER that they use. */
+/** Receives SNMP v2c traps. It parses only the subset of BER (ASN.1's binary encoding) that traps use. */
 import { createSocket } from 'node:dgram';
 import type { Listening } from '../play/listening.ts';
 
@@ -17,7 +17,7 @@ export async function openTrapReceiver(receive: (trap: Trap) => void): Promise<L
   return { address: `127.0.0.1:${port}`, port, close: () => new Promise((resolve) => socket.close(() => resolve())) };
 }
 
-/** A value, or a list of nested values. */
+/** A decoded BER element: either a single value or a list of nested elements. */
 interface Item {
   readonly tag: number;
   readonly type: string;

@@ -3,7 +3,10 @@ import { readFile } from 'node:fs/promises';
 import type { IncomingMessage } from 'node:http';
 import { isOwnCaller } from '../../../member/base/caller.ts';
 
-/** Checks the caller's user ID with the kernel. This works only on Linux; other systems always return false. */
+/**
+ * Asks the kernel for the caller's user ID and compares it with ours. On systems other than Linux, always returns
+ * false.
+ */
 export function isOwnCall({ socket }: IncomingMessage): Promise<boolean> {
   return isOwnCaller(socket, { read: (path) => readFile(path, 'latin1'), ownUser: process.geteuid?.() });
 }

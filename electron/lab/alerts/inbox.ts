@@ -1,9 +1,9 @@
 /**
  * The lab's own alert receiver. Handlers post to `/t/<topic>`, and `GET /deliveries` lists the deliveries, grouped by
  * event. Members also redirect alerts here that handlers would otherwise send to external services
- * (`member/handlers/inbox.ts`). The inbox listens only on loopback, and rejects requests from web pages (those with a
- * different Host, or with an Origin). Any local user may post to it, just as any user may write to members. Only the
- * lab's owner may read from it.
+ * (`member/handlers/inbox.ts`). The inbox listens only on loopback. It rejects requests from web pages, which it
+ * recognizes by an `Origin` header or an unexpected `Host` header. Any local user may post to it, just as any user may
+ * write to members. Only the lab's owner may read from it.
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { isHandlerTest } from '../../../member/api/caught-request.ts';
@@ -23,8 +23,8 @@ interface Received {
   readonly time: string;
   readonly level: string;
   /**
-   * `handler` is the kind of handler that would have sent the alert elsewhere. Missing if the post was meant for the
-   * inbox itself.
+   * One entry per delivery. `handler` is set if the alert was redirected to the inbox: it is the kind of handler that
+   * would otherwise have sent it to its real target. It is missing if the post was addressed to the inbox.
    */
   readonly by: { member: string | null; at: string; path: string; handler?: string }[];
 }
@@ -135,8 +135,8 @@ export class Inbox {
   }
 
   /**
-   * Deletes the oldest entries in bulk rather than one per delivery. Each new iteration over a Map first has to skip
-   * the entries already deleted from its front, which is slow.
+   * Deletes the oldest entries in bulk. Deleting one per delivery would be slow, because each new loop over a Map first
+   * has to skip the entries already deleted from its front.
    */
   private forgetOldest(): void {
     for (const key of this.received.keys()) {

@@ -179,7 +179,8 @@ export class Generator {
     target.isSending = true;
     for (let batch = target.queue.shift(); batch !== undefined; batch = target.queue.shift()) {
       const url = `${target.url}/write?db=${samplePlace.db}&rp=${samplePlace.rp}`;
-      // Points that a target refuses or misses are lost, as with a subscription.
+      // There is no retry. As with an InfluxDB subscription, the points are lost if the target rejects them or is
+      // unreachable.
       const answer = await httpCall(url, {
         method: 'POST',
         body: batch.lines,

@@ -63,8 +63,8 @@ async function recentLines(
 }
 
 /**
- * Finds the integer fields. InfluxDB's responses show 1 and 1.0 in the same way, but scripts treat them differently.
- * Entries are `measurement\nfield`.
+ * Finds the integer fields, each as `measurement\nfield`. InfluxDB's query results don't distinguish 1 from 1.0, but
+ * scripts do.
  */
 async function integerFields(influx: string, database: string): Promise<Result<ReadonlySet<string>, string>> {
   const keys = await askInflux(influx, `SHOW FIELD KEYS ON ${quoted(database)}`);

@@ -18,7 +18,10 @@ export class RecentData {
       this.length -= this.writes.shift()?.lines.length ?? this.length;
   }
 
-  /** Returns the writes since `at`, oldest first. There is one write per second, database and retention policy. */
+  /**
+   * Returns the writes since `at`, oldest first. Each holds one second of sample data, or the lines that the user sent
+   * in one request.
+   */
   since(at: number): readonly RecentWrite[] {
     const first = this.writes.findIndex((write) => write.at >= at);
     return first === -1 ? [] : this.writes.slice(first).map(({ db, rp, lines }) => ({ db, rp, lines }));

@@ -17,7 +17,7 @@ export class FaultBook {
   private readonly processes = new Map<string, { fault: ProcessFault; since: number }>();
   private done: Undo[] = [];
 
-  /** Records the same settings for all these directions. A single undo reverts them together. */
+  /** Records the same fault settings for each of the given one-way links. A single undo reverts them all. */
   setLinks(directions: readonly Direction[], settings: LinkSettings | null, at: number): void {
     const links = directions.map(({ from, to }) => {
       const known = this.links.get(linkKey(from, to));
@@ -28,7 +28,7 @@ export class FaultBook {
     this.done.push({ kind: 'links', links });
   }
 
-  /** Records that an undo has given these links their previous settings back. Adds nothing to the undo history. */
+  /** Records that an undo has restored these links' previous settings. Adds nothing to the undo history. */
   restoreLinks(links: readonly { from: string; to: string; previous: LinkSettings | null }[], at: number): void {
     for (const { from, to, previous } of links) {
       if (previous === null) this.links.delete(linkKey(from, to));
@@ -114,14 +114,14 @@ export function linkCommands(links: readonly Direction[], settings: LinkSettings
 }
 
 /**
- * Explains why an alert may have been delivered twice (rule D25): a fault on a member, or else a takeover caused by
- * load. Members that handled the alert are checked first. Null if there is no explanation.
+ * Explains why an alert may have been delivered twice (rule D25): one of its owners had a fault, or the first owner was
+ * so busy that another took over. Returns null if there is no explanation.
  */
 export function causeOf(
   record: AlertRecord,
   { faults, members }: Pick<HostState, 'faults' | 'members'>,
 ): string | null {
-  // The owners are unknown if no member reported publishing the alert.
+  // If no member reported publishing the alert, its owners are unknown, so check all members.
   const owners = record.owners.length > 0 ? record.owners : members.map(({ name }) => name);
   for (const name of owners) {
     const words = faultWords(name, faults, members);

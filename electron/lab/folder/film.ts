@@ -22,7 +22,7 @@ export interface FilmListeners {
   readonly log: Set<(line: LogLine) => void>;
 }
 
-/** Sends the lab's history for the last hour, then new events as they happen. Returns an unsubscribe function. */
+/** Sends the last hour of the lab's history, then new events as they happen. Returns an unsubscribe function. */
 export function followFilm(
   {
     plan: { dir, members },
@@ -101,7 +101,10 @@ export async function readFilm(sources: FilmSources, since: number, onText: (tex
   flush();
 }
 
-/** Reconstructs the state at the beginning of the film, then forwards every later line. */
+/**
+ * Replays older journal lines to find the state at `since`, where the film (the last hour of history) begins. Then
+ * passes every later line to `add`.
+ */
 class JournalReader {
   private readonly since: number;
   private readonly add: (line: string) => void;
@@ -125,8 +128,8 @@ class JournalReader {
   }
 
   /**
-   * Call this after the last line. If the journal has no lines from the film's period, the film consists of the last
-   * known state.
+   * Call this after the last line. If the journal had no lines at or after `since`, this emits just the last known
+   * state.
    */
   end(): void {
     this.begin();

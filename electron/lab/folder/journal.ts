@@ -61,7 +61,8 @@ export class Journal {
 
   /**
    * Writes `observation` entries, reusing the JSON that the members sent. Observations about an alert are left out,
-   * because the alert's record has them as steps. In a busy lab they would take up more than half of the journal.
+   * because they are already stored as steps in that alert's record. In a busy lab they would take up more than half of
+   * the journal.
    */
   writeNoticed(noticed: readonly Noticed[]): void {
     const start = `{"at":${Date.now()},"kind":"observation","member":`;

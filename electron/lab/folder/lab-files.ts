@@ -101,8 +101,9 @@ export async function writeWhole(file: string, text: string, mode = 0o600): Prom
 }
 
 /**
- * Returns the most recently used lab in `home`, or null. `up` and the window open this lab if no folder is given. Labs
- * outside `home` are never opened by default, because their folders were chosen for a specific purpose, such as a test.
+ * Returns the most recently used lab in `home`, or null. The `up` command and the app open this lab if no folder is
+ * given. Labs outside `home` are never opened by default, because their folders were chosen for a specific purpose,
+ * such as a test.
  */
 export async function lastLab(home: string): Promise<string | null> {
   const dir = (await readFile(join(home, 'last-lab'), 'utf8').catch(() => '')).trim();

@@ -38,8 +38,8 @@ test('restores members and faults as they were, starting with the older part of 
   writeFileSync(
     journal(),
     lines(
-      // This is kapacitor-2's first observation, and it reveals that `id-2` is kapacitor-2. Earlier observations about
-      // `id-2` must get that name too.
+      // This is the first observation that kapacitor-2 reports, and it reveals that `id-2` is kapacitor-2. Earlier
+      // observations about `id-2` must get that name too.
       {
         ...status(1_100, 'alive'),
         member: 'kapacitor-2',

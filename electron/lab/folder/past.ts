@@ -26,13 +26,13 @@ export interface Past {
 type Dated = JournalEntry & { readonly at: number };
 
 const keptChanges = 2_000;
-/** If a member changes several times within this period, only the last change is kept. */
+/** If a member's state changes several times in a row, less than this far apart, only the last change is kept. */
 const repeatMs = 100;
 /** Matches the journal lines worth parsing. Most lines are about probes and data, and are skipped. */
 const wanted =
   /^\{"at":\d+,"kind":"(?:lab|process|links|alert|scenario|mark)"|"kind":"(?:status|suspected|suspicion-confirmed|forgotten)"/;
 
-/** Reads the journal and its rotated file. Unreadable parts are simply omitted from the history. */
+/** Reads the current journal file and the previous, rotated one. Unreadable parts are omitted from the history. */
 export async function readPast(journal: string): Promise<Past> {
   const alerts = new Map<string, AlertRecord>();
   const scenarios = new Map<string, ScenarioResult>();
@@ -107,7 +107,8 @@ class Replay {
   take(entry: Dated): void {
     switch (entry.kind) {
       case 'lab':
-        // Members stop together with their lab. A killed host can't write `stopped`, so the next `starting` counts too.
+        // When a lab stops, so do its members. A host that was killed never wrote `stopped`, so `starting` also clears
+        // the previous run's members.
         if (entry.status === 'starting' || entry.status === 'stopped') this.clear(entry.at);
         return;
       case 'process': {

@@ -91,7 +91,10 @@ interface Copy {
   readonly api: KapacitorApi;
 }
 
-/** Copies the items to the member. If the copy is aborted, the error says why. */
+/**
+ * Copies the items from the reference member (`model`) to the member being changed (`own`). If the copy is aborted, the
+ * error says why.
+ */
 export async function copyItems({ items, own, model, api }: Copy): Promise<Result<AlignedItem[], string>> {
   const isWanted = (kind: ComparedItem['kind'], id: string): boolean =>
     items.some((item) => item.kind === kind && item.id === id);

@@ -43,7 +43,7 @@ export interface Copied {
 export type CopiedItem = ItemName & Copied;
 type CopyAt = Copied & { readonly target: string };
 
-/** If the copy is aborted, the error says why. All items processed up to that point have already been reported. */
+/** Returns an error if copying had to stop early. By then, every item processed so far has been passed to `onItem`. */
 export async function copyDefinitions(definitions: Definitions, options: CopyOptions): Promise<Result<void, string>> {
   const { targets, isLab, signal, onItem } = options;
   const [first] = targets;

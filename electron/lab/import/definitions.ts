@@ -69,7 +69,7 @@ export async function readDefinitions(source: KapacitorApi, signal: AbortSignal)
   }
 }
 
-/** Thrown if the whole source is unusable. The message says why. */
+/** Thrown if the server being imported from can't be used at all. The message says why. */
 class SourceFailure extends Error {}
 
 class Reader {

@@ -1,6 +1,6 @@
 /**
- * Converts definitions into API requests for the target. Each item has a path, a request body, and a method for
- * replacing an existing definition that differs.
+ * Converts definitions into API requests for the member that they are copied to (the target). Each item has a path, a
+ * request body, and the HTTP method to use if the target already has a different version.
  */
 import {
   handlerSchema,

@@ -1,4 +1,6 @@
-/** A client for the HTTP API of any Kapacitor, including 1.5.4. Accepts URLs in the same format as KAPACITOR_URL. */
+/**
+ * A client for the HTTP API of any Kapacitor server, including 1.5.4. Accepts URLs in the same format as KAPACITOR_URL.
+ */
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { httpCall, jsonOf, type Access, type HttpCall } from '../../clusters/http-call.ts';
 

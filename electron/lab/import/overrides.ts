@@ -12,7 +12,7 @@ const shownSections = z.object({
   ),
 });
 
-/** Null if this is not a `GET /config` response. */
+/** Parses a `GET /config` response. Returns null if it has the wrong shape. */
 export function readSections(answer: unknown): ShownSections | null {
   const shown = shownSections.safeParse(answer);
   if (!shown.success) return null;
@@ -24,7 +24,7 @@ export function readSections(answer: unknown): ShownSections | null {
 /** Whether this alert service option holds a file path. Such a file won't exist on other computers. */
 export const namesFile = (option: string): boolean => /^ssl-(ca|cert|key)$|-file$/.test(option);
 
-/** Overrides an option, or restores the value from the file. Returns an error message, or null on success. */
+/** Overrides an option, or restores its value from the config file. Returns an error message, or null on success. */
 export async function setOverride(
   api: KapacitorApi,
   path: string,

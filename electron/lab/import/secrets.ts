@@ -134,7 +134,10 @@ function withoutSecretParts(text: string): string {
   return `${scheme}${authority.replace(/^.*@/, '')}${cleanPath}`;
 }
 
-/** `xPnQJ4s9TzRkWc2LmV7bYh3D` and UUIDs look like keys, but `linux-server-metrics-v2` does not. */
+/**
+ * Whether part of a URL's path looks like a secret key. `xPnQJ4s9TzRkWc2LmV7bYh3D` and UUIDs do, but
+ * `linux-server-metrics-v2` does not.
+ */
 function isKey(part: string): boolean {
   return part.split(/[-_]/).some((word) => word.length >= 16 || !/^[A-Za-z]*\d*$/.test(word));
 }

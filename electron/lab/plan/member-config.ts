@@ -102,8 +102,8 @@ function signed(title: string, body: string): string {
 }
 
 function isChanged(file: string): boolean {
-  // Earlier versions of the app rewrote the file at each start, and said so in its first line. Such a file counts as
-  // not edited by the user.
+  // Earlier versions of the app rewrote the file at each start, and said so in its first line. Such a file is treated
+  // as unedited.
   if (/^# .* This file is rewritten whenever the lab starts\.$/m.test(file)) return false;
   const [, sum, body = ''] = /^#.*\((\w+)\)\n\n(.*)$/s.exec(file) ?? [];
   return sum !== checksum(body);

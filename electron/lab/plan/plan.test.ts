@@ -80,7 +80,8 @@ describe('plan', () => {
   test('a plan saved by an earlier version still opens', () => {
     const { keepsAlerts: _, catchesAlerts: __, secret: ___, ...earlier } = plan();
     const opened = planSchema.parse(earlier);
-    // An old lab does not redirect alerts to the inbox, because its handlers may be sending to real targets on purpose.
+    // A lab created by an earlier version does not redirect alerts to the inbox, because its handlers may be sending to
+    // real targets on purpose.
     expect(plan({}, opened)).toEqual({ ...plan(), catchesAlerts: false });
   });
 

@@ -144,7 +144,7 @@ export function makePlan(
   return ok(plan);
 }
 
-/** The error message for copying definitions into a lab that runs a user-supplied engine. */
+/** The error shown if the user tries to copy definitions into a lab that runs another program (`--engine`). */
 export function foreignEngineSends(dir: string): string {
   return (
     `the lab in ${dir} cannot combine --engine with copied tasks: only the bundled member sends their alerts to the ` +
@@ -152,7 +152,9 @@ export function foreignEngineSends(dir: string): string {
   );
 }
 
-/** The error message for redirecting alerts in a lab that runs a user-supplied engine. */
+/**
+ * The error shown if the user tries to redirect alerts to the inbox in a lab that runs another program (`--engine`).
+ */
 export const foreignEngineCatchesNothing =
   'only the bundled member can send its alerts to the inbox instead; another program always sends them to the real targets';
 

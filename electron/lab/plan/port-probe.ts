@@ -1,4 +1,7 @@
-/** Detects which ports are in use by trying to bind them, and creates plans that avoid those ports. */
+/**
+ * Detects which ports are in use by trying to bind them, and creates lab plans (members and their ports) that avoid
+ * them.
+ */
 import { createServer } from 'node:net';
 import { createSocket } from 'node:dgram';
 import { type Result } from '../../../member/base/result.ts';

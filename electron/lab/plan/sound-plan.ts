@@ -4,7 +4,8 @@ import type { Plan, PlanOptions } from './plan.ts';
 import { planOnFreePorts } from './port-probe.ts';
 
 /**
- * Returns a plan with free ports, and checks that members will accept their configurations before anything is written.
+ * Returns a plan that uses free ports. Also checks, before any file is written, that each member's configuration is
+ * valid.
  */
 export async function soundPlan(options: PlanOptions, saved: Plan | null): Promise<Result<Plan, string>> {
   const plan = await planOnFreePorts(options, saved);

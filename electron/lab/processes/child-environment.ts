@@ -5,10 +5,11 @@
 export function childEnvironment(extra: Readonly<Record<string, string>> = {}): Record<string, string> {
   const environment: Record<string, string> = {};
   for (const [name, value] of Object.entries(process.env)) {
-    // KAPACITOR_* would override the planned configuration files. NODE_* would change how members run.
+    // KAPACITOR_* would override the configuration files that the lab generates. NODE_* would change how members run.
     if (value === undefined || /^(KAPACITOR_|NODE_OPTIONS$|NODE_CHANNEL_|NODE_UNIQUE_ID$|ELECTRON_)/.test(name))
       continue;
-    // Windows ignores case in these names. An inherited `Path` would hide the `PATH` in `extra`.
+    // On Windows, environment variable names are case-insensitive, so an inherited `Path` would hide the `PATH` in
+    // `extra`.
     if (process.platform === 'win32' && name.toUpperCase() in extra) continue;
     environment[name] = value;
   }

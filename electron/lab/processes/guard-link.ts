@@ -52,7 +52,8 @@ export class GuardLink {
       stdio: ['pipe', 'ignore', 'ignore'],
     });
     guard.on('error', (error) => this.onTrouble(`the guard did not start: ${error.message}`));
-    // Writing fails if the guard has just died. Its exit handler starts another one.
+    // Writing fails if the guard has just died. That can be ignored, because the `exit` handler below starts a new
+    // guard.
     guard.stdin?.on('error', () => undefined);
     guard.on('exit', (code, signal) => {
       if (this.isClosing) return;

@@ -53,7 +53,8 @@ function shellText(words: readonly string[]): string {
  */
 function imageText(image: string, script: string): string {
   const place = JSON.stringify(relative(dirname(process.execPath), script));
-  // If --no-sandbox is missing, the AppImage may add it as the first argument, which Node rejects. So pass it last.
+  // If --no-sandbox is missing, the AppImage may add it as the first argument, where Node rejects it. So we pass it
+  // ourselves, after `--`.
   return shellText([
     image,
     '-e',

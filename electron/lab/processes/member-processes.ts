@@ -48,8 +48,8 @@ async function copyFolder(from: string, to: string): Promise<void> {
 }
 
 /**
- * Writes a member's files. Call this before the new plan is saved. If the user has changed a file, only the differences
- * between the saved plan and the new one are applied to it.
+ * Writes a member's files. Call this before the new plan is saved: if the user has edited the configuration file, it is
+ * not regenerated, and only the differences between the saved plan and the new one are applied to it.
  */
 export async function writeMemberFiles(plan: Plan, member: PlannedMember): Promise<Result<void, string>> {
   const text = await nextConfig(plan, member);

@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { thawFileName, type ToMember } from '../../../member/api/private-channel.ts';
 
-/** A child process, with or without a private channel. */
+/** A child process, and whether it has a private IPC channel to the lab. */
 export interface Target {
   readonly process: ChildProcess;
   readonly hasChannel: boolean;

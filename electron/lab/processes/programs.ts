@@ -13,7 +13,7 @@ export interface Programs {
   readonly checkScripts: string;
   readonly lab: string;
   readonly guard: string;
-  /** The page's folder. May be missing if only the lab was built. */
+  /** The folder with the built UI. It may be missing if only the lab program was built. */
   readonly renderer: string;
   /** `resources/`: samples and scenarios. */
   readonly resources: string;

@@ -17,7 +17,7 @@ import type { RunningLab } from '../running-lab.ts';
 import { inboxPlaceholder, profileText, withReplaced, type Profile } from './profile-file.ts';
 import { changedOptions } from './profile-options.ts';
 
-/** One section of the profile, with a one-sentence note for each difference from the actual lab. */
+/** One section of the profile, with a one-sentence note for each detail of the running lab that it can't reproduce. */
 type Described<K extends keyof Profile> = Result<{ part: Pick<Profile, K>; notes: string[] }, LabError>;
 
 const faults: Partial<Record<ProcessState, ProcessFault>> = { crashed: 'crash', frozen: 'freeze', stopped: 'stop' };
@@ -43,7 +43,8 @@ export async function saveProfile(running: RunningLab): Promise<Result<RequestOu
 }
 
 /**
- * Describes the sample data. Only incidents without an end time are saved, because spikes and gaps end by themselves.
+ * Describes the sample data. Of the simulated incidents, only open-ended ones are saved. Spikes and gaps end by
+ * themselves.
  */
 function describeData({ kind, writing, hosts }: DataSource): Profile['data'] {
   return {

@@ -7,7 +7,10 @@ import { fillNames, type Names } from './scenario-names.ts';
 export interface World {
   readonly state: HostState;
   readonly now: number;
-  /** When the last incident began, in wall-clock milliseconds. */
+  /**
+   * When the scenario's latest `incident` action began (or the scenario itself, if none has), in wall-clock
+   * milliseconds.
+   */
   readonly mark: number;
   readonly topic: string;
   readonly names: Names;

@@ -60,7 +60,7 @@ export const condition = z.discriminatedUnion('is', [
     notAfter: duration.optional(),
   }),
   /**
-   * Every running owner has handled the alert or been notified that it was handled, so no duplicate can still arrive.
+   * Every running owner has handled the alert or been notified that it was handled, so no more duplicates can arrive.
    */
   z.strictObject({ is: z.literal('settled'), event: text, level }),
   /** Nothing has been delivered for this long. */

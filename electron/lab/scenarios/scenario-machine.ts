@@ -39,13 +39,13 @@ export interface ScenarioMachine {
   readonly skipped: { readonly step: number; readonly error: string } | null;
   readonly names: Names;
   /**
-   * Each step's title and text, with placeholders replaced by names. Earlier steps are never updated, because the
-   * audience has already read them.
+   * Each step's title and text, with the members' names filled in. The text of past steps is never updated, because the
+   * audience has already read it.
    */
   readonly words: readonly { readonly title: string; readonly text: string; readonly notes: string }[];
   /** The lab's state when the step began. Null for the first step, which does its own setup. */
   readonly scene: Scene | null;
-  /** The lab's state when the step was completed, and who owned the topic at that time. */
+  /** The lab's state when the step was completed, and which members owned the scenario's topic at that time. */
   readonly end: { readonly scene: Scene; readonly names: Names } | null;
 }
 
@@ -181,7 +181,8 @@ export function scenarioRun(machine: ScenarioMachine): ScenarioRun {
 }
 
 /**
- * The words that follow "waiting for" while an action runs, such as `kapacitor-1 to start`. Some actions take seconds.
+ * The words that follow "waiting for" in the UI, such as `kapacitor-1 to start`. They are shown while an action runs,
+ * which can take several seconds.
  */
 function actionWords(item: Deed): string {
   if ('crash' in item) return `${item.crash} to crash`;
@@ -219,7 +220,7 @@ function withWords(machine: ScenarioMachine): ScenarioMachine {
   return { ...machine, words };
 }
 
-/** Begins an item: runs an action, starts a wait timer, or checks an expectation. */
+/** Starts the item at `index`: runs an action, starts a timed wait, or checks an expectation. */
 function enter(machine: ScenarioMachine, index: number, moment: Moment): Played {
   const item = machine.items[index];
   const entered: ScenarioMachine = { ...machine, item: index, since: moment.now, error: null };
@@ -257,7 +258,7 @@ function fail(machine: ScenarioMachine, error: string): Played {
   return still({ ...machine, phase: 'failed', error });
 }
 
-/** Pauses or resumes the scenario. The wait timer does not run while the scenario is paused. */
+/** Pauses or resumes the scenario. Time spent paused doesn't count towards the current wait. */
 function pause(machine: ScenarioMachine, paused: boolean, { now }: Moment): Played {
   if (paused === (machine.pausedAt !== null)) return still(machine);
   if (paused) return still({ ...machine, pausedAt: now });
@@ -265,7 +266,8 @@ function pause(machine: ScenarioMachine, paused: boolean, { now }: Moment): Play
 }
 
 /**
- * Replaces the placeholders in an action with the members' names. None of the action's keys or values need escaping.
+ * Replaces the placeholders in an action with the members' names. Doing this on the JSON text is safe, because neither
+ * the placeholders nor the names need escaping.
  */
 function withNames(action: Deed, names: Names): Deed {
   const filled: Deed = JSON.parse(fillNames(JSON.stringify(action), names));

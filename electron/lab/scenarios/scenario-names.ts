@@ -9,7 +9,10 @@ import type { placeholders } from './scenario-file.ts';
 
 export type Names = Readonly<Record<(typeof placeholders)[number], string | undefined>>;
 
-/** Returns the placeholder values. The topic's owners are unknown until they have been fetched from a member. */
+/**
+ * Returns the placeholder values. `first`, `second` and `third` are undefined until the topic's owners have been
+ * fetched from a member.
+ */
 export function namesOf(topic: string, { topics, members, lab }: HostState): Names {
   const owners = topics.find((one) => one.topic === topic)?.owners ?? [];
   const byRank = owners.flatMap((id) => members.find((member) => member.id === id)?.name ?? []);

@@ -34,8 +34,8 @@ interface EventScene {
 }
 
 /**
- * An item that replaces all link faults with the given faults. Used only to restore an earlier state, never in scenario
- * files.
+ * A scenario item that replaces all link faults with the given ones. Used only to restore an earlier state, never in
+ * scenario files.
  */
 export interface SetLinks {
   readonly links: readonly LinkFaultState[];
@@ -98,8 +98,8 @@ export function wayBack(scene: Scene, now: Scene): readonly (ScenarioItem | SetL
   });
   const isHot = (event: string): boolean =>
     scene.incidents.some(({ host, kind }) => kind === 'hot' && event.endsWith(`:${host}`));
-  // Wait only for alerts that are new or that come from a hot host in the scene. Any other pre-existing alert may never
-  // clear, for example because its task was deleted.
+  // Wait only for alerts that are new, or whose host had a `hot` incident when the scene was recorded. Any other alert
+  // from before then may never clear, for example because its task was deleted.
   const isNew = ({ event, key }: Scene['alerts'][number]): boolean =>
     isHot(event) || !scene.alerts.some((before) => before.key === key);
   return [

@@ -1,4 +1,7 @@
-/** A supervisor for tests to kill. It has two children, one of them frozen, and prints their pids and the guard's. */
+/**
+ * A supervisor process for tests to kill. It starts two children and freezes one of them. It then prints the PIDs of
+ * both children and of the guard, the process that must clean them up.
+ */
 import { tmpdir } from 'node:os';
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';

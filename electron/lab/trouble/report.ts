@@ -1,4 +1,4 @@
-/** Builds a report's text and removes secrets from it. */
+/** Builds the text of a lab's troubleshooting report and removes secrets from it. */
 import { readFile } from 'node:fs/promises';
 import type { TroubleFacts } from '../../contract/requests.ts';
 import type { HostState } from '../../contract/state.ts';
@@ -96,7 +96,9 @@ export async function secretsIn(files: readonly string[]): Promise<readonly stri
   ]);
 }
 
-/** The secret as it is written in a file, in a URL, and in plain text. */
+/**
+ * The forms in which the secret might appear: as found, with backslash escapes decoded, URL-decoded and URL-encoded.
+ */
 function spellings(secret: string): string[] {
   const read = (decode: () => unknown): string => {
     try {

@@ -1,6 +1,7 @@
 /**
- * Tries to reach a member step by step, and reports which step fails and why: name, route, port, TLS, login, Kapacitor.
- * Sends only GET requests. Each step has its own timeout, so the probe finishes within ten seconds.
+ * Tries to reach a member step by step, and reports which step fails and why. The steps are name lookup, route, port,
+ * TLS, login and Kapacitor's response. Sends only GET requests. Each step has its own timeout, so the probe finishes
+ * within ten seconds.
  */
 import { request } from 'node:http';
 import type { Socket } from 'node:net';

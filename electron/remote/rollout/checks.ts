@@ -16,7 +16,8 @@ interface ScriptToCheck {
 }
 
 /**
- * Null if the change has no script. Secrets in the script are replaced, because a compile error may quote the script.
+ * Returns the change's script for a test compilation, or null if it has none. Secrets in the script are masked, because
+ * a compile error may quote the script.
  */
 export function scriptOf({ kind, wanted }: Pick<Change & Step, 'kind' | 'wanted'>): ScriptToCheck | null {
   if (wanted === null || !('script' in wanted)) return null;

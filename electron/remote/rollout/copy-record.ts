@@ -66,8 +66,9 @@ export async function recordCopy(
   for (const one of offered) {
     const has = named(inLab, nameOf(one));
     if (has === null) continue;
-    // Copying doesn't enable or disable a task that is already in the lab, so its status may differ from the cluster's
-    // without the user having changed it. It counts as a user edit only if it already did before this copy.
+    // Copying doesn't enable or disable a task that is already in the lab. So if the task's status has changed in the
+    // cluster since the last copy, record the lab's status, or the difference would look like a user edit. Otherwise
+    // record the cluster's status, so that a real edit still shows.
     const isCopy = isSame(has, cleaned(isTask(has) ? { ...one, status: has.status } : one));
     const before = named(old.copied, nameOf(one));
     if (isCopy) copied.push(isTask(before) && isTask(one) && one.status === before.status ? one : has);

@@ -9,7 +9,7 @@ export interface MemberCounts {
   readonly failingTasks: number;
 }
 
-/** Over a shorter sampling interval, a single alert would look like a flood. */
+/** The minimum interval for computing an alert rate. Over a shorter one, a single alert would look like a flood. */
 const shortestForAlertsMs = 20_000;
 
 /**

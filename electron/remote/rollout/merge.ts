@@ -27,7 +27,8 @@ interface Versions {
   readonly lab: Definitions;
   readonly members: readonly Member[];
   /**
-   * The hosts whose URLs contained `user:password@` in the original definitions, before these were copied to the lab.
+   * The hosts whose URLs contained `user:password@` in the cluster's definitions. These credentials were removed when
+   * the definitions were copied to the lab.
    */
   readonly logins: readonly string[];
 }
@@ -120,12 +121,12 @@ function changeOf(
   return { ...change, steps, checks, isAlsoChangedThere: [...conflicts.keys()].some((one) => one !== 'secret') };
 }
 
-/** A task with a template is sent without its script. */
+/** The definition as it is sent to a member. A task that uses a template is sent without its script. */
 const sent = (one: Definition | null) => (isTask(one) && one['template-id'] !== '' ? { ...one, script: '' } : one);
 
 /**
  * Whether the named definition is one that could not be read. For an unreadable handler only the topic is known, not
- * the ID. So if a topic has one, any handler that is not listed for that topic might be it.
+ * the ID. So if a topic has an unreadable handler, any handler missing from that topic's list counts as unreadable.
  */
 function isUnreadable(all: Definitions, name: DefinitionName): boolean {
   const mayBe = (one: DefinitionName) => isSameName(one.kind === 'handler' ? { ...one, id: name.id } : one, name);
@@ -176,8 +177,8 @@ function templateChecks(change: Change, member: Member, changes: readonly Change
     return [error(`Its template ${needed} would be missing on ${member.name}. Define the template first.`)];
   const isTemplate = change.kind === 'template' && step.had !== null;
   const users = isTemplate ? tasks.filter((task) => templateOf(task) === change.id) : [];
-  // A task keeps a copy of its template's script, and the two can differ. A rollback would give the task the template's
-  // script, so it could not restore such a task.
+  // A task keeps its own copy of its template's script, and the two can drift apart. Such a task can't be rolled back,
+  // because redefining it would give it the template's script instead of its own.
   const stray = [step.had, ...users]
     .filter(isTask)
     .find(

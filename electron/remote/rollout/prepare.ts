@@ -74,8 +74,9 @@ async function labDefinitions(
 }
 
 /**
- * Leaves out the lab's own definitions, which must not be rolled out. These are the samples, and unchanged definitions
- * that were not copied from the cluster but happen to share a name with one there.
+ * Leaves out the lab's own definitions, which must not be rolled out. These are the samples, and any definition that
+ * merely shares its name with one in the remote cluster: it was not copied from there, and has not been edited since
+ * the copy was made.
  */
 export function withoutLabsOwn(lab: Definitions, { copied, unrelated }: CopyRecord, samples: Samples): Definitions {
   const kept = listOf(lab).flatMap((one) => {

@@ -8,8 +8,8 @@ import { cleaned, isTask, textOf } from './definition.ts';
 import type { Change } from './merge.ts';
 
 /**
- * Fingerprints are computed from data that includes secrets. Without a random key, somebody could use a fingerprint to
- * check password guesses.
+ * A change's fingerprint is a hash of data that includes secrets. Without this random key, somebody could guess a
+ * password and check the guess against the fingerprint.
  */
 const key = randomBytes(32);
 

@@ -18,7 +18,7 @@ export interface RolloutMember {
   /** The member's definitions before the change. */
   readonly before: Definitions;
   readonly health: Health;
-  /** Counts taken some time before the rollout, to establish the member's baseline load. */
+  /** The member's point and alert counters, read some time before the rollout to establish its baseline load. */
   readonly earlier: MemberCounts | null;
 }
 
@@ -38,7 +38,10 @@ export interface RolloutOptions {
 }
 
 const lookEveryMs = 1_000;
-/** A member with many tasks returns a lot of statistics, so they are read less often than its health. */
+/**
+ * How often to read a member's statistics. They are read less often than its health, because the response is large if
+ * the member has many tasks.
+ */
 const countEveryMs = 5_000;
 
 type MemberState = RolloutState['members'][number];
@@ -73,7 +76,7 @@ export class Rollout {
     };
   }
 
-  /** Pauses before the next member, or resumes. */
+  /** Pauses or resumes the rollout. A pause takes effect before the next member is changed. */
   pause(isPaused: boolean): void {
     this.isPaused = isPaused;
     if (/^(running|paused)$/.test(this.state.status)) this.show({ status: isPaused ? 'paused' : 'running' });
@@ -117,7 +120,10 @@ export class Rollout {
     this.show({ status: 'done' });
   }
 
-  /** Waits while the rollout is paused. Returns why these steps must not be sent, or null. */
+  /**
+   * Waits while the rollout is paused. Returns null if the steps can now be applied to the member, or else the reason
+   * why not.
+   */
   private async awaitTurn({ name, api }: RolloutMember, steps: readonly Step[]): Promise<string | null> {
     while (this.isPaused && this.backReason === null) await this.options.wait(lookEveryMs);
     if (this.backReason !== null) return this.backReason;
@@ -198,8 +204,8 @@ export class Rollout {
   }
 
   /**
-   * If `areShared`, returns the changes that the cluster itself propagates to all members. Otherwise returns those that
-   * must be made on each member.
+   * If `areShared` is true, returns the changes that the cluster itself propagates to all members. Otherwise returns
+   * those that must be made on each member.
    */
   private changes(areShared: boolean): readonly Change[] {
     const { changes, sharesHandlers } = this.options;

@@ -40,7 +40,10 @@ export async function checkChanges(
 const compileLimitMs = 60_000;
 const answerSchema = z.array(rolloutCheck.omit({ of: true }));
 
-/** Returns the results for each script, in the same order. A null script has no results. */
+/**
+ * Compiles the scripts in a child process. Returns one list of check results per script, in the same order. The list is
+ * empty for a null script.
+ */
 function compile(
   program: string,
   scripts: readonly ReturnType<typeof scriptOf>[],

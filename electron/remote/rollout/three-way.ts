@@ -72,7 +72,7 @@ function mergedText(copied: string, lab: string, there: string, clean: string): 
     const rival = ours.find((other) => collide(edit, other));
     if (rival === undefined) edits.push(edit);
     else if (!secrets.includes(edit)) return err('edit');
-    // The lab may delete a line with a secret, but not rewrite it.
+    // An edit made in the lab may delete a line that contains a secret, but may not rewrite it.
     else if (rival.lines.length > 0 || rival.start > edit.start || rival.end < edit.end) return err('secret');
   }
   for (const edit of edits.toSorted((a, b) => b.start - a.start || b.end - a.end))
@@ -99,14 +99,17 @@ function editsOf(copied: string[], text: string): readonly Edit[] {
 
 const isInPlace = ({ start, end, lines }: Edit): boolean => lines.length === end - start;
 
-/** Adjacent edits also conflict if both change the number of lines, because their order would be ambiguous. */
+/**
+ * Whether two edits conflict. Overlapping edits always do. Adjacent edits do if both change the number of lines,
+ * because their order would be ambiguous.
+ */
 function collide(a: Edit, b: Edit): boolean {
   return isInPlace(a) || isInPlace(b) ? a.start < b.end && b.start < a.end : a.start <= b.end && b.start <= a.end;
 }
 
 /**
- * Lines with different secrets can look identical in the lab. If such a line is deleted or moved in the lab, there is
- * no way to tell which secret belongs where.
+ * The lab's copy has no secrets, so lines that differ only in their secrets look identical there. If the user deletes
+ * or moves such a line in the lab, there is no way to tell which secret belongs where.
  */
 function mayMixUp(copied: readonly string[], secrets: readonly Edit[], ours: readonly Edit[]): boolean {
   const twins = secrets.filter((a) =>

@@ -48,7 +48,8 @@ export async function undoSteps(api: KapacitorApi, steps: readonly Step[]): Prom
  */
 export async function writeSteps(api: KapacitorApi, steps: readonly Step[]): Promise<Result<void, string>> {
   const definitions = definitionsOf(steps.flatMap(({ wanted }) => wanted ?? []));
-  // A member rejects a template that is incompatible with its tasks' old variables, so those tasks are deleted first.
+  // A member rejects a template update if the template's existing tasks have incompatible variables. So those tasks are
+  // deleted first.
   const isInTheWay = (had: Definition): boolean =>
     isTask(had) && definitions.templates.some(({ id }) => id === had['template-id']);
   const refusals: string[] = [];
@@ -62,8 +63,8 @@ export async function writeSteps(api: KapacitorApi, steps: readonly Step[]): Pro
   const copied = await copyDefinitions(definitions, {
     targets: [{ name: api.shown, api }],
     replaces: true,
-    // The target is not a lab, but without this flag its tasks would start disabled, and topics that are in use would
-    // get no new handlers.
+    // The target is not a lab, but must be treated as one. Otherwise the copied tasks would start disabled, and topics
+    // that are in use would get no new handlers.
     isLab: true,
     signal: AbortSignal.timeout(limitMs),
     onItem: ({ id, reason }) => void (reason !== null && refusals.push(`${id}: ${reason}`)),

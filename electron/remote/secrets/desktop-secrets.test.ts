@@ -33,7 +33,7 @@ describe.skipIf(!hasService)('the secret service of a desktop', () => {
   afterAll(() => rmSync(folder, { recursive: true }));
 
   it('keeps, returns and forgets a secret', () => {
-    // The session has its own bus and keyring, so the user's keyring is never touched.
+    // This runs in a separate D-Bus session with its own keyring, so the user's keyring is never touched.
     const unlocked = `printf test | gnome-keyring-daemon --unlock --components=secrets >/dev/null && exec node ${file}`;
     const env = { ...process.env, HOME: folder, XDG_DATA_HOME: folder, XDG_RUNTIME_DIR: folder };
     const printed = execFileSync('dbus-run-session', ['--', 'sh', '-c', unlocked], { env, encoding: 'utf8' });

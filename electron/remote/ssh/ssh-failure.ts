@@ -3,7 +3,7 @@ export interface SshFailure {
   /** The original error message from ssh. */
   readonly text: string;
   readonly cause: string;
-  /** The fingerprint of an unknown host, for the user to confirm. */
+  /** The fingerprint of an unknown host's key, for the user to confirm. */
   readonly hostKey: string | null;
 }
 

@@ -8,7 +8,7 @@ export interface Signed {
 }
 
 export interface TestAuthority {
-  /** In PEM format, as users add it to a connection. */
+  /** The CA certificate in PEM format, which is how users supply it in a connection's settings. */
   readonly ca: string;
   sign(name: string, lastYear?: number): Signed;
 }

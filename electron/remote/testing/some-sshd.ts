@@ -14,7 +14,7 @@ export const hasPasswordSshd = hasSshd && existsSync(nssWrapper);
 const passwordHash = '$5$kapacitor$irCH9whVQkEWnR4ftibiXS33KxzuuB1gylP.1v2f8N8';
 
 export interface SomeSshd {
-  /** The login settings. The host key is not confirmed yet. */
+  /** The login settings. `hostKey` is null, as if the user had not yet accepted the server's host key. */
   readonly settings: TunnelSettings;
   /**
    * Returns the path of one of the server's files. The file named `locked` is a key with the passphrase `open sesame`.

@@ -1,4 +1,4 @@
-/** The functions that every template can call, and the methods of times and durations. */
+/** The functions that every template can call, and the methods available on time and duration values. */
 import { byteOrder } from '../../base/byte-order.ts';
 import { ownOf } from '../../base/own-members.ts';
 import { err, ok, type Result } from '../../base/result.ts';
@@ -42,7 +42,9 @@ export function functionOfOne(call: (value: TemplateValue) => TemplateValue): Te
   return fixed(['any'], (value = null) => ok(call(value)));
 }
 
-/** The executor evaluates `and` and `or` itself, because they short-circuit. */
+/**
+ * The entries for `and` and `or` are placeholders: the executor evaluates those two itself, because they short-circuit.
+ */
 export const builtins: ReadonlyMap<string, TemplateFunction> = new Map<string, TemplateFunction>([
   ['and', { parameters: ['any'], rest: 'any', call: (args) => ok(args[0] ?? null) }],
   ['or', { parameters: ['any'], rest: 'any', call: (args) => ok(args[0] ?? null) }],
@@ -223,7 +225,10 @@ function sliceValue(item: TemplateValue, indexes: readonly TemplateValue[]): Res
   return ok(decodeUtf8(bytes.subarray(from, to)));
 }
 
-/** Like `template.HTMLEscapeString`. Unlike contextual escaping, it does not escape the plus sign. */
+/**
+ * Like Go's `template.HTMLEscapeString`. It leaves `+` unchanged, whereas the automatic escaping in HTML templates does
+ * not.
+ */
 function htmlEscape(text: string): string {
   return text.replace(/[\0"'&<>]/g, (char) => htmlEntities[char] ?? char);
 }

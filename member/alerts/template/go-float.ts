@@ -1,4 +1,6 @@
-/** Formats floats as Go's strconv does, with exact decimals. Ties round to even. */
+/**
+ * Formats floats as Go's strconv does. The digits are computed from the float's exact value, and ties round to even.
+ */
 
 interface Decimal {
   /** Significant digits without leading zeros, or `0` for zero. */
@@ -13,7 +15,7 @@ function shortest(value: number): Decimal {
   return { digits: mantissa.replace('.', ''), exponent: Number(exponent) };
 }
 
-/** A finite positive float as an integer times a power of two. */
+/** Splits a finite positive float into two integers, so that value = mantissa × 2^power. */
 function parts(value: number): { readonly mantissa: bigint; readonly power: number } {
   const view = new DataView(new ArrayBuffer(8));
   view.setFloat64(0, value);

@@ -40,7 +40,7 @@ export function shownTime({ ns, zone }: GoTime): CivilTime {
   return civilTime(ns + BigInt(zone.offset(Number(ns / nsPerSecond))) * nsPerSecond);
 }
 
-/** Like `Time.Format`. */
+/** Like Go's `Time.Format`. */
 export function formatTime(time: GoTime, layout: string): string {
   const { ns, zone } = time;
   const seconds = Number(ns / nsPerSecond);
@@ -139,7 +139,10 @@ function formatChunk(chunk: string, time: Shown): string {
   }
 }
 
-/** Formats a UTC offset for `-0700` and similar placeholders. UTC is written as `Z` if the layout allows it. */
+/**
+ * Formats a UTC offset for `-0700` and similar placeholders. A zero offset is written as `Z` if the placeholder starts
+ * with `Z`, as `Z07:00` does.
+ */
 function formatOffset(chunk: string, offset: number): string {
   if (chunk.startsWith('Z') && offset === 0) return 'Z';
   const seconds = Math.abs(offset);
@@ -147,7 +150,7 @@ function formatOffset(chunk: string, offset: number): string {
   return (offset < 0 ? '-' : '+') + chunk.slice(1).replace(/\d\d/g, () => pad(parts.shift() ?? 0, 2));
 }
 
-/** Like `Time.String`: `2017-07-14 02:40:01.5 +0000 UTC`. */
+/** Like Go's `Time.String`: `2017-07-14 02:40:01.5 +0000 UTC`. */
 export function timeText(time: GoTime): string {
   return formatTime(time, '2006-01-02 15:04:05.999999999 -0700 MST');
 }

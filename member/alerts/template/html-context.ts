@@ -10,9 +10,9 @@ import type { EscaperName } from './html-escapers.ts';
 import { afterText, startContext, valueStates, type Context } from './html-transitions.ts';
 import { nodeText, type Node, type Pipe, type Tree } from './tree.ts';
 
-/** How to escape one template, if it starts in a given context. */
+/** How to escape one template for a given starting context. */
 export interface EscapePlan {
-  /** Replacement text for the text nodes that escaping changes. Comments are removed, and any stray `<` is escaped. */
+  /** The new text of each text node that needs a change: HTML comments are removed, and any stray `<` is escaped. */
   readonly texts: Map<Node, string>;
   readonly escapers: Map<Node, readonly EscaperName[]>;
   /** For each `{{template}}` call, the key of the called template's escape plan. */

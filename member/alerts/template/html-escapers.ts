@@ -131,7 +131,8 @@ function jsRegexp(value: TemplateValue): string {
 }
 
 function cssText(value: TemplateValue): string {
-  // Adds a space if the next character could be read as part of the escape, or if the text ends here.
+  // A CSS hex escape is followed by a space if the next character could be read as part of it, or if the text ends
+  // there.
   return textOf(value).replace(/[\0\t\n\f\r"&'()+/:;<>\\{}]/g, (char, at: number, text: string) => {
     if (char === '\\') return '\\\\';
     const next = text[at + 1];

@@ -1,4 +1,7 @@
-/** Tracks how text changes the HTML context. As in Go's scanner, each tag, attribute, quote or comment is one step. */
+/**
+ * Tracks how a template's literal text changes the HTML context (inside a tag, an attribute, a script and so on). Like
+ * Go's scanner, it advances by one tag, attribute, quote or comment at a time.
+ */
 import { ownOf } from '../../base/own-members.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { goQuote } from '../../base/go-quote.ts';

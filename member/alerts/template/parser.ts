@@ -299,7 +299,10 @@ class Parser {
     return { kind: 'pipe', at, isAssign, variables, commands };
   }
 
-  /** Parses `$x :=`, `$x =` or (in a range) `$i, $x :=` at the start of a pipeline. Returns true for an assignment. */
+  /**
+   * Parses `$x :=`, `$x =` or (after `range`) `$i, $x :=` at the start of a pipeline. Returns true if the operator is
+   * `=` rather than `:=`.
+   */
   #declarations(context: string, variables: string[]): boolean {
     for (;;) {
       const start = this.#at;

@@ -155,7 +155,10 @@ function formatOne(state: FormatState): string {
   return problem + formatArgument(value, verb, flags);
 }
 
-/** If a number is too large for Go, the rest of the format is ignored. */
+/**
+ * Reads a number in the format string, such as the width in `%5d`. If it is too large, the rest of the format string is
+ * ignored, as in Go.
+ */
 function readNumber(state: FormatState): number | null {
   const digits = /^\d+/.exec(state.format.slice(state.at))?.[0];
   if (digits === undefined) return null;

@@ -22,7 +22,7 @@ export interface Template {
 export interface TemplateOptions {
   /** The template's name in error messages, such as `id`, `message` or `details`. */
   readonly name: string;
-  /** Whether to escape values by context, like `html/template`. */
+  /** Whether to escape each value according to where it appears in the HTML, as Go's `html/template` does. */
   readonly html: boolean;
   /** Extra functions, in addition to the built-in ones. */
   readonly functions?: ReadonlyMap<string, TemplateFunction>;
@@ -71,8 +71,8 @@ export function renderTemplate(template: Template, data: TemplateValue): Result<
  */
 function bounded<T>(name: string, run: () => Result<T, string>): Result<T, string> {
   const result = boundedPart(name, run);
-  // Checks the caller's work limit, because many templates together can exceed it even if each stays within its own
-  // limit.
+  // `spend(0)` checks the caller's overall work limit. Many templates together can exceed it, even if each stays within
+  // the limit for one template.
   spend(0);
   return result;
 }
@@ -88,8 +88,8 @@ function boundedPart<T>(name: string, run: () => Result<T, string>): Result<T, s
 }
 
 /**
- * The `json` function for alert details templates. It encodes the value as Go does, with a trailing newline, and marks
- * the result as safe inside a script.
+ * The `json` function for an alert's `details` template. It encodes the value as Go does, with a trailing newline, and
+ * marks the result as safe to use in an HTML `<script>` element.
  */
 export const detailsJson: TemplateFunction = functionOfOne((value) => new SafeText('template.JS', jsonLine(value)));
 

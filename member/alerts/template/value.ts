@@ -88,7 +88,7 @@ export class GoStruct {
   /** The type's name in Go's errors, such as `kapacitor.messageInfo`. */
   readonly typeName: string;
   readonly fields: ReadonlyMap<string, TemplateValue>;
-  /** The fields to write as JSON, in order. If missing, all fields are written with their own names. */
+  /** The fields to write as JSON, in order. By default, all fields are written under their own names. */
   readonly json: readonly JsonField[];
   constructor(typeName: string, fields: ReadonlyMap<string, TemplateValue>, json?: readonly JsonField[]) {
     this.typeName = typeName;

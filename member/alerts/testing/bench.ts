@@ -40,7 +40,7 @@ function effectOf(spec: HandlerSpec): HandlerEffect {
   };
 }
 
-/** A single core that a test drives step by step. Time passes only when the test advances it. */
+/** One instance of the alerts core, which a test drives step by step. Time passes only when the test advances it. */
 export class Bench {
   readonly #alerts: Alerts;
   nowMs = 1000;
@@ -100,8 +100,8 @@ export class Bench {
       if (first?.message.kind !== 'sync') break;
       for (const { to, token } of calls) this.step(emptySync(to, token));
     }
-    // The core does not immediately handle an event copy that was sent before the sync ended. Advance the clock, so
-    // that the copies a test creates next count as sent after the sync.
+    // If a copy of an event was sent before the sync ended, the core doesn't handle it straight away. Advance the
+    // clock, so that any copies the test creates from here on count as sent after the sync.
     this.nowMs += 10;
   }
 
@@ -109,7 +109,10 @@ export class Bench {
     return attempts(this.outputs);
   }
 
-  /** Responds to the last step's `ask` requests on behalf of the other owners, reporting the events as unknown. */
+  /**
+   * Answers the last step's `ask` requests on behalf of the other owners, saying that they have never seen those
+   * events.
+   */
   knowNothing(): readonly AlertsOutput[] {
     return sends(this.outputs).flatMap(({ to, token, message }) => {
       if (message.kind !== 'ask') return [];

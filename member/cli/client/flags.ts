@@ -8,7 +8,7 @@ export type FlagKind = 'text' | 'texts' | 'bool';
 export type FlagSpec = Readonly<Record<string, FlagKind>>;
 
 export interface ParsedFlags {
-  /** The last value of each text flag. */
+  /** The value of each text flag. If a flag is given more than once, the last value wins. */
   readonly text: ReadonlyMap<string, string>;
   /** All values of repeatable flags, in order. */
   readonly texts: ReadonlyMap<string, readonly string[]>;

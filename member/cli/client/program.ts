@@ -15,7 +15,10 @@ export interface Program {
   readonly name: string;
   readonly summary: string;
   readonly commands: Readonly<Record<string, Command>>;
-  /** Exit code for a failed command: 3 for kapacitor, 1 for kapacitorctl. */
+  /**
+   * Returns the exit code for a failure. For example, a failed command exits with 3 in kapacitor, and with 1 in
+   * kapacitorctl.
+   */
   readonly exitCodeOf: (failure: Failure) => number;
   /** Whether common options may appear anywhere (kapacitorctl) or only before the command (kapacitor). */
   readonly optionsAnywhere: boolean;
@@ -58,8 +61,8 @@ async function run(program: Program, args: readonly string[]): Promise<void> {
 }
 
 /**
- * The URL to call: `named` if given, otherwise KAPACITOR_URL. In a lab's terminal, a URL without credentials gets those
- * from KAPACITOR_URL, because all of the lab's members share one secret.
+ * The URL to call: `named` if given, otherwise KAPACITOR_URL. In a lab's terminal, if `named` is on the lab's host and
+ * has no credentials, they are copied from KAPACITOR_URL. That works because all of the lab's members share one secret.
  */
 export function memberUrl(
   named: string | undefined,

@@ -104,7 +104,7 @@ export function withSection(
 ): Result<MemberConfig, UpdateError> {
   const elements = overriddenElements(base, overrides, name);
   if (!elements.ok) return err({ status: 400, message: elements.error });
-  // The cast is safe because every section keeps the shape defined by its fields.
+  // The cast is safe because applying overrides does not change the type of a section.
   const config = { ...current, [name]: sections[name].repeats ? elements.value : elements.value[0] } as MemberConfig;
   const unfit = elementProblem(config);
   if (unfit !== null) return err({ status: 400, message: `failed validation: ${unfit}` });
@@ -169,13 +169,13 @@ function numberOfText(field: Field<unknown>, value: JsonValue): JsonValue {
 }
 
 export interface ConfigState {
-  /** The configuration from the file and the environment. */
+  /** The configuration from the config file and environment variables, without overrides. */
   readonly base: MemberConfig;
   readonly current: MemberConfig;
   readonly overrides: Overrides;
 }
 
-/** Applies the body of a POST. */
+/** Works out the overrides and configuration that result from a `POST /config/…` request. */
 export function planOverride(
   { base, current, overrides }: ConfigState,
   path: { readonly section: string; readonly element: string | undefined },

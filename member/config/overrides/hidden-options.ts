@@ -1,6 +1,6 @@
 /**
- * Handles passwords that are part of an option, such as a URL or a header. The API hides them. If a client sends
- * the masked value back, the password stays unchanged.
+ * Handles passwords embedded in an option's value, for example in a URL or a header. The API masks them. If a client
+ * sends the masked value back, the password stays unchanged.
  */
 import { hidePasswords } from '../../base/hide-passwords.ts';
 import { err, ok, type Result } from '../../base/result.ts';

@@ -215,8 +215,8 @@ export const rpc = {
   'enable-grpc-logging': bool('Writes the messages of the gRPC library to standard error.', false, {
     tradeOff: { gain: 'You see why members cannot call each other.', price: 'The log gets very long.' },
   }),
-  // Our own option (rule D28): a member can be added only by a member with the same secret. Without a secret, only a
-  // new member with nothing to protect, such as tasks, can be added.
+  // Our own option (rule D28): a member can be added only by a member with the same secret. Without a secret, a member
+  // can be added only while it is new and has nothing to protect (no tasks, for example).
   'join-secret': secret('A member can be added only by one with the same secret.'),
   // Our own options (rule D28): PEM files. Set either all three or none. If none is set, members create their own
   // certificates.
@@ -260,7 +260,7 @@ export const auth = {
   // Our own option (rule D27): the file listing the users who may use the API when there is no meta service. Empty
   // means `users.json` in `data_dir`.
   'users-file': text('File with the users of this member. Empty means `users.json` in `data_dir`.'),
-  // Our own option (rule D27): accepts every user name with any password, as 1.5.4 does.
+  // Our own option (rule D27): accepts any user name with any password, as 1.5.4 does.
   'accept-any-user': bool('Accepts every name with any password, as version 1.5 does without a meta service.', false, {
     tradeOff: { gain: 'Old clients keep working.', price: 'The API is open to everyone who can reach it.' },
   }),
@@ -325,7 +325,8 @@ export const influxdb = {
   ),
 } as const;
 
-// Nothing is ever sent to the vendor's usage server. The section exists only so that a standard file is accepted.
+// Nothing is ever sent to the vendor's usage server. The section exists only so that a stock kapacitor.conf is
+// accepted.
 export const reporting = {
   enabled: bool('Has no effect here. Nothing is ever reported to the vendor.', false),
   url: text('Has no effect here.'),

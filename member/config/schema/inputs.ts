@@ -74,7 +74,7 @@ export const graphite = {
   'udp-read-buffer': int(readBuffer),
 } as const;
 
-/** Marks an option that must not be empty even if its element is disabled, as in Kapacitor 1.5.4. */
+/** Marks an option that must not be empty, even in a section element with `enabled = false`, as in Kapacitor 1.5.4. */
 const always = { check: notEmpty } as const;
 const discovery = {
   enabled: bool('Looks for targets here.'),

@@ -44,8 +44,8 @@ const tables: readonly AlertsTable[] = [
 ];
 
 /**
- * Connects the alerts core to its ports. Outputs that follow a `persist` in the same step wait for that write; outputs
- * from other steps don't. Writes are committed in the order of the steps (alerts-io.ts).
+ * Connects the alerts core to its ports. When a step of the core outputs `persist`, the rest of that step's outputs
+ * wait for the write. Outputs from other steps don't wait. Writes are committed in step order (alerts-io.ts).
  */
 export class AlertsLink {
   readonly #options: AlertsLinkOptions;
@@ -140,8 +140,9 @@ export class AlertsLink {
 }
 
 /**
- * When this member is removed from the cluster, its alert tables are emptied and their rows are set aside (rule D11).
- * This saves those rows in the same transaction that empties the tables, so a crash can't lose them.
+ * When this member is removed from the cluster, its alert tables are emptied and a backup of their rows is kept (rule
+ * D11). This function writes the backup in the same transaction that empties the tables, so a crash can't lose the
+ * rows.
  */
 function withSetAside(outputs: readonly AlertsOutput[], name: () => string): readonly AlertsOutput[] {
   const aside = outputs.find((output) => output.kind === 'set-aside');

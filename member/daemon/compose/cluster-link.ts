@@ -34,8 +34,8 @@ export interface ClusterLinkOptions {
 }
 
 /**
- * Connects the cluster core to its ports. When the core outputs a `persist` that must be synced to disk, all its later
- * outputs are held until that write has finished, even outputs from later steps.
+ * Connects the cluster core (its state machine) to the network and the store. When the core outputs a `persist` that
+ * must be synced to disk, all later outputs are held until that write has finished, even those caused by later inputs.
  */
 export class ClusterLink {
   readonly core: Cluster;

@@ -22,7 +22,7 @@ export function clusterView(cluster: Cluster): ClusterView {
   };
 }
 
-/** Builds the view of the members that the alerts core needs. */
+/** Builds the alerts core's view of the cluster's members. */
 export function membersView(cluster: Cluster, fullSyncIntervalMs: number): MembersView {
   const { redundancy, delayPerMemberMs } = cluster.settings();
   return {

@@ -77,7 +77,9 @@ export class GossipLink {
     this.#send(command, done);
   }
 
-  /** Leaves the cluster, then restarts with no known peers. Commands wait for the new instance. */
+  /**
+   * Leaves the cluster, then starts a new gossip instance with no known peers. Commands are queued until it is running.
+   */
   restart(leaveTimeoutMs: number): void {
     if (this.#postponed !== undefined) return;
     this.#postponed = [];

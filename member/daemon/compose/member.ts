@@ -41,7 +41,8 @@ export interface MemberOptions {
   /** The reason this member may not join a cluster, such as an unreadable licence. Null if it may join (rule D5). */
   readonly clusteringRefusal: string | null;
   /**
-   * `server.id` and `cluster.id` from a Kapacitor 1.5.4 installation. Used only if the store has no identity (rule D1).
+   * The IDs in the `server.id` and `cluster.id` files of a Kapacitor 1.5.4 installation. Used only if the store has no
+   * IDs yet (rule D1).
    */
   readonly importedIds: { readonly memberId: MemberId; readonly clusterId: ClusterId } | null;
   readonly gossipSettings: GossipSettings;

@@ -1,6 +1,6 @@
 /**
- * Carries out a core's outputs strictly in order, even if carrying one out makes the core produce more. An output can
- * pause the queue until something finishes, such as a write that later outputs depend on.
+ * Executes a core's outputs strictly in order, even if executing an output makes the core produce more of them. An
+ * output can pause the queue until something finishes, such as a write that later outputs depend on.
  */
 export class OutputQueue<Output> {
   readonly #perform: (output: Output, hold: () => () => void) => void;

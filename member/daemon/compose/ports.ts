@@ -51,8 +51,9 @@ export interface GossipNetworkPort {
   readonly advertise: { readonly host: string; readonly port: number };
   readonly bindPort: number;
   /**
-   * Passes all subsequent network input to the `receive` callback. Call this again for a new gossip instance (after a
-   * removal). The old instance's streams are then closed and deliver no more data.
+   * Passes all subsequent network input to the `receive` callback. Call this again when the member has been removed
+   * from its cluster and starts a new gossip instance. The old instance's streams are then closed and deliver no more
+   * data.
    */
   attach(receive: (input: GossipNetworkInput) => void): void;
   perform(output: GossipNetworkOutput): void;
@@ -83,7 +84,7 @@ export interface SetAsidePort {
 
 /** Cryptographic functions for the cores, which don't implement any themselves. */
 export interface CipherPort {
-  /** A keyed hash as text. */
+  /** Returns a keyed hash (MAC) of `text`, encoded as a string. */
   mac(key: string, text: string): string;
   /** The gossip key derived from a cluster key. */
   gossipKey(clusterKey: string): Uint8Array;

@@ -235,7 +235,7 @@ export class RunningMember implements Member {
     });
   }
 
-  /** The key in use comes first. */
+  /** Returns the gossip encryption keys. The first one encrypts outgoing messages. */
   #gossipKeys(): readonly Uint8Array[] {
     const { gossipKey } = this.#options;
     if (gossipKey !== undefined) return [gossipKey];

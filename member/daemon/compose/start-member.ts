@@ -1,7 +1,7 @@
 /**
- * Assembles a running member from its ports. The daemon calls `startMember` with real adapters, and the simulator calls
- * it with simulated ones, so the simulator exercises the production code. See `ports.ts` for the inputs and `member.ts`
- * for the result.
+ * Assembles a running member from its ports (I/O interfaces). The daemon calls `startMember` with real adapters, and
+ * the simulator calls it with simulated ones, so the simulator exercises the production code. See `ports.ts` for the
+ * inputs and `member.ts` for the result.
  */
 import { err, ok, type Result } from '../../base/result.ts';
 import type { ClusterOptions } from '../../cluster/cluster-io.ts';
@@ -12,8 +12,8 @@ import type { MemberPorts } from './ports.ts';
 import { RunningMember } from './running-member.ts';
 
 /**
- * Starts a member on its ports. Nothing is sent before the stored state has been read. If the stored state or the
- * configuration prevents startup, returns an error for the log and writes nothing.
+ * Starts a member that does its I/O through `ports`. Nothing is sent before the stored state has been read. If the
+ * stored state or the configuration prevents startup, returns an error for the log and writes nothing.
  */
 export function startMember(options: MemberOptions, ports: MemberPorts): Result<Member, string> {
   // The callback refers to `member` before it exists. That is safe, because the cluster core calls it only once the

@@ -5,7 +5,7 @@ import { ByteSink } from './bytes.ts';
 import { typeByte } from './message-type.ts';
 import type { RejectReason } from './reject-reason.ts';
 
-/** Overhead in bytes for each part, and for the compound as a whole. */
+/** Overhead in bytes for each part, and for the compound message as a whole. */
 export const compoundPartOverhead = 2;
 export const compoundHeaderOverhead = 2;
 

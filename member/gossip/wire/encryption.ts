@@ -1,6 +1,6 @@
 /**
- * Encrypted data consists of a version byte, a nonce, the ciphertext and a tag. The first key encrypts outgoing
- * messages. Incoming messages may use any of the keys.
+ * Encrypted data consists of a version byte, a nonce, the ciphertext and an authentication tag. Outgoing messages are
+ * encrypted with the first key in `Encryption.keys`. Incoming messages may use any key in that list.
  */
 import { assert, present } from '../../base/assert.ts';
 import { err, ok, type Result } from '../../base/result.ts';

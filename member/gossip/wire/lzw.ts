@@ -124,7 +124,8 @@ function expand(packed: Uint8Array, sink: ByteSink, limit: number): RejectReason
     let start = expansion.length;
     let link = code;
     if (code === highest && previous >= 0) {
-      // The code refers to the entry that is being created: the previous text plus its own first byte.
+      // The code refers to the table entry that is still being created. That entry is the previous code's text followed
+      // by the first byte of that text: `ab` gives `aba`.
       start--;
       link = previous;
     }

@@ -1,4 +1,4 @@
-/** Converts messages to bytes and back: a type byte, then a map. */
+/** Converts messages to bytes and back. A message is encoded as a type byte followed by a MessagePack map. */
 import { err, ok, type Result } from '../../base/result.ts';
 import { limits } from '../settings.ts';
 import { ByteSink, concatBytes } from './bytes.ts';
@@ -73,7 +73,7 @@ export const userHeader = new WireMap<{ readonly payloadBytes: number }>({
 });
 export const errorReply = new WireMap<{ readonly text: string }>({ text: ['Error', text] });
 
-/** Reads one message that is neither a compound nor compressed, starting at its type byte. */
+/** Reads a single message, starting at its type byte. Does not handle compound or compressed messages. */
 export function readPacketMessage(packet: Uint8Array): Result<PacketMessage, RejectReason> {
   const type = packet[0];
   if (type === undefined) return err('empty');
@@ -81,7 +81,7 @@ export function readPacketMessage(packet: Uint8Array): Result<PacketMessage, Rej
   const kind = packetKinds.get(type);
   if (kind === undefined) return err('unsupported-type');
   const reader = new MsgpackReader(packet, 1);
-  // The map always matches the kind, but the compiler can't infer that.
+  // `packetMaps[kind]` always reads the right fields for `kind`, but the compiler can't infer that.
   const message = { kind, ...packetMaps[kind].read(reader) } as PacketMessage;
   return reader.failure === null ? ok(message) : err(reader.failure);
 }

@@ -1,6 +1,6 @@
 /**
- * The first byte of every message, and of every wrapper around one (such as compression or a checksum). Only encrypted
- * UDP packets have no type byte.
+ * The type byte that begins every message, and every wrapper around a message (such as compression or a checksum). Only
+ * encrypted UDP packets don't begin with one.
  */
 export const typeByte = {
   ping: 0,

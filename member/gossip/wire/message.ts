@@ -1,6 +1,6 @@
 /**
- * The protocol's messages as plain values. Addresses have 4 bytes for IPv4 and 16 for IPv6. Port 0 means the receiver's
- * own port.
+ * The protocol's messages as plain values. Addresses have 4 bytes for IPv4 and 16 for IPv6. If a port is 0, the
+ * receiver substitutes the port that it listens on itself.
  */
 
 /**
@@ -82,7 +82,7 @@ export interface SyncRecord {
   readonly port: number;
   readonly meta: Uint8Array;
   readonly incarnation: number;
-  /** 0 alive, 1 suspect, 2 dead, 3 left. Other values are skipped. */
+  /** 0 alive, 1 suspect, 2 dead, 3 left. A record with any other value is skipped. */
   readonly state: number;
   readonly versions: Uint8Array;
 }

@@ -73,7 +73,7 @@ function sourceOf(fields: Readonly<Record<string, FieldValue>>): MessageSource {
   return { sourceAddress: bytesOf(SourceAddr), sourcePort: Number(SourcePort), sourceName: textOf(SourceNode) };
 }
 
-/** The message that a vector describes. */
+/** Builds the message described by one layer of a test vector. */
 function messageOf(layer: Layer): PacketMessage | StreamMessage {
   const fields = layer.fields ?? {};
   const text = (key: string): string => textOf(fields[key]);

@@ -8,7 +8,7 @@ import type { MsgpackWriter } from './msgpack-writer.ts';
 
 interface Format<Value> {
   readonly zero: Value;
-  /** Whether a zero or empty value is left out. */
+  /** Whether the key is left out of the map when its value is zero or empty. */
   readonly isOptional?: boolean;
   read(reader: MsgpackReader): Value;
   write(writer: MsgpackWriter, value: Value): void;

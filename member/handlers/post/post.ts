@@ -114,7 +114,7 @@ export const post: ServiceKind<'httppost', typeof section> = {
       headers: { Auth: 'secret' },
       timeout: 0,
     }),
-    // Posts to the URL given in the test, not to a configured endpoint, as 1.5.4 does.
+    // As in 1.5.4, the service test posts to the URL in its options, not to a configured endpoint.
     test: (options) => {
       const headers = new Headers();
       for (const [name, value] of Object.entries(recordOf(options['headers'])))

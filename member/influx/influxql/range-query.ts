@@ -68,8 +68,8 @@ export class RangeQuery {
 }
 
 /**
- * Prints a condition, wrapping an OR expression in parentheses. Otherwise the time range would apply only to its last
- * operand.
+ * Prints a condition, wrapping an OR expression in parentheses. Otherwise, in `a OR b AND time >= …`, the time range
+ * would apply only to `b`.
  */
 function conditionText(condition: Expression | undefined): string {
   if (condition === undefined) return '';

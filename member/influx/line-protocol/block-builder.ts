@@ -13,10 +13,13 @@ const minCapacity = 8;
 const bytesPerCell = 8;
 const bytesPerRow = 16;
 
-/** Collects the rows for one measurement in a body until the block is full, a type changes, or the body ends. */
+/**
+ * Collects one measurement's rows from a request body until the block is full, a field's type changes, or the body
+ * ends.
+ */
 export class BlockBuilder {
   readonly measurement: Measurement;
-  /** The block's index among the body's blocks. */
+  /** The block's index among the blocks parsed from the same request body. */
   readonly index: number;
   rows = 0;
   /** The block is full when it has this many rows. */

@@ -1,7 +1,7 @@
 import { TagTable } from '../tag-table.ts';
 import { viewOf } from './same-bytes.ts';
 
-/** A measurement's field name, stored both as text and as bytes for fast comparison. */
+/** The name of a field in a measurement. It is also stored as bytes, so the parser can compare it quickly. */
 export interface KnownField {
   readonly name: string;
   /** The name's bytes as they appear in a line. Undefined if the name needs escaping. */

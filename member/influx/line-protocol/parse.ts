@@ -40,14 +40,11 @@ export interface ParseRequest {
 const defaultSeriesLimit = 1_000_000;
 /** The series table's size in bytes is also limited, because keys may be long. */
 const defaultSeriesBytesLimit = 400_000_000;
-/**
- * If a measurement has more fields than this, a field name is looked up by name instead of being compared with each
- * known field in turn.
- */
+/** If a measurement has more fields than this, a field is looked up by name instead of by a linear search. */
 const comparedFields = 64;
 /** How many bytes of an invalid line are quoted in the error response. */
 const quotedLineLimit = 16_384;
-/** Parsing stops once a body's error messages reach this length. */
+/** Parsing stops once the error messages for one request body reach this total length. */
 const errorsLimit = 262_144;
 /** Typical length of a line in bytes, to estimate the number of rows in a body. */
 const typicalLineBytes = 100;
@@ -200,9 +197,9 @@ export class LineProtocolParser {
     for (;;) {
       const byte = buffer[i];
       if (byte === space) break;
-      // The fast path can handle an escaped space, comma or equals sign, because the key is looked up with its
-      // backslashes intact. Any other backslash needs the slow path. For example, Kapacitor 1.5.4 unescapes a double
-      // backslash in several passes.
+      // The fast path can handle an escaped space, comma or equals sign, because the series key is looked up with its
+      // backslashes intact. Any other backslash needs the slow path, because the rules get complicated: for example,
+      // Kapacitor 1.5.4 unescapes a double backslash in several passes.
       if (byte === backslash && buffer[i + 1] !== space && buffer[i + 1] !== comma && buffer[i + 1] !== equals)
         return -1;
       if (byte === undefined || byte === newline) return -1;
@@ -218,7 +215,10 @@ export class LineProtocolParser {
     return entry;
   }
 
-  /** Adds a new key, provided that it has no escapes and its tags are sorted and non-empty. Otherwise returns -1. */
+  /**
+   * Adds a new series key to the series table and returns its entry. Returns -1 unless the key has no escapes and its
+   * tags are sorted and non-empty.
+   */
   private addPlainKey(start: number, end: number, keyHash: number): number {
     const { buffer, texts, tagKeys, tagValues } = this;
     const first = buffer[start];

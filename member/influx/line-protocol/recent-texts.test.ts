@@ -29,7 +29,7 @@ test('a byte order mark at the beginning is part of the text', () => {
 
 test('a text is not confused with a cached text whose character codes equal its bytes', () => {
   const texts = new RecentTexts();
-  // These two texts share a place in the cache.
+  // These two strings map to the same cache slot.
   for (const text of ['aÃ©1035', 'aé1035']) {
     const buffer = new TextEncoder().encode(text);
     expect(texts.read(buffer, 0, buffer.length)).toBe(text);

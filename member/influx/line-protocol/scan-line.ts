@@ -57,8 +57,8 @@ export function lineEnd(buffer: Uint8Array, start: number): number {
 }
 
 /**
- * Parses one line, which must not have leading spaces or a trailing newline. An error gives only the reason and does
- * not quote the line.
+ * Parses one line, which must not have leading spaces or a trailing newline. An error message gives only the reason and
+ * does not quote the line.
  */
 export function scanLine(line: Uint8Array, precision: Precision): Result<ScannedLine, string> {
   const key = scanKey(line);

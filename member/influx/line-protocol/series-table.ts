@@ -19,8 +19,8 @@ export class SeriesTable {
   private view = viewOf(this.pool);
   private hashes = new Int32Array(1024);
   /**
-   * For each series, the series on the next line when it was last seen. Clients tend to repeat the same order, so that
-   * one is tried first.
+   * For each series, the series that followed it last time. Clients tend to send series in the same order, so `guess`
+   * tries the follower first.
    */
   private followers = new Int32Array(1024);
   private slots = new Int32Array(4096).fill(-1);
@@ -43,15 +43,15 @@ export class SeriesTable {
   }
 
   /**
-   * Guesses that this line has the same series that came after `previous` last time. Returns that entry if the buffer
-   * contains its key at `position`, followed by a space. Otherwise returns -1.
+   * Guesses this line's series from the previous line's series (`previous`), assuming the same order as last time.
+   * Returns the guessed entry if the buffer contains its key at `position`, followed by a space. Otherwise returns -1.
    */
   guess(previous: number, buffer: Uint8Array, view: DataView, position: number): number {
     if (previous < 0) return -1;
     const entry = this.followers[previous] ?? 0;
     const start = this.starts[entry] ?? 0;
     const length = (this.starts[entry + 1] ?? 0) - start;
-    // If the trailing space is within the buffer's bounds, so are the key bytes before it.
+    // Checking for the trailing space first also proves that the key before it lies within the buffer.
     return buffer[position + length] === space && areSame(this.view, start, view, position, length) ? entry : -1;
   }
 

@@ -32,7 +32,7 @@ export abstract class Batch {
 
   abstract parts(): readonly RowSelection[];
 
-  /** Appends the values of one field, in the order of the points. */
+  /** Appends each point's value for the named field to `into`, in order. */
   abstract readField(name: string, into: FieldValues): void;
 }
 

@@ -14,8 +14,8 @@ import type { RowField, Rows } from './rows.ts';
 /** The results of a list of expressions for some rows of a block. */
 export interface Evaluated {
   /**
-   * The indexes of the rows for which every expression succeeded, in order. This is the `into` array that was passed to
-   * `evaluate`, if any.
+   * The indexes of the rows for which every expression succeeded, in order. If an `into` array was passed to
+   * `evaluate`, this is that same array.
    */
   readonly selected: Int32Array;
   count: number;
@@ -24,7 +24,7 @@ export interface Evaluated {
    * field takes precedence. Its value then also replaces the earlier result in this list.
    */
   readonly results: readonly RowField[];
-  /** The fields and tags that were read, with no duplicate names. */
+  /** The fields and tags that the expressions read. Each name appears only once. */
   readonly references: readonly RowField[];
 }
 
@@ -84,7 +84,8 @@ export class Expressions {
   /**
    * Evaluates the expressions for the selected rows. Usually calls `done` once. If a name refers to different things in
    * different rows, the rows are split up and `done` is called for each part, in row order. `into` receives the indexes
-   * of the rows that succeeded, and must have room for `count`. Without it, each call to `done` gets a new array.
+   * of the rows that succeeded, and must have room for `count` of them. If `into` is undefined, each call to `done`
+   * gets a new array.
    */
   evaluate(
     rows: Rows,
@@ -162,7 +163,8 @@ export class Expressions {
       columns[i] = column;
       if (column === result || column.type === 'missing' || name === 'time') continue;
       setField(references, name, column);
-      // As in Kapacitor 1.5.4, the point's own value replaces an earlier result with the same name.
+      // As in Kapacitor 1.5.4, if the point has a value with the same name as an earlier expression's result, the
+      // point's value replaces that result.
       if (place >= 0) results[place] = { name, column };
     }
   }

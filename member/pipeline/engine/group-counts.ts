@@ -1,7 +1,9 @@
 import { grown } from '../../base/grown.ts';
 import type { Group } from './groups.ts';
 
-/** Counts points per group. An edge has this counter only if a `stats` node observes it. */
+/**
+ * Counts points per group on an edge between two nodes. An edge has this counter only if a `stats` node observes it.
+ */
 export class GroupCounts {
   private counts: Float64Array = new Float64Array(64);
   /** Group numbers, in order of first arrival. */

@@ -1,7 +1,7 @@
 import { grown } from '../../base/grown.ts';
 import type { Group } from './groups.ts';
 
-/** A node's state for each group. The number of groups is its `working_cardinality`. */
+/** A node's state for each group. The number of groups is reported as the node's `working_cardinality` statistic. */
 export class GroupStates<State> {
   private readonly states: (State | undefined)[] = [];
   private held = 0;

@@ -102,8 +102,8 @@ export class Grouper {
   }
 
   /**
-   * Finds the `GroupSpace` for a point, which is usually the same as for the previous point. Tag sets in one table
-   * share their `keys` array, so comparing references is enough.
+   * Finds a point's `GroupSpace`, which is usually the same as the previous point's. Within a tag table, tag sets with
+   * the same keys share one `keys` array, so comparing references is enough.
    */
   private spaceFor(name: string, keys: readonly string[]): GroupSpace {
     const { grouping, space } = this;

@@ -14,9 +14,7 @@ export interface Dimensions {
 
 export const noDimensions: Dimensions = { tagNames: [], byName: false };
 
-/**
- * A group of points. Within one run of a task, each `id` has exactly one group, and `number` identifies that group too.
- */
+/** A group of points. Within one run of a task, a group is uniquely identified by either its `id` or its `number`. */
 export class Group {
   readonly number: number;
   /** The ID of the group's tag set in the run's tag table. */

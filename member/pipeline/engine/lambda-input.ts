@@ -127,8 +127,8 @@ function withClashes(
 }
 
 /**
- * Splits the rows in half and calls `evaluate` on each half. Repeated splitting eventually separates the rows in which
- * names resolve differently.
+ * Splits the rows in half and calls `evaluate` on each half. Used when the rows can't be processed together, for
+ * example if a name is a field in some rows and a tag in others. Repeated splitting eventually separates them.
  */
 export function inHalves(
   selected: Int32Array,

@@ -7,9 +7,9 @@ import type { RowField, Rows } from './rows.ts';
 const initialCapacity = 16;
 
 /**
- * Keeps the latest point of each group. Points are copied from their block into columns, where each point overwrites
- * the group's previous one. This avoids allocating objects and avoids keeping a whole block in memory for just a few
- * rows.
+ * Keeps the latest point of each group. Points are copied out of their block into this class's own columns, where each
+ * point overwrites the group's previous one. This avoids allocating objects, and avoids keeping a whole block in memory
+ * for just a few rows.
  */
 export class LatestPoints {
   private banks: Bank[] = [];
@@ -146,7 +146,7 @@ class LatestColumn {
   readonly name: string;
   readonly type: ValueType;
   private present = new Uint8Array(initialCapacity);
-  /** The values, as long as all of them are numbers. */
+  /** Holds the values as long as every source column is a `Float64Array`. After that, they move to `cells`. */
   private numbers: Float64Array | undefined = new Float64Array(initialCapacity);
   private cells: Cell[] = [];
 

@@ -53,8 +53,8 @@ export interface MachineContext {
   /** Looks up another node in the run by name. All nodes exist once the run has started. */
   machineOf(name: string): Machine | undefined;
   /**
-   * Runs `work`, then flushes the run's nodes and rechecks their deadlines. Wrap every callback that the run itself
-   * doesn't make in this, such as the one for an HTTP response.
+   * Runs `work`, then flushes the run's nodes and rechecks their deadlines. Use this to wrap any callback that comes
+   * from outside the run, such as an HTTP response handler.
    */
   readonly outside: (work: () => void) => void;
   /** An observer of everything that the nodes emit. */
@@ -129,7 +129,7 @@ export abstract class Machine {
     this.emitDeleteGroup(group);
   }
 
-  /** Emits any rows that the node has been collecting in order to send them as one block. */
+  /** If the node has been buffering rows so that it can send them as one block, emits them now. */
   flush(): void {}
 
   nextDeadline(): Millis {

@@ -60,8 +60,8 @@ export abstract class MomentMachine extends Machine {
   protected abstract merge(moment: Moment): void;
 
   /**
-   * Merges each run of points in the batch that share a timestamp. The last run is not merged, but returned to the
-   * caller.
+   * Merges consecutive points in the batch that share a timestamp. The points with the last timestamp are returned to
+   * the caller unmerged.
    */
   protected collect(batch: Batch): Moment {
     const { name, group } = batch.header;

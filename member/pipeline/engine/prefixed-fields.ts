@@ -14,7 +14,10 @@ export interface Filler {
 export class PrefixedNames {
   private readonly prefix: string;
   private readonly known = new Map<string, string>();
-  /** A cache of the field name last seen at each index. Consecutive points usually have the same fields in order. */
+  /**
+   * A cache of the field name last seen at each index. Consecutive points usually have the same fields in the same
+   * order.
+   */
   private readonly last: string[] = [];
   private readonly lastFull: string[] = [];
 
@@ -26,7 +29,7 @@ export class PrefixedNames {
     const full = this.last[place] === name ? this.lastFull[place] : undefined;
     if (full !== undefined) return full;
     const found = this.of(name);
-    // Positions can be skipped if a point lacks some fields. Fill them so that the arrays have no holes.
+    // `place` can jump ahead if a point lacks some fields. Fill the skipped indexes, so that the arrays have no holes.
     for (let i = this.last.length; i < place; i++) {
       this.last.push(name);
       this.lastFull.push(found);
@@ -50,7 +53,7 @@ export class PrefixedNames {
 export class PrefixedFields implements FieldSource {
   /** One point per prefix, or undefined where the point is missing. */
   readonly points: (KeptPoint | undefined)[];
-  /** The model for missing points: each is filled in with the same field names as this point. */
+  /** The template for missing points: each one is filled in using this point's field names. */
   like: KeptPoint | undefined;
   private readonly names: readonly PrefixedNames[];
   private readonly filler: Filler | undefined;

@@ -12,8 +12,8 @@ const columnWork = 3_000;
 const cellWork = 50;
 
 /**
- * Builds a block row by row. A row does not fit if its measurement, tag table or any field type differs from the
- * block's. Such a row is rejected, so the caller must finish the block and start a new one.
+ * Builds a block row by row. A row is rejected if its measurement, tag table or any field type differs from the
+ * block's. The caller must then finish the block and start a new one.
  */
 export class RowsBuilder {
   length = 0;

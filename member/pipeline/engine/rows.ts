@@ -73,8 +73,8 @@ export function withTimes(rows: Rows, times: Pick<Rows, 'seconds' | 'nanos'>): R
 }
 
 /**
- * Copies the properties one by one, because spread syntax would take microseconds and create objects with different
- * hidden classes.
+ * Copies the properties one by one, because spread syntax is much slower (microseconds per call) and creates objects
+ * with different V8 hidden classes.
  */
 function copied(
   block: Omit<Block, 'fields'>,

@@ -7,7 +7,7 @@ import type { Times } from './times.ts';
 const yearOneNs = -62_135_596_800_000_000_000n;
 const secondNs = 1_000_000_000n;
 const unit = fc.oneof(
-  // Units that divide evenly into a second, whole-second units, and all others.
+  // Three kinds of time unit: those that divide evenly into a second, whole numbers of seconds, and all others.
   fc.record({ twos: fc.nat(9), fives: fc.nat(9) }).map(({ twos, fives }) => 2n ** BigInt(twos) * 5n ** BigInt(fives)),
   fc.bigInt({ min: 1n, max: 2_000_000n }).map((seconds) => seconds * secondNs),
   fc.constantFrom(7n, secondNs, 90_000_000n, 1_500_000_000n, 3_600_000_000_000n, 604_800_000_000_000n),

@@ -13,13 +13,19 @@ const nsToEpoch = BigInt(secondsToEpoch) * 1_000_000_000n;
 /** Go's `time.Time{}`, which means that no time is set. */
 export const zeroTimeSeconds = -secondsToEpoch;
 
-/** Rounds down to a multiple of `unit` since year 1. A unit of 0 or less leaves the time unchanged. */
+/**
+ * Rounds down to a multiple of `unit`, counting from the start of year 1. A unit of 0 or less leaves the time
+ * unchanged.
+ */
 export function truncateNs(ns: bigint, unit: bigint): bigint {
   if (unit <= 0n) return ns;
   return ns - positiveRemainder(ns + nsToEpoch, unit);
 }
 
-/** Rounds to the nearest multiple of `unit` since year 1. A time halfway between two multiples is rounded up. */
+/**
+ * Rounds to the nearest multiple of `unit`, counting from the start of year 1. A time halfway between two multiples is
+ * rounded up.
+ */
 export function roundNs(ns: bigint, unit: bigint): bigint {
   if (unit <= 0n) return ns;
   const rest = positiveRemainder(ns + nsToEpoch, unit);

@@ -10,8 +10,9 @@ import type { WindowStore } from './window-store.ts';
 export class WindowRings {
   private readonly store: WindowStore;
   /**
-   * These four arrays describe each group's ring: the first used position, the position for the next point, the ring's
-   * length, and its capacity. The ring grows when the number of points reaches the capacity.
+   * These four arrays describe each group's ring: the oldest point's position, the position for the next point, the
+   * number of slots used so far (Go's `len`), and the capacity (Go's `cap`). The ring grows when the number of points
+   * reaches the capacity.
    */
   private starts = new Int32Array(0);
   private stops = new Int32Array(0);
@@ -60,8 +61,8 @@ export class WindowRings {
   }
 
   /**
-   * Removes points before the given time. Unless `isInclusive` is true, also removes points at exactly that time. Stops
-   * at the same position as the loop in Kapacitor 1.5.4.
+   * Removes points before the given time. Points at exactly that time are kept only if `isInclusive` is true. Stops at
+   * the same ring position as Kapacitor 1.5.4's purge loop.
    */
   purge(group: number, seconds: number, nanos: number, isInclusive: boolean): void {
     const length = this.lengths[group] ?? 0;

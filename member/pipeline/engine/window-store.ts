@@ -1,6 +1,7 @@
 /**
- * Stores the points for all of a node's windows. Each group has a queue, implemented as a linked list in typed arrays.
- * Queue entries refer to the blocks that the points arrived in. A block is dropped when its last point is removed.
+ * Stores the points for all the windows of one `window` node. Each group has a queue, implemented as a linked list in
+ * typed arrays. Queue entries refer to the blocks that the points arrived in. A block is dropped when its last point is
+ * removed.
  */
 import { assert } from '../../base/assert.ts';
 import { grown } from '../../base/grown.ts';
@@ -14,7 +15,7 @@ import { WindowSegments } from './window-segments.ts';
 
 const none = -1;
 
-/** Blocks with fewer selected rows than this are combined. */
+/** If a block has fewer selected rows than this, they are copied into a block shared with other small selections. */
 const smallBlock = 64;
 /**
  * The store is compacted once its blocks hold more than `4 * pointCount + spareRows` rows, where `pointCount` is the
@@ -46,14 +47,14 @@ export class WindowStore {
 
   /**
    * Call this before adding points from these rows, and pass the result to `close` afterwards. If the selection is
-   * small or covers less than half the block, the rows are copied to avoid retaining the whole block. `rowAt` then
-   * gives each row's position.
+   * small or covers less than half the block, the rows are copied to avoid retaining the whole block. The result's
+   * `rowAt` says where each selected row is stored.
    */
   open(rows: Rows, selected: Int32Array, count: number): OpenSegment {
     if (this.segments.rowCount > 4 * this.pointCount + spareRows) this.compact();
     if (count < smallBlock) return this.openGathered(rows, selected, count);
     const isSparse = 2 * count < rows.length;
-    // The window tracks each point's group itself, so the block's own groups can be dropped.
+    // This store tracks each point's group itself, so the block's group numbers can be dropped.
     const kept = isSparse ? compacted(rows, selected, count) : withGroups(rows, noGroups(rows.length));
     return { index: this.segments.add(kept), rowAt: isSparse ? allRows(count) : selected };
   }
@@ -159,7 +160,7 @@ export class WindowStore {
     return { index: gathering.index, rowAt: rowRange(start, start + count) };
   }
 
-  /** Copies the points in use, so that blocks with few used points can be dropped. */
+  /** Copies the remaining points out of their blocks, so that mostly unused blocks can be freed. */
   private compact(): void {
     const { segments } = this;
     segments.finishAll();

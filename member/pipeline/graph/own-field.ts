@@ -13,7 +13,7 @@ import { boolValue, durationValue, intValue, nilValue, stringValue } from './scr
 
 type Keeps<Key extends string, Value> = ScriptObject & Record<Key, Value>;
 
-/** The `shown` callback converts the field's value when a script reads it. */
+/** Defines a property stored in `node[key]`. When a script reads it, `shown` converts it to a script value. */
 function ownField<Key extends string, Value>(
   type: ArgType,
   key: Key,

@@ -28,8 +28,8 @@ class ChangeDetectNode extends PipelineNode {
 }
 
 /**
- * The last emitted point's type and value for each field passed to `changeDetect`, in argument order. A value is
- * undefined if the point lacked that field.
+ * The type and value that each watched field had in the last emitted point, in the order of `changeDetect`'s arguments.
+ * A value is undefined if the point lacked that field.
  */
 interface Previous {
   readonly types: ValueType[];

@@ -167,7 +167,7 @@ class CombineMachine extends MomentMachine {
 
 /**
  * The estimated cost of trying one combination, whether or not its points match. It counts against the work limit (see
- * `spend`).
+ * `spend` in base/work.ts).
  */
 const combinationWork = 100;
 /** The estimated cost of copying one point's fields and tags into a combined point, in the units of `spend`. */
@@ -181,7 +181,9 @@ function combinations(from: number, choose: number): number {
   return count;
 }
 
-/** Visits the combinations in ascending order. Does nothing if there are too few points. */
+/**
+ * Visits every way to pick `choose` indexes out of `from`, in ascending order. For 2 out of 3: [0, 1], [0, 2], [1, 2].
+ */
 function forEachCombination(from: number, choose: number, visit: (indexes: readonly number[]) => void): void {
   if (from < choose) return;
   const indexes = Array.from({ length: choose }, (_, index) => index);

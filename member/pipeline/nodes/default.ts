@@ -102,8 +102,8 @@ class DefaultMachine extends Machine {
   }
 
   /**
-   * Applies the defaults. A column holds only one type, so the rows are split into several parts if some need a default
-   * whose type differs from the field's type in the other rows.
+   * Applies the defaults. A column holds only one type. So if some rows need, say, an integer default for a field that
+   * is a float in other rows, the rows are split into several parts.
    */
   private withDefaults(part: RowSelection, isStream: boolean): readonly RowSelection[] {
     if (part.count > 1 && this.fields.some((field) => needsParts(part, field))) {

@@ -51,8 +51,8 @@ interface Previous {
   /** Whether a usable point has arrived. */
   isKnown: boolean;
   /**
-   * The previous value. It is always a number so that V8 can update it in place instead of allocating an object for
-   * each point.
+   * The previous value. It is never undefined (see `isKnown`), so V8 can update it in place instead of allocating a new
+   * number object for each point.
    */
   value: number;
   seconds: number;

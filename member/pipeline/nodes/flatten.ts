@@ -52,8 +52,8 @@ class FlattenNode extends PipelineNode {
 }
 
 /**
- * The cache of prefixed field names is cleared when it holds this many prefixes. That is more than one flattened point
- * needs.
+ * The cache of prefixed field names is cleared when it holds this many prefixes. A single flattened point needs fewer
+ * than this.
  */
 const maxPrefixes = 4096;
 

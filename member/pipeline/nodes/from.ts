@@ -111,7 +111,8 @@ class FromMachine extends Machine {
     this.node = node;
     this.condition = condition;
     this.grouper = new Grouper(context.groups, groupingOf(node.dimensions, [], node.isByMeasurement));
-    // All groups share the condition's state, because Kapacitor 1.5.4 evaluates the condition before it groups points.
+    // Stateful functions in the condition, such as `count()`, share one state across all groups, because Kapacitor
+    // 1.5.4 evaluates the condition before it groups points.
     if (condition !== undefined) condition.isGrouped = false;
   }
 

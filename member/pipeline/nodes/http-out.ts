@@ -46,8 +46,8 @@ export class HttpOutMachine extends GroupMachine {
   /** The latest batch, by group number. */
   private readonly batches: (Batch | undefined)[] = [];
   /**
-   * Each group's position in the order of first arrival (1, 2, 3 and so on), indexed by group number. 0 means that the
-   * group does not exist.
+   * The order in which the groups first appeared, indexed by group number: 1 for the first group, 2 for the second, and
+   * so on. 0 means that the group does not exist.
    */
   private readonly places: number[] = [];
   private lastPlace = 0;

@@ -77,7 +77,7 @@ class KapacitorLoopbackMachine extends Machine {
     this.write([this.block(rows, selected, count, measurement === '' ? rows.name : measurement)], count);
   }
 
-  /** As in Kapacitor 1.5.4, points in a batch keep the batch's name, regardless of `measurement`. */
+  /** As in Kapacitor 1.5.4, points in a batch keep the batch's measurement name, even if `.measurement()` is set. */
   override onBatch(batch: Batch): void {
     if (batch.count === 0) return;
     const blocks = batch

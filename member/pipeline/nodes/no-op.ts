@@ -13,8 +13,8 @@ const noOpDefinition: ObjectDefinition<NoOpNode> = nodeDefinition({
 });
 
 /**
- * A placeholder child for a node whose only children are `stats` nodes. It gives that node's points somewhere to go, so
- * that they are counted.
+ * A placeholder child for a node that is observed by `stats` but has no real children. Points are counted on outgoing
+ * edges, so that node needs at least one.
  */
 export class NoOpNode extends PipelineNode {
   readonly definition = noOpDefinition;

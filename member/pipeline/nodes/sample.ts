@@ -38,7 +38,7 @@ interface Counted {
 }
 
 class SampleMachine extends PointwiseMachine<Counted> {
-  /** Undefined if the node keeps every Nth point. */
+  /** The multiples of the duration, when sampling by time. Undefined if the node keeps every Nth point instead. */
   private readonly grid: TimeGrid | undefined;
   private readonly every: number;
 

@@ -65,8 +65,8 @@ class StatsMachine extends Machine {
   private counts = new GroupCounts();
   private deadline = never;
   /**
-   * Set only with `align`: the time at which the node started. The first emitted points get this time, rounded to the
-   * interval, as in Kapacitor 1.5.4. Undefined after that.
+   * The time at which the node started. Set only with `align`, and cleared after the first output. As in Kapacitor
+   * 1.5.4, the first points get this time as their timestamp, rounded to the interval.
    */
   private startNs: bigint | undefined;
 

@@ -1,4 +1,4 @@
-/** Compares windows over random series with a naive implementation that filters lists. */
+/** Checks the `window` node against a naive implementation that filters lists, using random series. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { lineOf, postedRows, randomSeries } from '../testing/random-series.ts';
@@ -21,7 +21,7 @@ interface TimeWindow {
 }
 
 const secondsToYear1 = 62_135_596_800;
-/** Rounds a time down to a multiple of the unit, counting from year 1. */
+/** Rounds a time down to a multiple of the unit, counting from the year 1 as Go does, not from 1970. */
 const truncate = (time: number, unit: number): number => {
   const sinceYear1 = BigInt(time) + BigInt(secondsToYear1) * 1000n;
   return Number(sinceYear1 - (sinceYear1 % BigInt(unit)) - BigInt(secondsToYear1) * 1000n);
@@ -79,8 +79,8 @@ function countWindows(points: readonly SeriesPoint[], period: number, every: num
 }
 
 /**
- * Runs the points through a `window` node and returns the windows. The script posts each window twice: as a batch,
- * which gives its points, and as a count, whose timestamp gives its end time.
+ * Runs the points through a `window` node and returns the windows. The script posts each window twice: as a batch, to
+ * show the window's points, and as a count, whose timestamp is the window's end time.
  */
 function played(points: readonly SeriesPoint[], properties: string): Window[] {
   const script = new RunningScript(`

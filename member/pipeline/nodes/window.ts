@@ -104,7 +104,7 @@ abstract class WindowMachine extends GroupMachine {
     this.forgetWindow(number);
   }
 
-  /** Allocates space for all group numbers less than the `groups` argument. */
+  /** Allocates space for the groups numbered 0 to `groups - 1`. */
   protected abstract reserve(groups: number): void;
   protected abstract forgetWindow(group: number): void;
   protected abstract onPoint(group: number, rows: Rows, row: number, segment: number, segmentRow: number): void;
@@ -227,8 +227,8 @@ class TimeWindowMachine extends WindowMachine {
   }
 
   /**
-   * Schedules the next window for `every` after the given time, which is that of the point that just arrived. The end
-   * of the previous window is not used.
+   * Schedules the next window one `every` interval after the given time. The interval is counted from the point that
+   * just arrived, not from the end of the previous window.
    */
   private setNext(group: number, seconds: number, nanos: number): void {
     const { every, grid } = this;

@@ -33,8 +33,8 @@ export class Bounds {
   }
 
   /**
-   * Counts `work` against the preview's limit, and throws `PreviewEnded` if a limit is exceeded. Call this after
-   * processing rows or waking the run.
+   * Counts `work` against the preview's limit, and throws `PreviewEnded` if a limit is exceeded. Call this after the
+   * task has processed rows or run its timers.
    */
   spend(work: number): void {
     this.work += work;

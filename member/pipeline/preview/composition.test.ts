@@ -1,7 +1,7 @@
 /**
  * Checks that a preview matches what a real task does. Each case recorded with Kapacitor 1.5.4 runs twice: once as a
  * preview, and once as a member runs it, with lambdas compiled to JavaScript and each write processed in whole blocks.
- * Other tests compare the member's way with the recordings.
+ * Other tests check that the second kind of run matches the recordings.
  */
 import { describe, expect, test } from 'vitest';
 import { groupNames, readGroup } from '../../../e2e/recordings/packs.ts';

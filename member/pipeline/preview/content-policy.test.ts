@@ -30,7 +30,7 @@ beforeAll(async () => {
 
 function inWorker(input: PreviewInput): unknown {
   context['input'] = input;
-  // A worker's result must support structured clone.
+  // A worker can only return values that `structuredClone` can copy.
   return structuredClone(runInContext('bundle.preview(input, () => 0)', context));
 }
 

@@ -61,7 +61,7 @@ export function effectPorts({ node, watcher, later, isFunction }: EffectOptions)
     },
     // A preview reads no files, so every field and tag gets its default.
     sideload: { open: () => ok({ files: () => noFiles, close: () => {} }) },
-    // Each resource has one replica, and every request succeeds.
+    // In a preview, every resource reports one replica, and every scaling request succeeds.
     autoscale: {
       cluster: (system, id) =>
         ok({
@@ -85,7 +85,10 @@ function targetText(target: HttpRequest['target']): string {
   return target.kind === 'url' ? target.url : target.name;
 }
 
-/** Maximum number of lines kept for one write. Further lines would be cut off anyway. */
+/**
+ * Maximum number of lines kept for one write. There is no point in formatting more, because the preview truncates long
+ * texts.
+ */
 const linesShown = 100;
 
 function linesOf({ blocks }: WriteBody): string {

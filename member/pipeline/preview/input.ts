@@ -26,8 +26,8 @@ export interface PreviewInput {
    */
   readonly wallNs: bigint;
   /**
-   * `data` (the default): the clock follows the points' timestamps, as if they were arriving live, so that deadman,
-   * stats and barriers work. `still`: all points arrive at `wallNs`.
+   * `data` (the default): the clock follows the points' timestamps, as if the points were arriving live, so that the
+   * `deadman`, `stats` and `barrier` nodes work. `still`: all points arrive at `wallNs`.
    */
   readonly clock?: 'data' | 'still';
   /** How long the clock continues to run after the last point. */
@@ -85,8 +85,8 @@ export interface PreviewLimits {
   readonly groups: number;
   readonly nodes: number;
   /**
-   * Maximum number of points shown per node. The rest are only counted. The same limit applies to requests and log
-   * lines.
+   * Maximum number of points shown per node. The rest are only counted. The same limit applies to the requests that a
+   * node would send, and to its log lines.
    */
   readonly pointsPerNode: number;
   readonly alerts: number;

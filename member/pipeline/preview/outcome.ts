@@ -47,7 +47,7 @@ export interface PreviewNote {
   readonly text: string;
 }
 
-/** The field that an alert node checks, over time. */
+/** The values over time of the field that an alert node checks. */
 export interface PreviewCurve {
   readonly alert: string;
   readonly field: string;
@@ -117,7 +117,7 @@ export type PreviewEffect =
       readonly points: number;
     }
   | {
-      /** Points written back to the member, which would pass them to other tasks too. */
+      /** Points that the task would write back to the member, where other tasks would receive them too. */
       readonly kind: 'loopback';
       readonly database: string;
       readonly retentionPolicy: string;

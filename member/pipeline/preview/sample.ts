@@ -41,7 +41,7 @@ interface ReadOptions {
   readonly limits: PreviewLimits;
   /**
    * True if the preview's clock stands still instead of following the points' timestamps. Points with different
-   * timestamps can then be played together.
+   * timestamps can then be fed to the pipeline in one write.
    */
   readonly isStill: boolean;
 }
@@ -95,7 +95,7 @@ function rowTime(block: Block, row: number): bigint {
   return timeNs(block.seconds[row] ?? 0, block.nanos[row] ?? 0);
 }
 
-/** Maximum number of rows per slice, so that the limits are checked often. */
+/** Maximum number of rows per slice. Slices are small so that the preview can check its limits often. */
 const sliceRows = 256;
 
 /**

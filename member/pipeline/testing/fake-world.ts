@@ -1,5 +1,6 @@
 /**
- * A fake environment for pipeline tests: a clock that the test controls, recorded posts, and topics with post handlers.
+ * A fake environment for pipeline tests. The test controls the clock, HTTP posts are recorded, and topics support
+ * `post` handlers.
  */
 import { Inhibitors } from '../../alerts/inhibitors.ts';
 import type { EventState } from '../../alerts/alerts-io.ts';

@@ -104,7 +104,7 @@ class Player {
   }
 }
 
-/** Masks values that depend on the current time and removes duplicate posts, as the conformance runner does. */
+/** Masks values that depend on the current time and removes duplicate posts, as e2e/recordings/play/cases.ts does. */
 function withoutClock({ dot: _dot, posts, ...recording }: Recording): Recording {
   const present = /20[2-9]\d-\d\d-\d\d[T ]\d\d:\d\d:\d\d(\.\d+)?(Z| (\+|&#43;)0000 UTC)/g;
   const text = JSON.stringify({ ...recording, posts }).replaceAll(present, '@NOW@');

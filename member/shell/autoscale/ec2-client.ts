@@ -11,7 +11,7 @@ export interface Ec2Options {
   /** The API endpoint. If it is empty, the real AWS endpoint is used. */
   readonly endpoint: string;
   readonly sender: HttpSender;
-  /** Milliseconds since 1970. A signature is valid only for a few minutes. */
+  /** The current time in milliseconds since 1970, for signing requests. A signature is valid only for a few minutes. */
   readonly wallMs: () => number;
 }
 
@@ -27,7 +27,7 @@ export function createEc2Client(options: Ec2Options): ScalingClient {
         ? capacity
         : err(`failed to get ec2 autoscaleGroup for ${JSON.stringify(group)}: ${capacity.error}`);
     },
-    // The node has its own cooldowns, so the group's cooldowns are ignored, as in 1.5.4.
+    // The `ec2Autoscale` node has its own cooldowns, so the Auto Scaling group's cooldowns are ignored, as in 1.5.4.
     async setReplicas({ name: group }, capacity) {
       const answer = await act(options, {
         Action: 'SetDesiredCapacity',
@@ -76,7 +76,10 @@ function readCapacity(xml: string): Result<number, string> {
   return capacity !== undefined && /^\d+$/.test(capacity) ? ok(Number(capacity)) : err('there is no such group');
 }
 
-/** The text of the first element with this name. Names are unique in a response for a single group. */
+/**
+ * The text of the first XML element with this name. The first is enough, because each response describes only one Auto
+ * Scaling group.
+ */
 function element(xml: string, name: string): string | undefined {
   const text = new RegExp(`<${name}>([^<]*)</${name}>`).exec(xml)?.[1];
   return text?.replaceAll(/&(lt|gt|quot|apos|amp);/g, (_match, entity: string) => entities[entity] ?? '');

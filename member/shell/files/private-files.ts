@@ -64,8 +64,8 @@ function needsTightening({ mode, uid }: { readonly mode: number; readonly uid: n
 }
 
 /**
- * Changes a mode, ignoring errors from file systems that have no modes, such as FAT. The member must still start on
- * those.
+ * Runs `change`, which sets file permissions, and ignores errors. Some file systems, such as FAT, have no permissions,
+ * and the member must still start on those.
  */
 function tighten(change: () => void): void {
   try {

@@ -17,7 +17,10 @@ import { openGossipSockets, type GossipSockets } from './gossip-sockets.ts';
 import { nodeAesGcm } from './node-aes-gcm.ts';
 import { healthyLink } from '../../api/link-settings.ts';
 
-/** Fast enough for a test, but slow enough for a busy machine. */
+/**
+ * Intervals that are short enough to keep the tests quick, but long enough not to cause false timeouts on a busy
+ * machine.
+ */
 const settings = { ...lanSettings, probeIntervalMs: 200, probeTimeoutMs: 100, gossipIntervalMs: 20, suspicionMult: 4 };
 
 class Peer {
@@ -235,7 +238,7 @@ describe('D30: link faults', () => {
     second.sockets.setLinkFaults([cutTo(first)]);
     let reply: Result<GossipReply, string> | null = null;
     second.gossip.command({ kind: 'join', addresses: [first.address] }, (result) => (reply = result));
-    // The cut link must not delay this join.
+    // The third member's link is intact, so its join must not be held up by the one that is still waiting.
     expect(await third.join(first)).toMatchObject({ ok: true });
     expect(reply).toBeNull();
     second.sockets.setLinkFaults([]);
@@ -269,8 +272,8 @@ describe('strangers that use the port', () => {
     const acked = () => [second, third].map((peer) => peer.probes('probe-acked', 'm1'));
     const before = acked();
     const areAcked = () => acked().every((count, index) => count > present(before[index], 'count'));
-    // Sends packets in batches that fit into the buffer, and waits until each batch has been read, so that no ping is
-    // lost.
+    // Send packets in batches that fit into the socket's receive buffer, and wait until each batch has been read, so
+    // that no ping is lost.
     for (let portions = 0; portions < 300 || !areAcked(); portions++) {
       await Promise.all(
         noise.map((packet) => new Promise((resolve) => flood.send(packet, port, '127.0.0.1', resolve))),
@@ -343,8 +346,8 @@ describe('invariant 6: a process that was paused', () => {
       standStill(1_500);
       const started = () => everyone.map((peer) => peer.probes('probe-started'));
       const before = started();
-      // Waits for at least five probe intervals. By then, any suspicion raised before or just after the pause would
-      // have caused a member to be declared dead.
+      // Wait for at least five probe intervals. That is long enough for any suspicion raised before or just after the
+      // pause to time out, so a wrongly suspected member would be declared dead.
       await until(started, (counts) => counts.every((count, index) => count >= present(before[index], 'count') + 6));
       await areAlive(everyone, 3);
     }

@@ -159,8 +159,8 @@ export class GossipSockets {
   }
 
   /**
-   * Sets the faults for outgoing data (rule D30). `incomingCuts` lists the gossip addresses whose incoming traffic is
-   * blocked.
+   * Sets the simulated faults for outgoing data (rule D30). `incomingCuts` lists the gossip addresses from which all
+   * traffic is blocked.
    */
   setLinkFaults(outgoing: readonly LinkFault[], incomingCuts: readonly string[] = []): void {
     this.#faults.replace(outgoing, incomingCuts);

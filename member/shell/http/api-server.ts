@@ -322,8 +322,8 @@ async function answer(request: IncomingMessage, response: ServerResponse, arriva
     return send(response, [...headers, ...ownerChallenge], failure(401, ownerRefusal), false, method);
   }
   const isOpen = route?.needsNoLogin === true || (route?.isDebug === true && options.isPprofEnabled);
-  // A request with `[http] owner-secret` needs no login and has every permission. Otherwise, a lab's own calls would
-  // fail on members that have user accounts.
+  // A request that carries the secret from `[http] owner-secret` needs no login and has every permission. Otherwise, a
+  // lab's own calls would fail on members that have user accounts.
   if (options.admit !== undefined && !isOpen && options.ownerGate?.hasSecret(request) !== true) {
     const admitted = await options.admit({ method, path, query, authorization: request.headers.authorization });
     if (!admitted.ok) {

@@ -30,8 +30,8 @@ export class ClientLimits {
   /** Call this when a request has been only partly received. */
   expect(socket: Socket): void {
     if (this.awaited.has(socket)) return;
-    // The value -1 makes the next check skip this connection, because that check may run before the client has had time
-    // to send anything.
+    // Starting at -1 exempts this connection from the next check, which may run before the client has had time to send
+    // anything.
     this.awaited.set(socket, -1);
     this.timer ??= setInterval(() => this.look(), this.patienceMs).unref();
   }

@@ -1,7 +1,7 @@
 /**
  * A web page must not be able to define an `exec` handler (rule D26). Browsers report a request's origin, so every
  * member rejects requests from pages not listed in `[http] allowed-origins`. Members also reject unknown host names,
- * because a page can point its own host name at this address (DNS rebinding).
+ * because an attacker can make their own host name resolve to this member's address (DNS rebinding).
  */
 export interface GuardSettings {
   /** Allowed origins or plain host names. `*` disables the check, which matches the behaviour of Kapacitor 1.5.4. */
@@ -18,7 +18,7 @@ export interface Arrival {
   readonly path: string;
   readonly host: string | undefined;
   readonly origin: string | undefined;
-  /** `Sec-Fetch-Site`, which browsers send even without an `Origin`, for example for images. */
+  /** The `Sec-Fetch-Site` header. Browsers send it even when they omit `Origin`, as they do when loading an image. */
   readonly site: string | undefined;
 }
 

@@ -5,8 +5,8 @@ import { isWireObject, type WireObject, type WireValue } from '../../base/wire-v
 
 const operationLimit = 1_000;
 /**
- * Maximum number of values in the document and its copies. Without this limit, each operation could double the
- * document's size by copying earlier copies.
+ * Maximum number of values in the document, including those that the patch copies. Without this limit, each `copy`
+ * operation could double the document's size.
  */
 const valueLimit = 10_000;
 const textLimit = 1024 * 1024;

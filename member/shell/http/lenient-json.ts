@@ -130,7 +130,7 @@ class Reader {
       else if (c === 0x22) {
         this.at = i + 1;
         try {
-          // `JSON.parse` is safe for a single string, because its escapes are the same as in Go.
+          // `JSON.parse` can be used for a string literal, because it reads escapes the same way as Go does.
           const parsed: unknown = JSON.parse(this.text.slice(start, i + 1));
           if (typeof parsed === 'string') return parsed;
         } catch {

@@ -1,7 +1,8 @@
 /**
- * Restricts the API to the user who runs the member, because an `exec` handler runs commands as that user. Any user may
- * write points and read `ping` and `debug/vars`. On Linux the owner needs no password, because the kernel identifies
- * the caller. On other systems, and for callers in another container, the URL must contain `[http] owner-secret`.
+ * Restricts the API to the user who runs the member (the owner), because an `exec` handler runs commands as that user.
+ * Any user may still write points and read `ping` and `debug/vars`. On Linux the owner needs no password, because the
+ * kernel identifies the caller. On other systems, and for callers in another container, the URL must contain `[http]
+ * owner-secret`.
  */
 import { createHash, timingSafeEqual } from 'node:crypto';
 import { readFile } from 'node:fs/promises';

@@ -1,6 +1,6 @@
 /**
- * Query parameters, decoded as in Go: `+` is a space, and the first value of a repeated key is used unless all are
- * requested.
+ * Query parameters, decoded as in Go: `+` is a space. For a repeated key, `get` returns the first value and `all`
+ * returns every value.
  */
 export interface Query {
   /** The first value, or an empty string. */
@@ -38,7 +38,7 @@ function readQuery(text: string): Query {
   };
 }
 
-/** Hides the password in a URI, which is the query parameter `p`. The name may also be percent-encoded (`%70`). */
+/** Hides the value of the password parameter `p` in a URI. The parameter's name may also be percent-encoded (`%70`). */
 export function withoutPassword(uri: string): string {
   const mark = uri.indexOf('?');
   if (mark < 0) return uri;

@@ -1,6 +1,6 @@
 /**
- * Finds routes by method: an exact path, or the longest prefix for patterns that end in `/`
- * (http-api.md#every-request).
+ * Finds the route for a request's method and path. An exact match wins. Otherwise the longest matching pattern that
+ * ends in `/` is used (http-api.md#every-request).
  */
 import type { Handler } from './exchange.ts';
 

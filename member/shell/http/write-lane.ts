@@ -1,7 +1,7 @@
 /**
- * The fast path for small writes (W9a in performance.md). It serves connections that send only plain writes, without
- * allocating the full HTTP server's objects. If a client sends any other request, or a write whose response is not 204,
- * the full server takes over the connection permanently and reads that request from its first byte.
+ * The fast path for small writes (benchmark W9a in performance.md). It serves connections that send only plain writes,
+ * without allocating the full HTTP server's objects. If a client sends any other request, or a write whose response is
+ * not 204, the full server takes over the connection permanently and reads that request from its first byte.
  */
 import type { Socket } from 'node:net';
 import type { ClientLimits } from './client-limits.ts';
@@ -15,7 +15,7 @@ import { largestBody } from './read-body.ts';
 export type LaneOutcome = undefined | Promise<void> | 'declined';
 
 export interface WriteLaneOptions {
-  /** Processes one write. It need not check `Host`, because writes may use any host name (rule D26). */
+  /** Processes one write. The `Host` header is not checked, because writes may use any host name (rule D26). */
   readonly take: (queryText: string, body: Buffer) => LaneOutcome;
   /** Hands the connection over to the full server, which reads `bytes` first. */
   readonly handOver: (socket: Socket, bytes: Buffer) => void;
@@ -43,7 +43,7 @@ export class WriteLane {
   private isClosing = false;
   /** True if the client is not reading its responses, in which case no more of its writes are accepted. */
   private isUnread = false;
-  /** The bytes of a partly received request that are currently reserved with `limits.hold`. */
+  /** How many bytes of memory are reserved (with `limits.hold`) for a partly received request. */
   private held = 0;
   /** Number of accepted writes still awaiting a response. */
   private unanswered = 0;
@@ -115,7 +115,7 @@ export class WriteLane {
 
   private awaitRest(): void {
     const { limits } = this.options;
-    // The memory limit has been reached. Let the full server reject the request and explain why.
+    // If buffering this request would exceed the memory limit, let the full server reject it and explain why.
     if (!limits.hold(this.size - this.held)) return this.handOver();
     this.held = this.size;
     limits.expect(this.socket);

@@ -100,9 +100,9 @@ export function createInfluxKeepers(options: KeepersOptions): InfluxKeepers {
 interface Listening {
   readonly element: Element;
   readonly databases: readonly { readonly db: string; readonly rp: string }[];
-  /** This member's subscriptions from an earlier run. */
+  /** The subscriptions that this member created in an earlier run. */
   readonly own: readonly Subscription[];
-  /** Stores the bound ports, by database and policy. */
+  /** `listen` stores the ports that it binds here, keyed by database and retention policy. */
   readonly ports: Map<string, number>;
   readonly listeners: Map<string, Promise<Result<PointListener, string>>>;
   readonly udp: KeepersOptions['udp'];

@@ -11,7 +11,7 @@ import { quoteName } from './influx-client.ts';
 import { dropStatement, planSubscriptions, type Subscription, type Wanted } from './subscription-plan.ts';
 
 export interface SubscriptionKeeper {
-  /** Checks immediately, without waiting for the next scheduled check (POST /subscriptions). */
+  /** Checks the subscriptions now instead of waiting for the next scheduled check (POST /subscriptions). */
   sync(): Promise<Result<void, string>>;
   /** Number of this member's subscriptions at the last check. */
   count(): number;
@@ -31,7 +31,10 @@ export interface KeeperOptions {
   /** If InfluxDB has still not responded this long after startup, failures are logged as errors. */
   readonly startupTimeoutMs: number;
   readonly now: () => number;
-  /** Called in each check, before deciding which subscriptions to create or drop. Used to open the UDP listeners. */
+  /**
+   * Called each time the subscriptions are checked, before deciding which to create or drop. Used to open the UDP
+   * listeners.
+   */
   readonly prepare?: (state: InfluxState) => Promise<void>;
 }
 
@@ -108,8 +111,8 @@ export function startSubscriptionKeeper(options: KeeperOptions): SubscriptionKee
 }
 
 /**
- * Serializes calls to `work`. A call made during a run queues another run, because the current run may have started too
- * early to see the change.
+ * Runs `work` one call at a time. A call made during a run queues one more run, because the current run may have
+ * started too early to see whatever prompted the call.
  */
 function oneAtATime<T>(work: () => Promise<T>): () => Promise<T> {
   let running: Promise<T> | undefined;

@@ -10,7 +10,7 @@ import { createIntake, type Intake } from './intake.ts';
 
 interface Scene {
   readonly intake: Intake;
-  /** The task and the rows of every delivery, in order. */
+  /** One `taskId:rowCount` entry for each time a task was given points, in order. */
   readonly deliveries: string[];
   readonly received: number[];
   clock: number;

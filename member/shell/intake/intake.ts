@@ -1,24 +1,28 @@
 /**
- * All points pass through here on their way to the tasks, whatever their source. Bodies are processed in arrival order,
- * one task at a time. The intake yields to the event loop every few milliseconds, so that alerts, pings and gossip are
- * not delayed. A writer gets its response once every task has accepted the body and no task's backlog is too large.
+ * All points pass through here on their way to the tasks, whatever their source. Write bodies are processed in arrival
+ * order, one task at a time. The intake yields to the event loop every few milliseconds, so that alerts, pings and
+ * gossip are not delayed. A writer gets its response once every task has accepted the body and no task's backlog is too
+ * large.
  *
  * Points that tasks write back have a separate queue and are never delivered while a task is executing. As a result,
  * tasks that send points to each other in a loop neither recurse nor block other tasks. The two queues take turns, and
  * external writers wait while write-back traffic is heavy. A body that has been written back more times than there are
- * tasks must be in a loop. Such points are rejected, because they would exhaust memory.
+ * tasks must be in a loop. Once the queue is long, such points are rejected, because they would exhaust memory.
  */
 import { err, ok, type Result } from '../../base/result.ts';
 import type { WriteBody } from '../../influx/block.ts';
 import { backlogLimit, type TaskRunner } from '../../tasks/task-runner.ts';
 
-/** Where points come from: clients and tasks, or the member's own statistics. The names are the same as in 1.5.4. */
+/**
+ * Where points come from: `write_points` for clients and tasks, `stats` for the member's own statistics. The names are
+ * the same as in 1.5.4.
+ */
 export type IntakeWay = 'write_points' | 'stats';
 
 export interface Intake {
   /**
-   * Accepts a body from the source `way` (default: `write_points`). Returns undefined if all tasks have already
-   * processed it.
+   * Accepts the points of one write. `way` says where they came from (default: `write_points`). Returns a promise that
+   * resolves once all tasks have processed them, or undefined if they already have.
    */
   readonly accept: (body: WriteBody, db: string, rp: string, way?: IntakeWay) => Promise<void> | undefined;
   /**
@@ -26,7 +30,7 @@ export interface Intake {
    * executing.
    */
   readonly loopBack: (body: WriteBody) => Result<void, string>;
-  /** The total number of points received so far from the source `way`. */
+  /** The total number of points received so far from the given source. */
   readonly arrived: (way: IntakeWay) => number;
   /** The number of write bodies that are queued for delivery to tasks. */
   readonly waiting: number;
@@ -50,7 +54,8 @@ const sliceMs = 5;
 const backlogPollMs = 5;
 /**
  * Limits on the number of queued rows that tasks have written back as input for other tasks. Above `circlingLimit`,
- * rows that are going round a loop of tasks are rejected. Above `returningLimit`, all such rows are rejected.
+ * only rows that are going round a loop of tasks are rejected. Above `returningLimit`, every written-back row is
+ * rejected.
  */
 const circlingLimit = 5_000;
 const returningLimit = 4_000_000;
@@ -216,7 +221,7 @@ class TaskIntake implements Intake {
     return this.options.runner.backlog() > backlogLimit;
   }
 
-  /** Whether tasks have written back so many points, still queued, that external writers must wait. */
+  /** Whether external writers must wait because too many points that tasks wrote back are still queued. */
   private isHeld(): boolean {
     return this.returningRows > backlogLimit;
   }

@@ -6,8 +6,8 @@
  *
  * - Tasks and templates that have not changed since they were last loaded are left alone. This matters because
  *   `logrotate` may send SIGHUP every night, and a restarted task loses its windows.
- * - Handlers are removed whatever the name of their topic.
- * - A removed object is forgotten, so a later one with the same name is not removed.
+ * - A handler whose file is gone is removed regardless of its topic's name.
+ * - Once an item is removed, it is no longer tracked. If someone later creates one with the same name, it is kept.
  * - If the whole folder is missing, nothing is removed, because this is probably a mistake.
  * - In a cluster, a handler change is retried until the topic's owners are alive and this member's clock is correct.
  */
@@ -255,7 +255,7 @@ export class LoadService {
   }
 
   /**
-   * Applies a handler change and returns its result. If it fails only for now (see `mustWait`), this reports success
+   * Applies a handler change and returns its result. If the failure is temporary (see `mustWait`), this reports success
    * and retries the change later.
    */
   private async orLater(key: string, work: () => Promise<Done>): Promise<Done> {

@@ -1,4 +1,4 @@
-/** Reads a YAML or JSON file in the `[load]` folder, with exact 64-bit integers. */
+/** Reads a YAML or JSON file in the `[load]` folder. 64-bit integers keep their full precision. */
 import { parseAllDocuments } from 'yaml';
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';

@@ -85,8 +85,8 @@ function batched(target: Target): Batched {
   const flush = (): void => {
     isScheduled = false;
     if (isWriting) return;
-    // Run the `whenIdle` callbacks, which may close the file. If this sink is closing, wait until its buffered text has
-    // been written.
+    // Run the `whenIdle` callbacks. They may close the file, so if this sink is closing, postpone them until its
+    // buffered text has been written.
     if (waiting === '' || closed === undefined) {
       const runs = onIdle;
       onIdle = [];

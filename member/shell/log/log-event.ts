@@ -3,8 +3,8 @@
 export type LogLevel = 'debug' | 'info' | 'error';
 
 /**
- * Times and durations have their own types, because each log format prints them differently and log sessions can't
- * filter on them.
+ * Times and durations have their own types, because each log format prints them differently, and because the filters of
+ * a log session must not match them.
  */
 export interface LogTime {
   readonly timeNs: bigint;

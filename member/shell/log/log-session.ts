@@ -6,7 +6,7 @@ import { jsonLine, logfmtLine } from './log-text.ts';
 export interface LogSession {
   readonly form: 'json' | 'logfmt';
   readonly contentType: string;
-  /** The line for this event. Undefined if the session has not requested it. */
+  /** Formats the event as a log line. Undefined if the event does not match the session's filters. */
   line(event: LogEvent): string | undefined;
 }
 

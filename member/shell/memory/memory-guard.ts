@@ -19,8 +19,8 @@ export class MemoryGuard {
   }
 
   /**
-   * Called after each garbage collection. Stops a task only if two collections in a row leave too little memory. The
-   * first of them may have begun before the previous task was stopped, and so may not have freed that task's memory.
+   * Called after each garbage collection. Stops a task only if two collections in a row leave too little memory. One is
+   * not enough: if a task was just stopped, the collection may have started too early to free that task's memory.
    */
   private check(isFull: boolean): void {
     const isStillFull = isFull && this.isFull;

@@ -26,7 +26,7 @@ export interface AlertHandlersOptions {
 export interface AlertHandlers {
   readonly prepare: PrepareHandler;
   readonly port: HandlerPort;
-  /** Sends a service's test message. Returns null if it was sent. */
+  /** Sends a service's test message. Returns null on success, otherwise the error message. */
   readonly test: (service: AlertService, options: TestOptions) => Promise<string | null>;
   /** Call this after the configuration has changed. */
   readonly reload: () => void;

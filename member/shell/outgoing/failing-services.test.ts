@@ -1,4 +1,6 @@
-/** Tests every alert service in the registry against failing receivers. New kinds are included automatically. */
+/**
+ * Tests every alert service in the handler registry against failing receivers. New services are included automatically.
+ */
 import { createServer, type RequestListener } from 'node:http';
 import { createServer as createTcpServer, type AddressInfo, type Server, type Socket } from 'node:net';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
@@ -95,7 +97,10 @@ function attempt(runner: HandlerRunner, kind: string, limitMs: number): Promise<
   return runner.run({ id: 'h', topic: 't', kind, options: needed[kind] ?? {}, match: '' }, event, limitMs);
 }
 
-/** A receiver that always answers in HTTP. To a service with another protocol, such as SMTP, that is garbage. */
+/**
+ * A receiver that always responds over HTTP. To a sender that uses another protocol, such as SMTP, the response is
+ * garbage.
+ */
 const answering =
   (status: number, body: string): RequestListener =>
   (request, response) =>

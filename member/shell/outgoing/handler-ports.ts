@@ -13,7 +13,7 @@ import { readTls } from './read-tls.ts';
 import { sendTcp } from './tcp-sender.ts';
 import { sendTrap } from './trap-sender.ts';
 
-/** The default timeout, so that a hung receiver can't block its handler forever. Kapacitor 1.5.4 has none. */
+/** The default timeout, so that a hung receiver can't block its handler forever. Kapacitor 1.5.4 has no timeout. */
 const usualLimitMs = 30_000;
 const keptAnswerBytes = 64 * 1024;
 

@@ -221,8 +221,8 @@ function settle(
   };
   const giveUp = (why: string): void => {
     finish({ kind: 'failed', reason: `${shownRequest(request)}: ${why}` });
-    // Don't pass an error to `destroy`. After a complete response, the runtime would emit it on the socket, which has
-    // no error listener.
+    // Don't pass an error to `destroy`. If the response is already complete, Node would emit the error on the socket,
+    // which has no error listener.
     outgoing.destroy();
   };
   const onAbort = (): void => giveUp('the request was cancelled');

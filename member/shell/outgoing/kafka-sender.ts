@@ -59,7 +59,7 @@ async function open({ brokers, timeoutMs, tls }: KafkaRequest['server']): Promis
   return { producer, connected };
 }
 
-/** The broker's own error, which the library may have wrapped after a retry. */
+/** Finds the broker's own error message. After a retry, the library may have wrapped it in other errors. */
 function refusalOf(error: unknown): string | undefined {
   for (let cause = error; cause instanceof Error; cause = cause.cause)
     if (cause.name === 'KafkaJSProtocolError') return cause.message;

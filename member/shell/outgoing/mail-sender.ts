@@ -20,8 +20,8 @@ export function createMailSender(): MailSender {
     send: ({ server: { idleMs, ...server }, message }, limitMs) =>
       connections.use(server, { limitMs, idleMs }, async (transport) => {
         const { from, to, subject, html } = message;
-        // Header names are capitalized as in 1.5.4. File and URL access is disabled, so that an event's text can't make
-        // the library read either.
+        // File and URL access is disabled, so that an event's text can't make the mail library read a file or fetch a
+        // URL. Header names are capitalized as in 1.5.4.
         const body = { content: html, contentType: 'text/html; charset=UTF-8' };
         try {
           await transport.sendMail({

@@ -81,8 +81,8 @@ function fileText(path: string): string {
 }
 
 /**
- * The lab's inbox, if outgoing requests are redirected there. If its `isHere` is null, all of them are redirected.
- * Otherwise only those that would leave this computer are.
+ * Returns the lab's inbox if outgoing requests are redirected there, otherwise null. If the inbox's `isHere` is null,
+ * all requests are redirected. If not, only requests to other computers are.
  */
 export function inboxOf({ alert }: MemberConfig): Inbox | null {
   if (alert['redirect-to'] === '') return null;
@@ -158,7 +158,7 @@ export function influxProblem(config: MemberConfig, sender: HttpSender): string 
 
 /** Returns an error if a newly enabled broker, or one with a new URL, does not respond. */
 export async function mqttProblem(before: MemberConfig, after: MemberConfig): Promise<string | undefined> {
-  // A lab with copied tasks sends everything to its inbox, and must not contact the real broker.
+  // If a lab redirects all requests to its inbox, as it does for imported tasks, the real broker must not be contacted.
   if (inboxOf(before)?.isHere === null) return undefined;
   for (const { enabled, name, url } of after.mqtt) {
     if (!enabled || before.mqtt.some((held) => held.enabled && held.name === name && held.url === url)) continue;
@@ -171,7 +171,7 @@ export async function mqttProblem(before: MemberConfig, after: MemberConfig): Pr
 
 export interface InfluxClusters {
   readonly port: InfluxPort;
-  /** The client for a configured cluster. An empty name means the default one. */
+  /** The client for a configured InfluxDB cluster. An empty name means the default cluster. */
   client(name: string): Result<InfluxClient, string>;
   /** Recreates the clients from the current configuration. */
   reset(): void;

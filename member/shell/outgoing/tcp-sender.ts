@@ -13,7 +13,7 @@ export interface TcpMessage {
   readonly isAnswered?: boolean;
 }
 
-/** Resolves with the response once the text has been written and the connection is closed, or with the error. */
+/** Writes the text and waits for the connection to close. Resolves with the response or an error. */
 export function sendTcp({ address, text, timeoutMs, isAnswered = false }: TcpMessage): Promise<Result<string, string>> {
   const target = readAddress(address);
   if (!target.ok) return Promise.resolve(target);

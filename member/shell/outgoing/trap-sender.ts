@@ -5,7 +5,9 @@ import { readAddress } from './address.ts';
 /** The uptime that Kapacitor 1.5.4 sends in every trap, in hundredths of a second. */
 const upTime = 1000;
 
-/** Rejects if the trap can't be sent. There is no way to know whether it was received. */
+/**
+ * Rejects if the SNMP trap can't be sent. Traps are not acknowledged, so there is no way to know whether it arrived.
+ */
 export async function sendTrap({ server, message }: TrapRequest): Promise<DeliveryAnswer> {
   const address = readAddress(server.address);
   if (!address.ok) throw new Error(address.error);

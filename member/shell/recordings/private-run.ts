@@ -83,7 +83,7 @@ export class PrivateRun {
     this.check();
   }
 
-  /** Waits for the given time. Rejects early only if the member stops. */
+  /** Waits for the given time, then rejects if the run has failed. If the member stops, it rejects immediately. */
   async wait(ms: number): Promise<void> {
     const { signal } = this.options;
     if (signal.aborted) throw new Cancelled();

@@ -11,7 +11,7 @@ export type QueryPort = Pick<InfluxPort, 'check' | 'select'>;
 /** The reason a recording or replay failed. The message is shown as that recording's or replay's error. */
 export class WorkFailure extends Error {}
 
-/** Returns the batches of a query plan, one time range after another. */
+/** Runs the plan's query for each of its time ranges in turn, and yields the resulting batches. */
 export async function* plannedBatches(influx: QueryPort, plan: QueryPlan): AsyncGenerator<QueriedBatch> {
   const usable = influx.check(plan.cluster);
   if (!usable.ok) throw new WorkFailure(usable.error);

@@ -136,7 +136,7 @@ async function written(to: Writable, text: string, done: Promise<void>): Promise
   await Promise.race([new Promise<void>((resolve) => to.once('drain', resolve)), done]);
 }
 
-/** Empty lines must not be skipped, because a point's missing retention policy is stored as an empty line. */
+/** Empty lines must not be skipped: if a point has no retention policy, the line for it is empty. */
 async function* linesOf(stream: Readable): AsyncGenerator<string> {
   stream.setEncoding('utf8');
   let pending = '';

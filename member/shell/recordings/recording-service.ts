@@ -192,7 +192,7 @@ export class RecordingService implements RecordingApi {
     }
   }
 
-  /** Stops stream recordings. They are marked as failed when the member restarts. */
+  /** Stops the stream recordings in progress. They will be marked as failed the next time the member starts. */
   async close(): Promise<void> {
     const taps = [...this.taps.values()];
     this.taps.clear();

@@ -1,6 +1,6 @@
 /**
- * Sends recordings and live query results to separate copies of tasks. The response is sent once the replay's entry is
- * in the store. The replay continues in the background, and any error is saved in that entry.
+ * Runs replays. Each one feeds a recording or live query results to its own copy of a task. The API responds once the
+ * replay's entry is in the store. The replay continues in the background, and any error is saved in that entry.
  */
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
@@ -86,7 +86,8 @@ export class ReplayService implements ReplayApi {
     const recording = this.options.recordingOf(request.value.recording);
     if (recording === undefined) return err(notFound('recording not found: no recording exists'));
     const feed: Feed = (run, pace) => this.feedRecording(run, recording.id, pace);
-    // As in 1.5.4, an existing ID is not an error here. When the new replay finishes, it replaces the old one.
+    // As in 1.5.4, reusing an existing replay's ID is not an error here. When the new replay finishes, it replaces the
+    // old one.
     return this.begin(request.value, recording.id, task.value, feed, true);
   }
 

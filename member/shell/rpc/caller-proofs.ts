@@ -16,9 +16,9 @@ export type Proof =
 export class CallerProofs {
   readonly #identities: TlsIdentities;
   /**
-   * Which secret each caller proved it knows during the TLS handshake, keyed by remote address. With user-supplied
-   * certificates, the proof comes with each call instead, so this holds the certificate fingerprint to check it
-   * against.
+   * The secret that each caller proved it knows during the TLS handshake, keyed by remote address. If the user supplied
+   * their own certificates, the caller sends a proof with each call instead. The map then holds the certificate's
+   * fingerprint, which is needed to verify that proof.
    */
   readonly #callers = new Map<string, Proof | { readonly kind: 'certificate'; readonly fingerprint: string }>();
   known: KnownSecrets = { keys: () => [], joinSecret: '' };
@@ -39,7 +39,9 @@ export class CallerProofs {
     return serverName === strangerName ? this.#identities.stranger() : undefined;
   }
 
-  /** Call this when the handshake has finished. `serverName` is null if the caller requested no name. */
+  /**
+   * Call this when the handshake has finished. `serverName` is the TLS server name that the caller requested, or null.
+   */
   connected(socket: Socket, serverName: string | null): void {
     const peer = `${socket.remoteAddress}:${socket.remotePort}`;
     if (serverName === null) this.#callers.set(peer, { kind: 'none' });
@@ -61,8 +63,8 @@ export class CallerProofs {
   }
 
   /**
-   * Which secret a caller has proved it knows by completing a TLS handshake for this server name. Each secret has its
-   * own server name.
+   * Each secret has its own TLS server name, and a caller can complete a handshake for that name only if it knows the
+   * secret. Returns the secret that belongs to this server name.
    */
   #provenBy(serverName: string): Proof {
     if (serverName === adderName) return { kind: 'join-secret' };

@@ -10,11 +10,10 @@ const names = {
   member: 'kapacitor-member',
   epoch: 'kapacitor-epoch',
   /**
-   * The address where the caller can be reached. It lets injected faults on the link to that address apply to the
-   * response too.
+   * The caller's own address. The receiver needs it to apply the lab's injected link faults to the response as well.
    */
   from: 'kapacitor-from',
-  /** Used with user-supplied certificates. Proves that the caller knows a key or the join secret. */
+  /** Used with user-supplied certificates. Proves that the caller knows a cluster key or the join secret. */
   proof: 'kapacitor-proof',
 } as const;
 const refusalHeader = 'kapacitor-refusal-bin';

@@ -1,7 +1,7 @@
 /**
- * Converts the cores' messages to protocol buffers (proto3) and back. The cores declare the fields of each message and
- * their formats (`base/shape.ts`), and must check the decoded values. A missing field gets its default value, or null.
- * Unknown fields are skipped, because a newer member may send more.
+ * Converts the messages that members exchange to protocol buffers (proto3) and back. The cluster and alert modules
+ * declare each message's fields and their formats (`base/shape.ts`), and must check the decoded values. A missing field
+ * gets its default value, or null. Unknown fields are skipped, because a member running a newer version may send more.
  */
 import { BinaryReader, BinaryWriter, WireType } from '@bufbuild/protobuf/wire';
 import { assert } from '../../base/assert.ts';
@@ -101,7 +101,7 @@ const objectFields: WireFields = [undefined, { name: 'value', wire: { map: mapEn
 /** The fields of `google.protobuf.ListValue`. */
 const listFields: WireFields = [undefined, { name: 'value', wire: { list: 'json' } }];
 const jsonTypes = { number: 'double', string: 'text', boolean: 'flag', object: 'json-object' } as const;
-/** `google.protobuf.Value`: the field that is present determines the type. */
+/** The fields of `google.protobuf.Value`. Only one of them is set, and it determines the value's type. */
 const jsonFormats = ['null', 'double', 'text', 'flag', 'json-object', 'json-list'] as const;
 const jsonFields: WireFields = [
   undefined,
@@ -115,7 +115,7 @@ function writeJson(writer: BinaryWriter, value: JsonValue): void {
   writer.join();
 }
 
-/** More deeply nested JSON is rejected, because processing it could overflow the stack. */
+/** JSON nested deeper than this is rejected, because processing it could overflow the stack. */
 const depthLimit = 100;
 
 function readJson(reader: Reader): unknown {
@@ -131,7 +131,7 @@ function wireTypeOf(wire: Wire): WireType {
   return part === undefined ? WireType.LengthDelimited : wireTypeOf(part);
 }
 
-/** Returns a fresh list or map each time, because values are added to it. */
+/** A field's value before decoding. Lists and maps are created on each call, because the decoder adds to them. */
 function initialOf(wire: Wire): unknown {
   if (typeof wire === 'string') return formats[wire].initial;
   return 'list' in wire ? [] : 'map' in wire ? {} : null;
@@ -169,8 +169,8 @@ function writePart(writer: BinaryWriter, number: number, part: WirePart, value: 
 }
 
 /**
- * Members running earlier versions drop any entry named `__proto__`, so that name is sent with an extra leading
- * underscore. To avoid collisions, names such as `___proto__` get an extra underscore too.
+ * Members running earlier versions drop any map entry named `__proto__`, so that name is sent as `___proto__`. To avoid
+ * collisions, names that already have more leading underscores get an extra one too.
  */
 const protoName = /^__+proto__$/;
 

@@ -21,7 +21,7 @@ export class RpcClient {
   readonly #gate: LinkGate;
   readonly #identities: TlsIdentities;
   readonly #from: () => string;
-  /** Sorted by last use. */
+  /** Ordered from least to most recently used. */
   readonly #channels = new Map<string, Client>();
   readonly #pending = new Set<(failure: RpcFailure) => void>();
   #isClosed = false;
@@ -144,8 +144,8 @@ function isNotReady(channel: Client): boolean {
 }
 
 /**
- * Skips the check of the certificate's name. The user's certificate authority signs only member certificates, which can
- * have any name.
+ * Skips hostname verification. The user's certificate authority signs certificates only for members, so any name in a
+ * certificate is acceptable.
  */
 const anyName = { checkServerIdentity: (): undefined => undefined };
 

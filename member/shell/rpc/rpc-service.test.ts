@@ -168,7 +168,7 @@ describe('gRPC between members', () => {
       ({ ok }) => ok,
       10_000,
     );
-    // The longest delay between attempts is half a second. The rest of the limit is headroom for busy machines.
+    // Reconnection attempts are at most half a second apart. The 2 s limit leaves headroom for busy machines.
     expect(performance.now() - startMs).toBeLessThan(2_000);
     expect(result).toMatchObject({ ok: true, value: answered });
   });

@@ -31,7 +31,7 @@ import { TlsIdentities, type OwnCertificates } from './tls-identity.ts';
 export type MemberCalls = RpcPort<MemberRequest, MemberResponse>;
 
 export interface RpcServiceOptions {
-  /** Used for jitter on slow links. */
+  /** Used to add jitter when a fault delays a link. */
   readonly random: Random;
   /** Called for errors that are not tied to a single call, such as a response that can't be written. */
   readonly onError?: (text: string) => void;

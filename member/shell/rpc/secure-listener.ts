@@ -1,6 +1,7 @@
 /**
- * The listening side of TLS between members. A caller names the secret that it claims to know, and gets the matching
- * certificate. After a successful handshake, the connection is passed on together with that name.
+ * The listening side of TLS between members. A caller sends the name of the shared secret that it claims to know, and
+ * the listener presents the certificate for that secret. After a successful handshake, the connection is passed to
+ * `onConnection` together with that name.
  */
 import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
 import { createServer as createTlsServer, type TLSSocket } from 'node:tls';

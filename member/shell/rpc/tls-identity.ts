@@ -19,7 +19,10 @@ import { writeCertificate } from './certificate.ts';
 export interface TlsIdentity {
   /** Distinguishes between identities that have the same `serverName`. */
   readonly id: string;
-  /** The caller sends this name first, so that the receiving member knows which secret to use. */
+  /**
+   * The TLS server name. The caller sends it at the start of the handshake, so that the receiving member knows which
+   * secret to use.
+   */
   readonly serverName: string;
   readonly context: SecureContext;
   /** The proof that the caller knows the secret. It is sent with each call when user-supplied certificates are used. */
@@ -30,7 +33,7 @@ export interface TlsIdentity {
 
 /**
  * User-supplied certificates in PEM format, used instead of the ones that members generate. Their certificate authority
- * must sign only member certificates.
+ * must not be used to sign anything other than member certificates.
  */
 export interface OwnCertificates {
   readonly ca: Buffer;

@@ -58,8 +58,8 @@ export function statisticsOf(source: StatisticsSource): readonly Statistic[] {
 }
 
 /**
- * The member-wide figures that `debug/vars` shows as top-level keys, as the `kapacitor` and `runtime` statistics that
- * `[stats]` writes. `runtime` contains only values that exist both in Go and in Node.
+ * Converts the member-wide figures (the top-level keys in `debug/vars`) into the `kapacitor` and `runtime` statistics
+ * that `[stats]` writes. `runtime` contains only values that exist in both Go and Node.
  */
 export function memberStatistics(figures: MemberFigures): readonly Statistic[] {
   const { enabledTasks, tasks, subscriptions, uptimeSeconds, memory } = figures;

@@ -36,8 +36,8 @@ export interface DurableStore {
 }
 
 /**
- * How long `group` writes wait, so that several share a transaction. Committing a transaction takes as much CPU time as
- * processing one alert.
+ * How long writes with `group` durability wait, so that several can share a transaction. Committing a transaction takes
+ * as much CPU time as processing one alert.
  */
 const groupDelayMs = 50;
 
@@ -83,7 +83,7 @@ class LmdbStore implements DurableStore {
    */
   private waiting = new Map<string, StoreWrite>();
   private timer: NodeJS.Timeout | undefined;
-  /** Batches waiting for the current transaction to finish. They all share the next one. */
+  /** Batches waiting for the current transaction to finish. They are all written together in the next transaction. */
   private queue: Queued[] = [];
   private isWriting = false;
   private hasFailed = false;
@@ -110,8 +110,8 @@ class LmdbStore implements DurableStore {
 
   async commit(batch: StoreBatch): Promise<Committed> {
     if (batch.durability === 'group') return batch.writes.length === 0 ? ok(undefined) : this.joinGroup(batch.writes);
-    // Any `group` writes that are still queued join this transaction and go first. If they were written later, they
-    // could overwrite a row with an older value.
+    // Any queued writes with `group` durability go into this transaction, ahead of this batch. If they were written
+    // later, they could overwrite a row with an older value.
     const group = this.takeGroup();
     const writes = [...group.writes, ...batch.writes];
     const result = await this.write(writes);
@@ -221,8 +221,8 @@ function rowKey(table: string, key: string): string {
 const causeLimitMs = 100;
 
 /**
- * Returns the cause of a failed commit. LMDB reports it slightly later, through a promise whose rejection must be
- * handled.
+ * Returns the cause of a failed commit. LMDB reports the cause shortly after the failure, by rejecting a second promise
+ * (`commitError`). That rejection must be handled.
  */
 async function causeOf(error: unknown): Promise<string> {
   if (!(error instanceof Error) || !('commitError' in error)) return errorText(error);

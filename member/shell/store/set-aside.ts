@@ -1,7 +1,7 @@
 /**
- * Saves data that a member can no longer use as files in `removed/` in its data folder: handlers whose IDs were taken
- * when it joined (rule D9), and the shared data when it is removed (rule D11). The member continues only after the
- * files are on disk.
+ * Saves data that a member can no longer use. The files go to `removed/` in its data folder. There are two cases: a
+ * joining member's handlers whose IDs the cluster already uses (rule D9), and a removed member's copy of the shared
+ * data (rule D11). The member continues only after the files are on disk.
  */
 import { open, readdir, rename } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -21,7 +21,7 @@ export function lockStore(path: string): Result<StoreLock, number> {
   const lock = open<null, string>(`${path}.owner`, {
     noSubdir: true,
     compression: false,
-    // Nothing is ever written here, so no disk access is needed.
+    // No data is ever written to the lock's database, so there is nothing to sync to disk.
     noSync: true,
     mapSize: 64 * 1024,
     maxReaders: 16,

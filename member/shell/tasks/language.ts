@@ -1,5 +1,5 @@
 /**
- * Gives tasks and the task API access to the language and the pipeline. Formatted scripts and definitions are cached by
+ * Lets tasks and the task API format TICKscripts and turn them into pipeline definitions. Both results are cached by
  * script text.
  */
 import { ok, type Result } from '../../base/result.ts';
@@ -35,8 +35,9 @@ const keptDefinitions = 64;
 const keptFormatted = 256;
 
 /**
- * Caches definitions by script text. A single request needs the same definition several times: to validate, start and
- * display the script. Scripts that use variables or `now()` (the request time) are not cached.
+ * Caches pipeline definitions by script text. A single request needs the same definition several times: to validate,
+ * start and display the script. A script is not cached if the request supplies variables for it, or if it may call
+ * `now()`, whose value differs between requests.
  */
 function keeping(define: Define): Define {
   const kept = new Map<string, ReturnType<Define>>();

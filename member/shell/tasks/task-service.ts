@@ -114,7 +114,7 @@ export class TaskService implements TaskApi {
     }
   }
 
-  /** Stops the running task that keeps state for the most groups, if there is one. */
+  /** Stops the running task with the most groups (the highest cardinality), if there is one. */
   endLargest(reasonOf: (groups: number) => string): void {
     this.view.runner.endLargest(reasonOf);
     this.options.settled();

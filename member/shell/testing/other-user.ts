@@ -1,7 +1,7 @@
 /** Sends requests and runs programs as a different local user. Only root can do this. */
 import { spawn } from 'node:child_process';
 
-/** A user ID that no system uses. */
+/** A user ID that is unlikely to belong to a real account. */
 const userId = 54_321;
 
 /** Whether tests that involve other users can run. If not, they are skipped, with the reason in the test name. */

@@ -3,7 +3,10 @@ import { setTimeout as delay } from 'node:timers/promises';
 
 type Read<T> = () => T | Promise<T>;
 
-/** Calls `read` every 20 ms until its value is accepted, and returns that value. The error shows the last value. */
+/**
+ * Calls `read` every 20 ms until `isWanted` accepts its value, and returns that value. On a timeout, the error shows
+ * the last value.
+ */
 export function until<T>(read: Read<T>, isWanted?: (value: T) => boolean, limitMs?: number): Promise<T>;
 /** Waits for a truthy value. After a timeout, `describe` supplies the error message. */
 export function until<T>(

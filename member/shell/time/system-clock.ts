@@ -8,7 +8,7 @@ export interface SystemClock {
   readonly nowMs: () => Millis;
   /** Milliseconds since 1970. May jump. */
   readonly wallMs: () => number;
-  /** Nanoseconds since 1970, as precise as the wall clock. */
+  /** Nanoseconds since 1970, but with only millisecond precision. */
   readonly wallNs: () => bigint;
   /** The machine's time zone, or the one set in the TZ variable. */
   readonly zone: TimeZone;

@@ -4,7 +4,8 @@ import { readFileSync } from 'node:fs';
 const folder = '/usr/share/zoneinfo/';
 
 /**
- * The names for this machine's time zone, keyed by seconds ahead of UTC. Empty if the system has no time zone files.
+ * The abbreviations for this machine's time zone, keyed by UTC offset in seconds (3600 for `CET`). Empty if the system
+ * has no time zone files.
  */
 export function zoneNames(zone = new Intl.DateTimeFormat().resolvedOptions().timeZone): ReadonlyMap<number, string> {
   try {

@@ -80,7 +80,7 @@ export class UdfProcess implements OpenUdf {
     const lines = new LineSplitter((line) => this.#receiver?.logged(line));
     this.#child.once('spawn', () => this.#receiver?.opened());
     this.#child.on('error', (error: NodeJS.ErrnoException) => {
-      // If a process could not be started, no other event follows.
+      // If the process could not be started, report that here instead of waiting for another event.
       if (this.#child.pid === undefined) this.#gone(startProblem(program, error));
     });
     this.#child.once('close', (code, signal) => {

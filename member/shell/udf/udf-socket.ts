@@ -1,4 +1,4 @@
-/** A UDF that listens on a Unix socket and is not started by the member. It serves one connection per node. */
+/** A UDF that listens on a Unix socket and is not started by the member. Each node opens its own connection to it. */
 import { connect, type Socket } from 'node:net';
 import type { UdfFunction } from '../../config/config.ts';
 import type { UdfReceiver } from '../../pipeline/nodes/udf/udf-port.ts';

@@ -1,6 +1,6 @@
 /**
- * Line protocol over UDP: one datagram is one body. Invalid datagrams are counted and logged. The sender never gets a
- * response.
+ * Line protocol over UDP. Each datagram is treated like the body of one write request. Invalid datagrams are counted
+ * and logged. The sender never gets a response.
  */
 import { createSocket } from 'node:dgram';
 import { err, ok, type Result } from '../../base/result.ts';

@@ -90,8 +90,8 @@ type Check = (name: string, password: string | null) => Identity | Promise<Ident
 function createCheck(source: UserSource, options: AdmissionOptions): Check {
   const { cacheExpirationMs, nowMs } = options;
   /**
-   * Cached results, keyed by a digest of the credentials. The digest uses a per-process key, so no password stays in
-   * memory and response times reveal nothing.
+   * Cached results, keyed by a digest of the credentials so that no password stays in memory. The digest uses a random
+   * per-process key, so lookup times reveal nothing about the credentials.
    */
   const remembered = new Map<string, Remembered>();
   const digestKey = randomBytes(32);
@@ -131,8 +131,8 @@ function createVerify(
 ): (name: string, password: string | null) => Promise<Identity> {
   let last: Promise<unknown> = Promise.resolve();
   /**
-   * The cost of the dummy hash used for unknown users. Checking an unknown user must take as long as checking a known
-   * one.
+   * The bcrypt cost of the dummy hash that is checked for unknown users. It follows the cost of the last real hash, so
+   * that response times don't reveal which user names exist.
    */
   let usualCost = bcryptCost;
   const isRight = async (user: KnownUser | undefined, password: string): Promise<Result<boolean, string>> => {

@@ -47,7 +47,7 @@ export async function openAdmission(needs: Needs): Promise<Result<Admitting | un
   return ok({ admit, tokens: tokens.value });
 }
 
-/** The user file for a member that has no meta service. */
+/** The path of the file that lists the users. It is used unless they come from an InfluxDB Enterprise meta service. */
 export function usersFile({ auth, data_dir: dataDir }: MemberConfig): string {
   return auth['users-file'] === '' ? join(dataDir, 'users.json') : auth['users-file'];
 }

@@ -8,7 +8,7 @@ export const knownPermissions = ['KapacitorAPI', 'KapacitorConfigAPI', 'WriteDat
 
 export interface User {
   readonly name: string;
-  /** Keyed by scope: a database name, or "" for all. Unknown permissions are meant for InfluxDB and are ignored. */
+  /** Keyed by scope: a database name, or "" for all databases. Permissions that matter only to InfluxDB are ignored. */
   readonly permissions: Readonly<Record<string, readonly string[]>>;
 }
 
@@ -18,7 +18,7 @@ export interface Refusal {
   readonly status: 401 | 403 | 503;
   readonly message: string;
   /**
-   * Whether the response is plain text. As in 1.5.4, this applies to a rejected `/write` whose message names the
+   * Whether the response is plain text instead of JSON. As in 1.5.4, it is when a user may not write to the requested
    * database.
    */
   readonly isPlainText?: boolean;
@@ -31,7 +31,7 @@ export type Area = 'ping' | 'write' | 'config' | 'api';
 
 export function areaOf(path: string): Area {
   const place = path.startsWith(`${basePath}/`) ? path.slice(basePath.length) : path;
-  // Treat `/metrics` like `/ping`: the user must be authenticated, but needs no permission to change anything.
+  // Treat `/metrics` like `/ping`: the user must be authenticated, but read permission is enough.
   if (path === '/metrics') return 'ping';
   if (place === '/ping' || place === '/write') return place === '/ping' ? 'ping' : 'write';
   return place === '/config' || place.startsWith('/config/') ? 'config' : 'api';

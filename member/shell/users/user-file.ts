@@ -1,6 +1,7 @@
 /**
- * A member without a meta service keeps its users in a JSON file that only the file's owner can read. The format
- * matches the meta service's user list, so that list can be used as is. Changes take effect on the next request.
+ * A member without a meta service (InfluxDB Enterprise's user store) keeps its users in a JSON file that only the
+ * file's owner can read. The format matches the meta service's user list, so that list can be used as is. Changes take
+ * effect on the next request.
  */
 import { chownSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
@@ -71,8 +72,8 @@ export function writeUserFile(path: string, users: readonly KnownUser[]): Result
 }
 
 /**
- * Creates the data folder, which is missing if the member has never started. When run as root, it gives the new folders
- * to the user who owns their parent.
+ * Creates the data folder, which is missing if the member has never started. When run as root, it makes the owner of
+ * the parent folder the owner of the new folders.
  */
 function makeFolder(path: string): void {
   const first = makePrivateFolder(path);

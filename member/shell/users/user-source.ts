@@ -76,7 +76,7 @@ function parse(text: string): Result<Readonly<Record<string, unknown>>, string> 
     const value: unknown = JSON.parse(text);
     return isObject(value) ? ok(value) : err('must be a JSON object');
   } catch (error) {
-    // Don't use the runtime's message: it quotes the input, which may contain a hash.
+    // Don't use the message from `JSON.parse`: it quotes the input, which may contain a password hash.
     if (error instanceof SyntaxError) return err('must be JSON');
     throw error;
   }

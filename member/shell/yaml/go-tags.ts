@@ -6,8 +6,8 @@ const notKnownToGo: ReadonlySet<string> = new Set(
 );
 
 /**
- * Parses YAML as Go does: there are no base-60 numbers, dates are strings, `!!binary` is decoded text, and octal
- * numbers may begin with `0o`.
+ * Adjusts the YAML tags to match Go's parser: there are no base-60 numbers, dates stay strings, `!!binary` values are
+ * decoded to text, and octal numbers may begin with `0o`.
  */
 export function goTags(tags: Tags): Tags {
   const kept = tags.filter((tag) => {

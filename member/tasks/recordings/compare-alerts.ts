@@ -78,8 +78,8 @@ function keyOf({ id, level }: RaisedAlert): string {
 const shortestNs = 10_000_000_000n;
 
 /**
- * Returns the longest duration in these scripts, but at least 10 s. The minimum is for scripts without a window, which
- * react to single points that may be a few seconds apart.
+ * Returns the longest `.period()` or `.every()` duration in these scripts, but at least 10 s. The minimum is for
+ * scripts without a `window` node, which react to single points that may be a few seconds apart.
  */
 export function longestWindow(...scripts: readonly string[]): bigint {
   let longest = shortestNs;

@@ -19,7 +19,7 @@ export interface RecordedData {
   /** The databases and retention policies that a stream's points were written to. Empty for a batch recording. */
   readonly dbrps: readonly Dbrp[];
   readonly writes: readonly RecordedWrite[];
-  /** For a batch recording: each query's batches, one per line. */
+  /** For a batch recording: one string per query, with one batch per line. */
   readonly queries: readonly string[];
 }
 

@@ -4,7 +4,10 @@ import type { WriteBody } from '../../influx/block.ts';
 import type { QueriedBatch } from '../../influx/queried-batch.ts';
 
 export interface ReplayTimes {
-  /** The wall-clock time at the start of the replay. The first point gets this timestamp. */
+  /**
+   * The wall-clock time at the start of the replay. The first point gets this timestamp, unless `hasRecordingTime` is
+   * true.
+   */
   readonly zeroNs: bigint;
   /** Whether the data keeps its recorded timestamps. This does not affect when the data is sent. */
   readonly hasRecordingTime: boolean;

@@ -1,4 +1,4 @@
-/** Creates the files for a new test. */
+/** Creates the files for a new TICKscript test. */
 import type { Dbrp } from '../../pipeline/definition.ts';
 import type { RecordedData } from '../recordings/recorded-data.ts';
 import { writeScriptTest, type TestAlert } from './script-test.ts';

@@ -1,6 +1,6 @@
 /**
- * Runs a test with the member's engine, and compares the alerts with the expected ones. Shared by the command line and
- * the app window.
+ * Runs a test with the member's engine, and compares the alerts with the expected ones. Used by both the command line
+ * and the app.
  */
 import type { Millis } from '../../base/deadline.ts';
 import { err, ok, type Result } from '../../base/result.ts';

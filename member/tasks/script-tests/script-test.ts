@@ -11,7 +11,7 @@ import type { PreviewAlert } from '../../pipeline/preview/outcome.ts';
 export interface ScriptTest {
   /** The script file. All paths are relative to the test's own folder. */
   readonly script: string;
-  /** The data file. For recorded batches there may be one file per query. */
+  /** The data files. There is usually one, but recorded batches may have one file per query. */
   readonly data: readonly string[];
   /** The task's ID, for templates such as `{{ .TaskName }}`. */
   readonly task: string;

@@ -4,7 +4,10 @@
  */
 import type { RecordedWrite } from '../recordings/recorded-data.ts';
 
-/** `place` is null for points without a database comment. They belong to the first database that the task reads. */
+/**
+ * `place` is null for points that have no `# CONTEXT-DATABASE:` line above them. They belong to the first database that
+ * the task reads.
+ */
 export interface TestWrite {
   readonly place: { readonly db: string; readonly rp: string } | null;
   readonly lines: string;

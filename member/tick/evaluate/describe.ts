@@ -75,10 +75,11 @@ export type ArgTuple<A extends readonly ArgType[]> = {
 export interface Call {
   readonly name: string;
   readonly position: Position;
-  /** Reports an error where Kapacitor 1.5.4 returns one. Format: `line 1 char 2: MESSAGE`. */
+  /** Use this for cases in which Kapacitor 1.5.4 returns an error. Format: `line 1 char 2: MESSAGE`. */
   fail(message: string): ScriptFailure;
   /**
-   * Reports an error where Kapacitor 1.5.4 panics. Format: `line 1 char 2: error calling func "f" on obj *T: MESSAGE`.
+   * Use this for cases in which Kapacitor 1.5.4 panics. Format: `line 1 char 2: error calling func "f" on obj *T:
+   * MESSAGE`.
    */
   panic(message: string): ScriptFailure;
 }
@@ -94,9 +95,9 @@ export interface ScriptFailure {
 export type CallOutcome = ScriptObject | ScriptValue | ScriptFailure | undefined | void;
 
 /**
- * A method that scripts can call. `apply` is declared with TypeScript's method syntax, so that a definition for
- * specific objects and arguments is accepted where a general one is expected. This is safe because the evaluator finds
- * a method through its object, and checks the arguments against `args` before the call.
+ * A method that scripts can call. `apply` uses TypeScript's method syntax, whose parameters are checked less strictly,
+ * so a definition with narrower object and argument types is accepted too. This is safe because the evaluator looks up
+ * a method on the object it is called on, and checks the arguments against `args` before the call.
  */
 export interface MethodDefinition<Self extends ScriptObject = ScriptObject> {
   readonly kind: 'method';
@@ -106,7 +107,7 @@ export interface MethodDefinition<Self extends ScriptObject = ScriptObject> {
   apply(self: Self, args: readonly unknown[], call: Call): CallOutcome;
 }
 
-/** A field that takes one argument and can be read (`var p = node.period`). */
+/** A property that scripts can both set with one argument (`.period(10s)`) and read (`var p = node.period`). */
 export interface FieldDefinition<Self extends ScriptObject = ScriptObject> {
   readonly kind: 'field';
   readonly type: ArgType;
@@ -159,7 +160,7 @@ export interface GlobalFunction {
   apply(args: readonly unknown[], call: Call): CallOutcome;
 }
 
-/** `@name(…)`: a configured UDF. It gets the arguments as written, and its errors don't include a script position. */
+/** `@name(…)`: a configured UDF. It gets its arguments unchecked, and its errors don't include a script position. */
 export interface DynamicMethod {
   apply(self: ScriptObject, args: readonly ScriptValue[], call: Call): CallOutcome;
 }

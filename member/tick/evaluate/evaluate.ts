@@ -296,7 +296,7 @@ class Evaluator {
     if (object === undefined) return refuseAt(position, problem);
     const { name } = operand.value.node;
     const property = findProperty(object, name);
-    // Properties that are set by methods cannot be read.
+    // Only field properties can be read. A property that is implemented as a method is write-only.
     if (property?.kind !== 'field') return refuseAt(position, `object ${goTypeOf(left.value)} has no property ${name}`);
     return ok({ kind: 'value', value: property.get(object) });
   }
@@ -320,9 +320,7 @@ function fromConstant({
   return { type: 'float', value: Number(value) };
 }
 
-/**
- * Creates an error whose message doesn't mention the position. Unlike this, `refuseAt` puts `line … char …` in front.
- */
+/** Creates an error whose message doesn't mention the position. Use `refuseAt` to prefix it with `line … char …`. */
 function refuse({ line, char }: Node['position'], message: string): Result<never, ScriptError> {
   return err({ message, line, char });
 }

@@ -39,7 +39,7 @@ export function resolveIdentifiers(node: Node, lookup: Lookup): Result<Node, str
   }
 }
 
-/** A copy of the lambda for this evaluation, with its variables replaced. */
+/** Returns a copy of the lambda in which each variable is replaced with its current value. */
 export function resolveLambda(node: LambdaNode, lookup: Lookup): Result<LambdaNode, string> {
   if (node.expression === undefined) return ok({ ...node });
   const expression = resolveIdentifiers(node.expression, lookup);

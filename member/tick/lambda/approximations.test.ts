@@ -60,8 +60,8 @@ function erf(x: number): number {
 }
 
 /**
- * The asymptotic series is accurate only for large numbers, so this shifts x up by an integer to at least 30,
- * calculates gamma there, and divides by the factors in between.
+ * The asymptotic series is accurate only for large arguments. So this applies gamma(x) = gamma(x + 1) / x repeatedly
+ * until the argument is at least 30, and then uses the series.
  */
 function gamma(x: number): number {
   let product = 1;
@@ -161,7 +161,7 @@ describe('functions with two arguments', () => {
       fc.property(order, between(1, 30), fc.integer({ min: -20, max: 20 }), (n, x, power) => {
         expect(off(valuesOf('jn("n", "x")', [[x, n]], 'int')[0], besselJ(n, x))).toBeLessThanOrEqual(1e-8);
         const y = besselY(n, x);
-        // Near 0 the function goes to minus infinity, so very large values are not compared.
+        // `yn` tends to minus infinity as `x` approaches 0, so results of very large magnitude are not compared.
         expect(Math.abs(y) < 1e4 ? off(valuesOf('yn("n", "x")', [[x, n]], 'int')[0], y) : 0).toBeLessThanOrEqual(1e-7);
         expect(off(Number(valuesOf('pow10("n")', [[x, power]], 'int')[0]) / 10 ** power, 1)).toBeLessThanOrEqual(1e-12);
       }),

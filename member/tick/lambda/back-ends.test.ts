@@ -23,8 +23,8 @@ function cellOf(value: ReferenceValue | undefined): Cell {
 }
 
 /**
- * Converts rows to columns. If `isSplit` is true, times are stored as seconds and nanoseconds. A column has a mask only
- * if some rows have no value.
+ * Converts rows to columns. If `isSplit` is true, times are stored as seconds and nanoseconds. A column gets a
+ * `present` mask only if some rows have no value for it.
  */
 function columnsFor(names: readonly string[], data: Rows, isSplit: boolean): Column[] {
   return names.map((name) => {

@@ -1,6 +1,6 @@
 /**
- * The back end without code generation, for pages with a strict content security policy. It compiles a typed lambda to
- * a tree of closures.
+ * Compiles a typed lambda to a tree of closures. This back end generates no code, so it works in pages whose content
+ * security policy forbids that.
  */
 import { present } from '../../base/assert.ts';
 import type { Cell, Column } from './column.ts';

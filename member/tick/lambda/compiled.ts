@@ -58,8 +58,8 @@ export type ZoneOffset = (unixSeconds: number) => number;
 
 export interface LambdaOptions {
   /**
-   * `'generated'` builds functions from source and is several times faster. `'closures'` works with any content
-   * security policy.
+   * `'generated'` compiles generated source code and is several times faster. `'closures'` also works where a content
+   * security policy forbids `new Function`.
    */
   readonly backEnd?: 'generated' | 'closures';
   /** The time zone for time functions. Default: UTC. To match Kapacitor 1.5.4, pass the process's time zone. */

@@ -100,7 +100,7 @@ export function textOf(expression: Expression): string {
   }
 }
 
-/** Returns the error if an operator does not accept these two types. Unknown types are `invalid`. */
+/** Builds the error message for an operator that does not accept these two types. `invalid` means an unknown type. */
 export function mismatch(left: ExpressionType, operator: BinaryOperator, right: ExpressionType): string {
   const isRefusedByLeft = left === 'invalid' || !hasOperator(left, operator);
   // If the type on the left is unknown, the error names the type on the right, as in 1.5.4.

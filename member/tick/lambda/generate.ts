@@ -7,7 +7,10 @@ import { joinTime, negateInt, secondsOf } from './int64.ts';
 import type { KernelContext } from './kernel.ts';
 import type { GeneratedSource } from './source.ts';
 
-/** Compiles generated source into a function. The function's type depends on what source.ts generated. */
+/**
+ * Compiles generated source into a function. The result is `unknown`, because its signature depends on what source.ts
+ * generated.
+ */
 export function generate(
   { body, constants, kernels }: GeneratedSource,
   context: KernelContext,

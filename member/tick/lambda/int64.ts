@@ -56,7 +56,10 @@ export function negateInt(a: Int): Int {
 
 const smallestInt64 = -(2n ** 63n);
 
-/** Converts as amd64 does: rounds towards zero, and gives the smallest integer for NaN and values out of range. */
+/**
+ * Converts a float as Go does on amd64: rounds towards zero, and returns the smallest int64 for NaN and for values that
+ * are out of range.
+ */
 export function intFromFloat(value: number): Int {
   if (value >= -largest && value <= largest) return Math.trunc(value) + 0;
   if (!(value >= -(2 ** 63) && value < 2 ** 63)) return smallestInt64;

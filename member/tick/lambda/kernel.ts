@@ -9,7 +9,8 @@ import type { FunctionState } from './state.ts';
  */
 export interface KernelContext {
   /**
-   * The error message of a kernel that failed. Its result is then meaningless, and evaluation stops with this error.
+   * A kernel that fails stores its error message here. The kernel's result is then meaningless, and evaluation stops
+   * with this error.
    */
   fault: string | undefined;
   now: Int;

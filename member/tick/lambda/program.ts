@@ -38,7 +38,8 @@ export class LambdaProgram {
   }
 
   /**
-   * Compiles a lambda. Error messages match those of `NewExpression` in Kapacitor 1.5.4, without the caller's prefix.
+   * Compiles a lambda. Error messages match those of `NewExpression` in Kapacitor 1.5.4. The caller adds any prefix,
+   * such as "Failed to compile …".
    */
   static compile(expression: Node, options: LambdaOptions = {}): Result<LambdaProgram, string> {
     const prepared = prepare(expression, options.rowFunctions);

@@ -1,4 +1,4 @@
-/** The language's functions, reimplemented as simply as possible for the slow evaluator. */
+/** The built-in lambda functions, reimplemented as simply as possible for the reference evaluator that tests use. */
 import { formatFloatPlain } from '../../base/plain-float.ts';
 import { decodeUtf8 } from '../text/utf8.ts';
 import { formatDuration } from '../text/duration.ts';
@@ -66,7 +66,7 @@ export function callReference(
   return type === 'bool' ? { type, value: result === true } : { type: 'string', value: String(result) };
 }
 
-// ---- mathematical functions that JavaScript has ----
+// ---- math functions built into JavaScript ----
 
 for (const name of [
   'abs',
@@ -199,7 +199,7 @@ define('humanBytes', 'float', 'string', ({ number }) =>
   humanBytes(number(0) >= 2 ** 63 && number(0) < 2 ** 64 ? BigInt(number(0)) : truncated(number(0))),
 );
 
-// ---- text: lists of bytes and characters ----
+// ---- string functions, implemented on arrays of bytes or characters ----
 
 const bytesOf = (text: string): number[] => [...new TextEncoder().encode(text)];
 /**
@@ -255,7 +255,8 @@ function substring(text: string, start: bigint, stop: bigint): string {
 
 /**
  * `mapped` is JavaScript's upper- or lower-case form of `character`, and can be several letters (ß becomes SS). Go
- * always maps to one letter, so in those cases this returns Go's letter, or `character` unchanged if Go has none.
+ * always maps one letter to one letter. So if `mapped` is longer, this returns the letter that Go maps to, or
+ * `character` itself if Go leaves it unchanged.
  */
 function alone(character: string, mapped: string): string {
   if (Array.from(mapped).length === 1) return mapped;

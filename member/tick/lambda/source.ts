@@ -224,8 +224,8 @@ function needsStatements(typed: Typed): boolean {
 }
 
 /**
- * Source text for a dummy value of this type. It is never used, because the generated code bails out with an error
- * first.
+ * Source text for a dummy value of this type. The value is never read at run time, because the generated code bails out
+ * with an error first.
  */
 function zeroOf(type: ValueType): string {
   return type === 'string' ? '""' : type === 'bool' ? 'false' : '0';

@@ -10,8 +10,7 @@ import type { LoopKind } from './source.ts';
 import type { Typed } from './typed.ts';
 
 /**
- * A specialization is a lambda compiled for specific column types. This is what it needs from the `LambdaProgram` that
- * created it.
+ * What a specialization (a lambda compiled for specific column types) needs from the `LambdaProgram` that created it.
  */
 export interface SpecializationHost {
   readonly references: readonly string[];
@@ -29,7 +28,10 @@ export interface TypedForms {
   readonly predicate: Typed;
 }
 
-/** The base class for both back ends. It handles rows with missing references, error reporting, and the result type. */
+/**
+ * The base class for `GeneratedLambda` and `ClosureLambda`. It handles error reporting, the result type, and rows that
+ * lack a field or tag that the lambda reads.
+ */
 export abstract class Specialized implements CompiledLambda {
   readonly resultType: ValueType;
   readonly isPredicate: boolean;

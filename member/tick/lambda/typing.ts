@@ -11,12 +11,12 @@ import { operationOf } from './operations.ts';
 import { apply, canAnyFail, fail } from './typed.ts';
 import type { Typed } from './typed.ts';
 
-/** `'undefined'` means the name does not resolve, which is true of every reference outside a lambda. */
+/** `'undefined'` means that the referenced name can't be resolved. Outside a lambda, no reference can be resolved. */
 export type ReferenceType = ValueType | 'undefined';
 
 /**
- * `'value'` accepts any result. `'predicate'` requires a bool, and reports anything else as an error when it is
- * evaluated.
+ * `'value'` accepts any result type. `'predicate'` requires a bool; any other type causes an error when the expression
+ * is evaluated.
  */
 export type Mode = 'value' | 'predicate';
 
@@ -31,8 +31,8 @@ export interface TypingInput {
 const resultTypes: ReadonlySet<ExpressionType> = new Set(['int', 'float', 'string', 'bool', 'duration', 'missing']);
 
 /**
- * Determines the types in an expression. Type errors have the same order and wording as in 1.5.4, and appear at the same
- * point: when the script is defined, or when a value is calculated.
+ * Determines the types in an expression. Type errors have the same order and wording as in 1.5.4. They are also
+ * reported at the same stage: either when the script is defined, or when a value is calculated.
  */
 export function typeExpression(root: Expression, input: TypingInput, mode: Mode): Typed {
   const typing = new Typing(input);
@@ -269,8 +269,7 @@ function evaluatorName({ kind }: Expression): string {
 }
 
 /**
- * The error message for unsupported operand types. It matches the message that Kapacitor 1.5.4 reports once the values
- * are known.
+ * The error message for unsupported operand types. It matches the one that Kapacitor 1.5.4 reports at evaluation time.
  */
 function sidesRefused(
   { left, right, operator }: Expression & { kind: 'binary' },

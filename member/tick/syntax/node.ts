@@ -10,7 +10,10 @@ export interface Position {
   readonly char: number;
 }
 
-/** Comment lines without their slashes. `'\n'` is a blank line between two blocks. */
+/**
+ * A comment's lines, without their leading slashes. The entry `'\n'` stands for a blank line between two comment
+ * blocks.
+ */
 export interface Comment {
   readonly position: Position;
   readonly lines: readonly string[];
@@ -36,7 +39,7 @@ export interface DurationNode extends Common {
   readonly kind: 'duration';
   /** Nanoseconds. */
   readonly value: bigint;
-  /** The literal as written in the script. Empty if the node represents a variable's value. */
+  /** The literal as written in the script. Empty if the node was built from a variable's value, not parsed. */
   readonly literal: string;
 }
 
@@ -54,7 +57,7 @@ export interface StringNode extends Common {
 export interface RegexNode extends Common {
   readonly kind: 'regex';
   readonly pattern: string;
-  /** The text between the slashes as written. Empty if the node represents a variable's value. */
+  /** The text between the slashes, as written. Empty if the node was built from a variable's value, not parsed. */
   readonly literal: string;
 }
 
@@ -99,7 +102,10 @@ export interface BinaryNode extends Common {
   readonly isMultiLine: boolean;
 }
 
-/** The four call forms: `f(…)`, `|f(…)`, `.f(…)` and `@f(…)`. The operator belongs to the enclosing chain node. */
+/**
+ * The four call forms: `f(…)`, `|f(…)`, `.f(…)` and `@f(…)`. The `|`, `.` or `@` is stored in the enclosing
+ * `ChainNode`, not in the call.
+ */
 export type CallKind = 'global' | 'chain' | 'property' | 'dynamic';
 
 export interface CallNode extends Common {

@@ -42,7 +42,7 @@ export function parseScript(script: string): Result<Program, ScriptError> {
   return attempt((parser) => parser.program(), script);
 }
 
-/** Parses a lambda variable's value, which is the text after `lambda:`. */
+/** Parses the value of a variable of type `lambda`: a bare expression without the `lambda:` prefix. */
 export function parseLambda(expression: string): Result<LambdaNode, ScriptError> {
   return attempt((parser) => parser.bareLambda(), expression);
 }
@@ -98,8 +98,8 @@ class Parser {
   program(): Program {
     const statements: StatementNode[] = [];
     while (this.tokens.peek().type !== 'EOF') statements.push(this.statement());
-    // Up to two comments may still be unattached: one before a lambda's last closing bracket, and one at the end of the
-    // script. Both become statements.
+    // Up to two comments may not be attached to a node yet: one before a lambda's last closing bracket, and one at the
+    // end of the script. Each becomes a statement of its own.
     for (const comment of [this.tokens.takeComment(), this.tokens.peek().comment]) {
       if (comment !== undefined) statements.push({ kind: 'comment', position: comment.position, comment });
     }
@@ -305,8 +305,8 @@ class Parser {
       case '!': {
         this.tokens.next();
         const operand = this.nested(() => this.primary());
-        // The operand has already been parsed, so the pending comment is the last one from the operand. The unary node
-        // takes it, unless a node in the operand already has.
+        // If a comment is still unattached, it is the last one read while parsing the operand, and no node in the
+        // operand has claimed it. Attach it to the unary node.
         const comment = this.tokens.takeComment();
         return this.sized(
           { kind: 'unary', position: token.position, comment, operator: token.type, operand } satisfies UnaryNode,

@@ -12,14 +12,17 @@ export function formatProgram(program: Program): string {
   return program.statements.map((statement) => `${print(statement, '', true)}\n`).join('\n');
 }
 
-/** A lambda without its keyword, as shown in variables and messages. Empty for a template lambda that has no value. */
+/**
+ * Formats a lambda without the `lambda:` prefix, as shown in variables and messages. Returns an empty string for a
+ * template's lambda variable that has no value yet.
+ */
 export function formatExpression(lambda: LambdaNode): string {
   return lambda.expression === undefined ? '' : print(lambda.expression, '', true);
 }
 
 /**
- * `indent` is written before the node if it starts a line. A comment is written on separate lines before the node,
- * after a line break if necessary.
+ * Formats a node, prefixed with `indent` if the node starts a line. The node's comment, if any, goes on its own lines
+ * above it, so a line break is added first if necessary.
  */
 function print(node: StatementNode, indent: string, startsLine: boolean): string {
   switch (node.kind) {

@@ -43,7 +43,7 @@ export class TokenStream {
     return token;
   }
 
-  /** Consumes the comment before the last token, so each comment is returned only once. */
+  /** Returns the comment that precedes the most recently read token, and clears it so that it is returned only once. */
   takeComment(): Comment | undefined {
     const { comment } = this.last;
     this.last.comment = undefined;

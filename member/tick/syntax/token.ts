@@ -26,11 +26,11 @@ export type TokenType =
   | 'FALSE'
   | 'regex'
   | 'comment'
-  /** `*` where a value is expected. */
+  /** `*` used as a value rather than as multiplication, as in `groupBy(*)`. */
   | 'star'
   | BinaryToken;
 
-/** Operators between two values. `-` can also come before a single value. `multiply` is `*` between two values. */
+/** Binary operators. `-` can also be unary. `multiply` is the token for a `*` between two values. */
 export type BinaryToken =
   '+' | '-' | 'multiply' | '/' | '%' | 'AND' | 'OR' | '==' | '!=' | '<' | '>' | '<=' | '>=' | '=~' | '!~';
 

@@ -4,7 +4,7 @@
  *
  * Supported: characters, escaped punctuation, `.`, `^`, `$`, `\d`, `\w` and their negations, ASCII classes, groups,
  * alternation, `?`, and at most one other quantifier, such as `*` or `+`. That quantifier must not apply to a group.
- * Backtracking is then at worst quadratic in the string's length, so strings longer than `longestText` use RE2 too.
+ * Even then, backtracking can be quadratic in the string's length, so strings longer than `longestText` use RE2 too.
  */
 const longestText = 256;
 
@@ -68,7 +68,7 @@ class Translation {
     switch (next) {
       case '^':
       case '$':
-        // JavaScript and RE2 may treat a repeated anchor differently.
+        // JavaScript and RE2 may disagree about an anchor with a quantifier, such as `^*`.
         return this.quantifier() === '' ? next : undefined;
       case '(':
         return this.group();
@@ -113,7 +113,7 @@ class Translation {
         const inner = this.characters[this.at++] ?? '';
         if (!/^[dwDW]$/.test(inner) && !punctuation.test(inner)) return undefined;
         translated += inner === '-' || special.test(inner) || /^[dwDW]$/.test(inner) ? `\\${inner}` : inner;
-        // A range that begins or ends with an escape is left to RE2.
+        // Fall back to RE2 for a range that begins or ends with an escape, such as `[\.-9]`.
         if (this.characters[this.at] === '-') return undefined;
         continue;
       }

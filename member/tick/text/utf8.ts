@@ -32,7 +32,10 @@ export function decodeRune(bytes: Uint8Array, at: number): DecodedRune {
   return { code, size };
 }
 
-/** Number of characters appended to the text at a time. Appending them one by one would take much more memory. */
+/**
+ * How many decoded characters are appended to the result at a time. Appending them one by one would take much more
+ * memory.
+ */
 const chunkLength = 4096;
 
 export function decodeUtf8(bytes: Uint8Array, start = 0, end = bytes.length): string {

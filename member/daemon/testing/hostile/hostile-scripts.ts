@@ -1,4 +1,4 @@
-/** TICKscripts that amplify or accumulate data, or are hard to parse. */
+/** Hostile TICKscripts: they produce far more data than they receive, accumulate data, or are hard to parse. */
 import type { Draw } from '../../../pipeline/testing/fuzz/draw.ts';
 import {
   growingText,

@@ -178,8 +178,8 @@ export class AlertMachine extends Machine {
   }
 
   /**
-   * Publishes the event for one row, or returns undefined on failure. This is a separate method because a closure
-   * inside the loop would allocate a context for every point.
+   * Publishes the event for one row, or returns undefined on failure. This is a separate method because a closure in
+   * the caller's loop would make V8 allocate memory for every point.
    */
   private publishRow(state: AlertState, level: LevelRank, at: bigint, rows: Rows, row: number): EventMark | undefined {
     const named = this.namedOf(state, rows, row);
@@ -238,8 +238,8 @@ export class AlertMachine extends Machine {
   }
 
   /**
-   * Creates the state for a new group, starting from the level stored in the topics for the group's event. Returns
-   * undefined if the event ID can't be rendered.
+   * Creates the state for a new group. Its initial level is the one that the node's topics have stored for the group's
+   * event ID. Returns undefined if the event ID can't be rendered.
    */
   private newGroup(group: Group, subject: EventSubject): AlertState | undefined {
     const id = this.idOf(subject);
@@ -260,8 +260,8 @@ export class AlertMachine extends Machine {
   }
 
   /**
-   * Returns an event's stored state, preferring the inline topic over the named topic. If their levels differ, the
-   * chosen state is copied to the other topic.
+   * Returns an event's stored state, preferring the node's own (inline) topic over the one set with `.topic()`. If
+   * their levels differ, the chosen state is copied to the other topic.
    */
   private restoredEvent(id: string): EventState | undefined {
     const { alerts } = this.context.environment;

@@ -46,7 +46,10 @@ export class AlertState {
   private firstTriggeredNs = zeroTimeNs;
   private lastTriggeredNs = zeroTimeNs;
   readonly inhibitors: readonly Inhibitor[];
-  /** The last event's ID, cached because points in a group usually have the same tags. */
+  /**
+   * The last event's ID and the values it was rendered from. It can usually be reused, because points in a group tend
+   * to have the same tags.
+   */
   named: NamedEvent | undefined;
 
   constructor(node: AlertNode, inhibitors: readonly Inhibitor[]) {
@@ -63,8 +66,9 @@ export class AlertState {
   }
 
   /**
-   * How long the alert has lasted: from the event that left OK to the last event sent. If the event that left OK was
-   * never sent, the start may still be Go's zero time, so the result is capped at the longest possible duration.
+   * How long the alert has lasted: from the first non-OK event to the last event sent. If that first event was never
+   * sent, the start time may still be Go's zero time (year 1), so the result is capped at the longest possible
+   * duration.
    */
   get durationNs(): bigint {
     const duration = this.lastTriggeredNs - this.firstTriggeredNs;

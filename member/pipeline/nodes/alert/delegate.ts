@@ -27,8 +27,8 @@ export function delegated<Self extends ScriptObject>(
   });
   const property = (inner: PropertyDefinition): PropertyDefinition =>
     inner.kind === 'method' ? method(inner) : field(inner);
-  // The cast is safe: only objects of type `Self` list the delegating definition in their `embeds`, so the evaluator
-  // never calls its methods with any other object.
+  // The cast is safe: the definition returned below is embedded only in the definitions of `Self` objects, so the
+  // evaluator never calls its methods on anything else.
   const narrow = (self: ScriptObject): Self => self as Self;
   return {
     goType: definition.goType,
@@ -36,8 +36,8 @@ export function delegated<Self extends ScriptObject>(
       return definition.help ?? {};
     },
     embeds: (definition.embeds ?? []).map((embedded) => delegated(embedded, target, after)),
-    // These are getters, because each node's file adds to `properties` and `chainMethods` as it loads. They must not be
-    // read until a script is evaluated.
+    // These are getters, because the files that define nodes add to `properties` and `chainMethods` as they load. The
+    // two tables may be incomplete until then, so they must not be read before a script is evaluated.
     get properties() {
       return mapped(definition.properties, property);
     },

@@ -99,7 +99,8 @@ export function inlineSpecs(
 
 /**
  * Builds the alert node's methods that add handlers, such as `.slack()`. `embedded` returns the alert node's
- * definition. Each handler inherits from it, so a script can go on setting alert properties after a handler.
+ * definition. Each handler inherits from that definition, so a script can keep setting alert properties after a
+ * handler, as in `.slack().message('…')`.
  */
 export function handlerMethods(
   embedded: () => ObjectDefinition,

@@ -1,7 +1,7 @@
 /**
  * Processes points sequentially, because each point may change the replica count that the next one sees. While a
- * request to the cluster is in flight, later points are queued. The replica count is fetched once per resource and then
- * cached, so external changes go undetected, as in Kapacitor 1.5.4.
+ * request to the scaled cluster (Kubernetes, Swarm or EC2) is in flight, later points are queued. The replica count is
+ * fetched once per resource and then cached, so external changes go undetected, as in Kapacitor 1.5.4.
  */
 import { goQuote } from '../../../base/go-quote.ts';
 import { timeNs } from '../../../influx/block.ts';
@@ -30,7 +30,7 @@ interface Point {
 interface Origin {
   /** The name of the measurement or the batch. */
   readonly name: string;
-  /** The batch's group. Undefined if each row has its own. */
+  /** The batch's group. Undefined for stream data, where each row has its own group. */
   readonly group: Group | undefined;
 }
 
@@ -134,7 +134,7 @@ export class AutoscaleMachine extends Machine {
     }
   }
 
-  /** Processes a response, then the points that were waiting for it. */
+  /** Runs `work` to process a response, then processes the points that were queued during the request. */
   private readonly answered = (work: () => void): void => {
     this.isAsking = false;
     if (this.isClosed) return;

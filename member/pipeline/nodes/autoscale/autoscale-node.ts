@@ -33,7 +33,7 @@ export abstract class AutoscaleNode extends PipelineNode {
   }
 
   abstract readonly system: ScalingSystem;
-  /** The words that fill the gap in `cannot use the … client`, the error if the task can't start. */
+  /** Part of the error message if the task can't start: `cannot use the <purpose> client`. */
   protected abstract readonly purpose: string;
   /** The TICKscript property name for `resourceName`, as it appears in Kapacitor 1.5.4's error messages. */
   protected abstract readonly nameProperty: string;

@@ -29,7 +29,8 @@ const k8sAutoscaleDefinition: ObjectDefinition<K8sAutoscaleNode> = nodeDefinitio
 });
 
 /**
- * `replicationcontroller` is singular here, although the error message lists it in the plural, as in Kapacitor 1.5.4.
+ * As in Kapacitor 1.5.4, only the singular `replicationcontroller` is accepted, although the error message lists the
+ * plural.
  */
 const kinds: ReadonlySet<string> = new Set(['deployments', 'replicasets', 'replicationcontroller']);
 

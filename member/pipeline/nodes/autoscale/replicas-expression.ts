@@ -45,8 +45,8 @@ export class ReplicasExpression {
 
   /**
    * Evaluates the lambda for one row. The current replica count is available under the name given by `currentField`,
-   * unless the point has a field or tag with that name. This differs from Kapacitor 1.5.4, where using the count always
-   * fails because no operator accepts its type.
+   * unless the point has a field or tag with that name. In Kapacitor 1.5.4, by contrast, a lambda that uses the count
+   * always fails, because no operator accepts the count's type.
    */
   evaluate(rows: Rows, row: number, current: number): Result<number, string> {
     this.setCurrent(row, current);

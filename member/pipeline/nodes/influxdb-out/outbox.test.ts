@@ -7,7 +7,7 @@ import type { Parcel } from './outbox.ts';
 const away: InfluxFailure = { message: 'connection refused', isTransient: true };
 const refused: InfluxFailure = { message: 'database not found', isTransient: false };
 
-/** A fake InfluxDB that responds only when the test tells it to, with a manually advanced clock. */
+/** A fake InfluxDB and a fake clock. The test decides when InfluxDB responds and when time advances. */
 class World {
   now = 0;
   readonly sent: string[] = [];

@@ -15,8 +15,8 @@ export const longestRetryMs = 30_000;
 export const giveUpMs = 600_000;
 export const maxHeldPoints = 100_000;
 /**
- * If a request gets no response for this long, writers are no longer throttled, so that a hung InfluxDB does not block
- * other tasks.
+ * If a request gets no response for this long, InfluxDB counts as down. Clients that write to this member are then no
+ * longer throttled, so that a hung InfluxDB does not block other tasks.
  */
 export const patienceMs = 5_000;
 

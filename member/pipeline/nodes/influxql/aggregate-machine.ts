@@ -108,8 +108,8 @@ export class AggregateMachine extends GroupMachine {
   }
 
   /**
-   * Returns the set that collects the group's points with this row's timestamp. Any pending points with a different
-   * timestamp are aggregated first.
+   * Returns the buffer for points with this row's group and timestamp. If the group still has buffered points with a
+   * different timestamp, they are aggregated first.
    */
   private collectingAt(rows: Rows, row: number): Collecting {
     const number = rows.groups[row] ?? 0;
@@ -223,8 +223,8 @@ export class AggregateMachine extends GroupMachine {
   }
 
   /**
-   * Returns the builder for the current block, or undefined if the new row does not fit. In that case the block must be
-   * emitted first.
+   * Returns the builder for the current block, or undefined if the new row has a different measurement or tag table. In
+   * that case the block must be emitted first.
    */
   private builderFor(name: string, tagTable: Rows['tagTable']): RowsBuilder | undefined {
     const { builder } = this;

@@ -128,7 +128,10 @@ export const distinct = plain(anyType, (values, into) => {
   for (const point of points) into.add(values.cell(point), point);
 });
 
-/** Builds a selector, such as `min` or `last`, which picks the point that `precedes` ranks first. */
+/**
+ * Builds a selector function, such as `min` or `last`. `precedes` says whether a candidate point beats the best one so
+ * far.
+ */
 function chosen(precedes: (values: FieldValues, candidate: number, best: number) => boolean): Reduce {
   return (values, into) => {
     let best = 0;

@@ -128,8 +128,8 @@ class Model {
   }
 
   /**
-   * Computes the forecast. As in Kapacitor 1.5.4, this mutates `parameters` by clamping them to their valid range and
-   * updating the seasons. The result is valid until the next call.
+   * Computes the forecast. As in Kapacitor 1.5.4, this mutates `parameters`: it clamps them to their valid range and
+   * updates the seasonal values. The result is valid until the next call.
    */
   forecast(count: number, parameters: number[]): Float64Array {
     for (let i = 0; i < 4; i++) parameters[i] = Math.min(1, Math.max(0, parameters[i] ?? 0));
@@ -159,8 +159,8 @@ class Model {
         offset++;
       }
       forecasted[t] = value;
-      // Once the level is NaN, it stays NaN. After one more season the output no longer changes, so further steps would
-      // only waste time.
+      // Once the level is NaN, it stays NaN, and one season later every output is NaN too. Further steps would only
+      // waste time.
       if (Number.isNaN(level) && ++stepsWithoutLevel > m) {
         forecasted.fill(Number.NaN, t, total);
         break;
@@ -208,8 +208,8 @@ class Powers {
   private readonly fractions: Float64Array;
   private readonly shifts: Float64Array;
   /**
-   * `base ** bit`, stored as `factor * 2 ** shift`. `bit` is the highest set bit of the last requested exponent: for
-   * example, 8 for exponent 13.
+   * The current square, `base ** bit`, stored as `factor * 2 ** shift`. `bit` is the largest power of two that does not
+   * exceed the last requested exponent: for example, 8 for exponent 13.
    */
   private factor = 0;
   private shift = 0;
@@ -249,5 +249,5 @@ class Powers {
   }
 }
 
-/** Negative powers of two. */
+/** A lookup table of `2 ** -i`. */
 const halves = Float64Array.from({ length: 1100 }, (_, i) => 2 ** -i);

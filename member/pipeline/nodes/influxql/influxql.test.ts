@@ -55,7 +55,7 @@ function extremes(limit: number, sign: 1 | -1, tag: 'core' | undefined): Way {
   };
 }
 
-/** Nodes that create rows from a batch. A result's `time` applies only if the script requests point timestamps. */
+/** Nodes that create rows from a batch. A result's `time` is used only if the script calls `.usePointTimes()`. */
 const aggregates: Readonly<Record<string, Way>> = {
   "count('v')": single((batch) => batch.length),
   "sum('v')": single((batch) => total(values(batch))),
@@ -138,7 +138,7 @@ describe('for batches', () => {
           isInt,
         );
         const wanted = batchesOf(points, count).map(([, batch]) => {
-          // As in Kapacitor 1.5.4, a sum's timestamp is 0 if the script requests point timestamps.
+          // As in Kapacitor 1.5.4, a sum's timestamp is 0 if the script calls `.usePointTimes()`.
           const end = isPointTimes && call.startsWith('sum(') ? 0 : batch.at(-1)?.time;
           return way(batch).map(({ time, value }) => [isPointTimes && time !== undefined ? time : end, rounded(value)]);
         });

@@ -113,7 +113,9 @@ function holtWintersMethod(includesFit: boolean): MethodDefinition<PipelineNode>
   );
 }
 
-/** Maximum number of points in a moving average. Every group has to store all of these points. */
+/**
+ * Maximum number of points in a moving average. There is a limit because every group keeps that many points in memory.
+ */
 const longestAverage = 100_000_000n;
 
 function movingAverageMethod(): MethodDefinition<PipelineNode> {

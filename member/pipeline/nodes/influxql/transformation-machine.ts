@@ -18,7 +18,10 @@ interface Running {
   readonly transformer: Transformer;
 }
 
-/** Creates a new point for each point that arrives, using the previous points in its group or batch. */
+/**
+ * Runs functions such as `movingAverage`, which compute a new point from each incoming point and the earlier points in
+ * its group or batch.
+ */
 export class TransformationMachine extends GroupMachine {
   private readonly node: InfluxqlNode;
   private readonly transformation: Transformation;

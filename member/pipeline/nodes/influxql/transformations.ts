@@ -60,7 +60,7 @@ class Elapsed implements Transformer {
   result(): TransformedPoint | undefined {
     const { current, previous } = this;
     if (current === undefined || previous === undefined) return undefined;
-    // The difference between times that are very far apart wraps around, as in Kapacitor 1.5.4.
+    // If the two times are very far apart, their difference overflows 64 bits and wraps around, as in Kapacitor 1.5.4.
     const value = BigInt.asIntN(64, timeNs(current.seconds, current.nanos) - previous) / this.unitNs;
     return { ...current, value: intFromBig(value) };
   }

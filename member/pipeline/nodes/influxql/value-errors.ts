@@ -4,7 +4,7 @@ import { goTypeOfCell } from '../../../tick/lambda/functions/refusal.ts';
 
 export type Report = (message: string, error: string) => void;
 
-/** Reports each point that `FieldValues` skipped as a separate error, as 1.5.4 does. */
+/** Reports a separate error for each point that `FieldValues` skipped, as 1.5.4 does. */
 export function reportLeftOut(
   values: FieldValues,
   node: { kind: string; field: string },

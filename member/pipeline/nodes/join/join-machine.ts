@@ -204,8 +204,8 @@ export class JoinMachine extends Machine {
       fields.points[source] = point;
       if (point === undefined) continue;
       taken++;
-      // As in Kapacitor 1.5.4, every missing point in this batch is filled in with the field names of the first point
-      // found.
+      // As in Kapacitor 1.5.4, the first point found in this batch supplies the field names for filling in missing
+      // points.
       fields.like ??= point;
     }
     return taken;

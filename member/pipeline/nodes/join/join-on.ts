@@ -2,15 +2,15 @@ import type { KeptPoint } from '../../engine/kept-points.ts';
 import { areEqual, isEarlier } from './join-group.ts';
 import type { Joinable, Time } from './join-group.ts';
 
-/** A point or batch that has arrived from the parent node `source`, and has not been added to a join set yet. */
+/** A point or batch that has arrived from the parent node `source`, but has not been passed on for joining yet. */
 export interface Arrival {
   readonly source: number;
   readonly value: Joinable;
-  /** The number that identifies the value's group, as grouped by its parent node. */
+  /** The number of the value's group, according to the parent node's grouping. */
   readonly group: number;
 }
 
-/** Adds a value to a group's join sets. */
+/** Hands a value to the join node, which matches it with the other parents' values in the same group. */
 export type Deliver = (group: number, source: number, value: Joinable) => void;
 
 interface Waiting {
@@ -24,7 +24,9 @@ interface Waiting {
   readonly marks: Map<number, Time>;
 }
 
-/** `on()`: joins parents by their common tags when some are grouped by more tags than others. */
+/**
+ * `on()`: joins the parent nodes' data by the tags they share, when some parents are grouped by more tags than others.
+ */
 export class JoinOn {
   private readonly parents: number;
   private readonly deliver: Deliver;
@@ -62,7 +64,7 @@ export class JoinOn {
     }
   }
 
-  /** The latest time that every parent has reached in this group. May be undefined if a parent has sent nothing yet. */
+  /** The time that the slowest parent has reached in this group. May be undefined if a parent has sent nothing yet. */
   private lowMark(waiting: Waiting): Time | undefined {
     let low: Time | undefined;
     for (let source = 0; source < this.parents; source++) {
@@ -117,7 +119,7 @@ export class JoinOn {
     if (count > 0) waiting.specific.splice(0, count);
   }
 
-  /** Adds both values to the group of `specific`, which has more dimensions. */
+  /** Adds both values to the group that `specific` belongs to, because that group is defined by more tags. */
   private deliverPair(specific: Arrival, general: Arrival): void {
     this.deliver(specific.group, specific.source, specific.value);
     this.deliver(specific.group, general.source, general.value);

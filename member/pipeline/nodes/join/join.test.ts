@@ -1,6 +1,6 @@
 /**
- * Compares joins of random series with a naive implementation, which joins the nth point from each side for each
- * timestamp.
+ * Checks the `join` node against a naive implementation, using random series. For each timestamp, the naive version
+ * joins the first points of all sides, then the second points, and so on.
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -20,7 +20,9 @@ type Joined = readonly [host: string, time: number, values: readonly unknown[]];
 const hosts = ['a', 'b', ''];
 const sideNames = ['a', 'b', 'c'];
 
-/** Rounds to the nearest multiple of `unit`, counted from year 1. Halves are rounded up. */
+/**
+ * Rounds to the nearest multiple of `unit`, counting from the year 1 as Go does, not from 1970. Halves are rounded up.
+ */
 function rounded(time: number, unit: number): number {
   if (unit === 0) return time;
   const sinceYear1 = BigInt(time) + 62_135_596_800_000n;
@@ -28,7 +30,7 @@ function rounded(time: number, unit: number): number {
   return rest * 2 < unit ? time - rest : time + unit - rest;
 }
 
-/** The rows of one group, sorted by time. */
+/** The expected result of joining one group's points, sorted by time. `lists` has the points for each side. */
 function joinOf(lists: readonly (readonly SeriesPoint[])[], host: string, tolerance: number, fill: Fill): Joined[] {
   const times = [...new Set(lists.flat().map(({ time }) => rounded(time, tolerance)))].toSorted((a, b) => a - b);
   return times.flatMap((at) => {
@@ -49,7 +51,7 @@ function wantedRows(sent: readonly Sent[], sides: number, tolerance: number, fil
   });
 }
 
-/** The rows in the posted bodies, group by group, in arrival order within each group. */
+/** The joined rows that the script posted, grouped by host. Each host's rows are in the order in which they arrived. */
 function gotRows(script: RunningScript, sides: number): Joined[] {
   const rows = postedRows(script.posted('o')).flat();
   return hosts.flatMap((host) =>

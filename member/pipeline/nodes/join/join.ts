@@ -33,8 +33,8 @@ const joinDefinition: ObjectDefinition<JoinNode> = nodeDefinition({
 });
 
 /**
- * The fill value for the fields of a parent that has no point: null or a number. With `none`, no joined point is
- * created.
+ * What to do when a parent has no matching point: fill its fields with null or a number, or, with `none`, create no
+ * joined point.
  */
 export type Fill = Filler | 'none';
 

@@ -30,7 +30,7 @@ function kind(name: string, min: number, max: number, more: Words = [], special?
   return { name, min, max, words: new Map([...numbers, ...more]), special };
 }
 
-/** Builds the spellings for a list of names. Both the full name and its first three letters are accepted. */
+/** Numbers the names, starting at `first`. Each name also gets a three-letter form: `january` and `jan` are both 1. */
 function named(names: string, first: number): Words {
   return names.split(' ').flatMap((name, index) => [
     [name, first + index],
@@ -65,8 +65,8 @@ export function readField(text: string, of: FieldKind): Result<CronField, string
     else return err(`syntax error in ${of.name} field: '${entry}'`);
     isOpen ||= word === '*' || word === '?';
   }
-  // If a field matches no value, Kapacitor 1.5.4 either crashes on the first run or sends queries in a tight loop
-  // afterwards.
+  // Reject a field that matches no value. Kapacitor 1.5.4 accepts it, then either crashes on the first run or sends
+  // queries in a tight loop after it.
   if (values.size === 0 && special.length === 0) return err(`${of.name} field: nothing lies in '${text}'`);
   return ok({ values, special, isOpen });
 }
@@ -106,8 +106,8 @@ function stepOf(text: string): number | undefined {
 }
 
 /**
- * Whether a range of days ends on Sunday, such as `1-7`, `fri-sun` or `0-7`. We match every day in such a range. In
- * Kapacitor 1.5.4, `1-7` and `fri-sun` match no day, and `0-7` matches only Sunday.
+ * Whether a range of days ends on Sunday, such as `1-7`, `fri-sun` or `0-7`. Here, such a range matches all of its
+ * days. In Kapacitor 1.5.4, by contrast, `1-7` and `fri-sun` match no day, and `0-7` matches only Sunday.
  */
 function endsWithSunday(of: FieldKind, from: string, to: string): boolean {
   if (of !== fieldKinds.dayOfWeek || of.words.get(to) !== 0) return false;

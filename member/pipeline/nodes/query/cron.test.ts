@@ -22,7 +22,7 @@ function runs(text: string, from: string, count: number, zone = utc): readonly s
   return found;
 }
 
-/** The days in one month that match an expression's three date fields. */
+/** The days in `month` that match the three date fields of a cron expression (day of month, month and day of week). */
 function daysOf(days: string, month: string): string {
   const before = new Date(Date.parse(`${month}-01T00:00:00Z`) - 1).toISOString();
   const found = runs(`0 0 ${days}`, before, 40).filter((text) => text.startsWith(month));
@@ -100,7 +100,8 @@ describe('when the clocks change', () => {
     // When an hour occurs twice, only one occurrence is used, as in Go: the second in Berlin, the first in New York.
     ['30 * * * *', '2024-10-26T22:40:00Z', berlin, ['2024-10-26T23:30', '2024-10-27T01:30', '2024-10-27T02:30']],
     ['30 * * * *', '2024-11-03T04:40:00Z', newYork, ['2024-11-03T05:30', '2024-11-03T07:30', '2024-11-03T08:30']],
-    // If the clocks skip the scheduled time, the run happens an hour later (or an hour earlier west of Greenwich).
+    // If a clock change skips the scheduled time, the run happens an hour later. In time zones west of Greenwich, it
+    // happens an hour earlier instead.
     ['30 2 * * *', '2024-03-30T12:00:00Z', berlin, ['2024-03-31T01:30', '2024-04-01T00:30']],
     ['30 2 * * *', '2024-03-09T12:00:00Z', newYork, ['2024-03-10T06:30', '2024-03-11T06:30']],
     // If the clock change puts the next run in the past, that run is skipped. Kapacitor 1.5.4 instead sends queries in

@@ -68,8 +68,8 @@ export class CronExpression {
   }
 
   /**
-   * The first run after an instant, in milliseconds since 1970. Undefined if there is none. Times that are skipped or
-   * occur twice when the clocks change are treated as in Go's library.
+   * The first scheduled time after `afterMs`, in milliseconds since 1970. Undefined if there is none. Times that are
+   * skipped or occur twice when the clocks change are treated as in Go's library.
    */
   next(afterMs: number): number | undefined {
     let clock = Math.floor((afterMs + this.zone(afterMs)) / 1000) * 1000;
@@ -158,7 +158,7 @@ function addDaysOfMonth(
   }
 }
 
-/** The nearest weekday (Monday to Friday) in the same month. */
+/** The weekday (Monday to Friday) nearest to `day`, without leaving the month. `last` is the month's last day. */
 function workday(day: number, last: number, weekday: (day: number) => number): number {
   if (weekday(day) === 6) return day > 1 ? day - 1 : day + 2;
   if (weekday(day) === 0) return day < last ? day + 1 : day - 2;

@@ -46,8 +46,8 @@ function* ranges(node: QueryNode, { query, schedule }: QuerySettings, options: P
   while (current !== undefined && current <= options.stopNs) {
     const stopNs = current - node.offsetNs;
     if (stopNs > options.nowNs) return;
-    // This reproduces a quirk of Kapacitor 1.5.4: `alignGroup` shifts the intervals for a live task, but not for a
-    // recording.
+    // This reproduces a quirk of Kapacitor 1.5.4: `alignGroup` shifts the `GROUP BY time` intervals for a live task,
+    // but not for a recording.
     yield { stopNs, statement: query.text(stopNs - node.periodNs, stopNs, false) };
     current = schedule.next(current);
   }

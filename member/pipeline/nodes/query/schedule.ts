@@ -5,7 +5,7 @@ import { roundNs } from '../../engine/times.ts';
 import { CronExpression } from './cron.ts';
 
 export interface Schedule {
-  /** The first run after an instant. Undefined if there is none. */
+  /** The first scheduled time after `afterNs`. Undefined if there is none. */
   next(afterNs: bigint): bigint | undefined;
 }
 

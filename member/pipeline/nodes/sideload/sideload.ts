@@ -101,7 +101,7 @@ interface Loading {
 
 type Problem = readonly [message: string, error: string, ...fields: readonly (readonly [string, string])[]];
 
-/** The values for all points with the same tags. */
+/** The values loaded for one tag set. All points with those tags share them. */
 interface Loaded {
   /**
    * The loaded values, in the same order as the node's fields. Undefined if a path template in `.order()` failed to
@@ -152,8 +152,8 @@ class SideloadMachine extends Machine {
   }
 
   /**
-   * Splits the points into consecutive runs, alternating between points with loaded values and points that pass through
-   * unchanged.
+   * Adds the loaded values to the points. Points whose values could not be loaded pass through unchanged. To keep the
+   * order, the result is split wherever it switches between the two kinds.
    */
   private sideloaded(part: RowSelection, isStream: boolean): readonly RowSelection[] {
     const { rows, selected, count } = part;

@@ -47,8 +47,8 @@ const goTypes: Readonly<Record<Expected, string>> = {
 };
 
 /**
- * After its input has ended, the UDF may stay silent for this many timeout periods, because it may still have a lot of
- * work to do.
+ * After its input has ended, the UDF is allowed to stay silent for this many timeout periods, because it may still have
+ * a lot of work to do.
  */
 const endingFactor = 10;
 const shortestEndingMs: Millis = 60_000;
@@ -114,7 +114,7 @@ export class UdfConversation {
     this.silenceAt = nowMs + this.endingMs;
   }
 
-  /** Stops both sending and processing. */
+  /** Ends the conversation: nothing more is sent to the UDF, and anything it still sends is ignored. */
   stop(): void {
     this.phase = 'over';
     this.keepaliveAt = never;
@@ -225,7 +225,7 @@ export class UdfConversation {
     }
   }
 
-  /** Called when the UDF has been initialized or restored. */
+  /** Called when the UDF has responded to the `init` or `restore` request. */
   private proceed(after: 'init' | 'restore', error: string | null): void {
     if (error !== null) {
       this.fail(after === 'init' ? `failed to initialize processes ${error}` : `error restoring snapshot: ${error}`);

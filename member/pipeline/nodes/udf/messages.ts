@@ -3,7 +3,7 @@
  * and produces streams or batches.
  */
 
-/** The names used in error messages, ordered by their numeric value in the protocol. */
+/** The option types as they are named in error messages. Each one's index is its numeric value in the protocol. */
 export const optionTypes = ['BOOL', 'INT', 'DOUBLE', 'STRING', 'DURATION'] as const;
 
 export type UdfOptionType = (typeof optionTypes)[number];
@@ -11,7 +11,7 @@ export type UdfOptionType = (typeof optionTypes)[number];
 export interface UdfInfo {
   readonly wants: 'stream' | 'batch';
   readonly provides: 'stream' | 'batch';
-  /** The types of each option's values. */
+  /** The argument types of each option, keyed by option name. */
   readonly options: ReadonlyMap<string, readonly UdfOptionType[]>;
 }
 

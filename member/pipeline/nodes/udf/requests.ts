@@ -50,7 +50,7 @@ export function writeBegin(writer: BinaryWriter, { name, group, tags }: BatchHea
   });
 }
 
-/** As in Kapacitor 1.5.4, the end message does not say whether the batch is grouped by name. */
+/** As in Kapacitor 1.5.4, the end-of-batch message does not say whether the batch is grouped by measurement. */
 export function writeEnd(writer: BinaryWriter, { name, group, tags, seconds, nanos }: BatchHeader): void {
   writeRequest(writer, 'end', () => {
     writeText(writer, 1, name);
@@ -60,7 +60,7 @@ export function writeEnd(writer: BinaryWriter, { name, group, tags, seconds, nan
   });
 }
 
-/** Omits an empty string, because that is protobuf's default for a missing field. */
+/** Omits the field if the string is empty, because protobuf reads a missing field as an empty string. */
 function writeText(writer: BinaryWriter, field: number, text: string): void {
   if (text !== '') writeField(writer, field, text);
 }
@@ -79,7 +79,10 @@ function writeEntry(writer: BinaryWriter, field: number, key: string, value: big
 /** Maps each value type to its field number in a point message. The protocol supports no other types. */
 const valueFields: Readonly<Partial<Record<ValueType, number>>> = { float: 8, int: 9, string: 10, bool: 12 };
 
-/** Nulls that a join filled in have the type `missing`. They are left out of the message. */
+/**
+ * The type `missing` (a null that a join filled in) counts as supported, because such values are simply left out of the
+ * message.
+ */
 function isSupported(type: ValueType): boolean {
   return type === 'missing' || valueFields[type] !== undefined;
 }
@@ -89,8 +92,8 @@ export class PointWriter {
   private readonly groups: GroupTable;
   private readonly scratch = new BinaryWriter();
   /**
-   * Cached encodings, indexed by group number. `inStream` holds the group and its dimensions, and `inBatch` holds only
-   * the group string.
+   * Each group's encoded bytes, cached by group number. `inStream` is for stream points and holds the group's ID and
+   * dimensions. `inBatch` is for batch points and holds only the ID.
    */
   private readonly inStream: (Uint8Array | undefined)[] = [];
   private readonly inBatch: (Uint8Array | undefined)[] = [];

@@ -97,7 +97,10 @@ function readOutcome(reader: FieldReader): string | null {
   return isSuccess ? null : error;
 }
 
-/** The edge types and each option's value types, as numeric codes. */
+/**
+ * A UDF's description of itself: the edge types (stream or batch) that it accepts and produces, and the value types of
+ * its options. All types are still numeric codes here.
+ */
 interface InfoMessage {
   wants: number;
   provides: number;
@@ -186,7 +189,7 @@ const pointFields: Fields<UdfPoint> = {
   [sized(12)]: (point, reader) => putField(point, 'bool', reader.nested({ key: '', value: false }, boolEntry)),
 };
 
-/** A map entry. A key or value may be omitted if it equals its type's default. */
+/** An entry in a protobuf map. The UDF may omit a key or value that equals its type's default, such as 0. */
 interface Entry {
   key: string;
   value: Cell;

@@ -16,7 +16,7 @@ import type { UdfConnection } from './udf-port.ts';
  * in memory.
  */
 const sparseFactor = 4;
-/** Messages per chunk. */
+/** Maximum number of messages in one write to the connection. */
 const pieceMessages = 256;
 
 interface WaitingRows {
@@ -31,7 +31,7 @@ export class UdfInput {
   waiting = 0;
   private readonly writer = new BinaryWriter();
   private readonly points: PointWriter;
-  /** One iterator per block of rows or batch. Each call to `next` writes one message. */
+  /** One iterator for each queued batch or block of rows. Each call to `next` writes one message. */
   private readonly queue = new Queue<Iterator<void>>();
   /** Called for a point with a value that the protocol does not support. The point is skipped. */
   private readonly refuse: () => void;
@@ -58,7 +58,7 @@ export class UdfInput {
 
   addBatch(batch: Batch, connection: UdfConnection | undefined): void {
     this.waiting += batch.count + 1;
-    // Get the batch's parts now, because a window's batch is valid only until the window changes.
+    // Get the batch's parts now, because a batch from a `window` node is valid only until that node's contents change.
     this.queue.push(this.batchMessages(batch, batch.parts()));
     if (connection !== undefined) this.write(connection);
   }

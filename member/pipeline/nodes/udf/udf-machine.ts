@@ -135,8 +135,8 @@ export class UdfMachine extends Machine {
   }
 
   /**
-   * Whether to accept new data. False if the task has stopped or is stopping. If too many points are queued, this fails
-   * the task and returns false.
+   * Whether to accept new data. False if the task has stopped or is stopping. If too many points are queued, it stops
+   * the task with an error and returns false.
    */
   private takes(): boolean {
     if (this.connection === undefined || this.isFinished) return false;
@@ -207,7 +207,7 @@ export class UdfMachine extends Machine {
     this.conversation?.end(this.instant());
   }
 
-  /** Fails the task. Data that the UDF sent before the failure is still passed on. */
+  /** Stops the task with an error. Data that the UDF sent before the failure is still passed on. */
   private end(reason: string): void {
     this.output.flush();
     this.context.fail(reason);

@@ -83,8 +83,9 @@ function setOption(node: UdfNode, { name, types, values, call }: GivenOption): C
     const value = optionValue(given);
     const expected = types[index];
     if (value === undefined || value.type !== expected) {
-      // The error text matches Kapacitor 1.5.4, which reports an unsupported value, such as a list, as "got BOOL".
-      // Where a BOOL is expected, 1.5.4 therefore accepts such a value. We reject it and name its real type.
+      // Kapacitor 1.5.4 mistakes an unsupported value, such as a list, for a BOOL, so its error says "got BOOL". We use
+      // the same text. The exception is when a BOOL is expected: 1.5.4 accepts the value, but we reject it and name its
+      // real type.
       const got = value?.type ?? (expected === 'BOOL' ? goTypeOf(given) : 'BOOL');
       return call.fail(`unexpected arg to ${name}, got ${got} expected ${expected}`);
     }

@@ -55,7 +55,7 @@ export class FakeFunction implements UdfConnection {
   isReady = false;
   /** The state that the UDF started with. */
   restored: Uint8Array | undefined;
-  /** The state that the UDF sent for the next run, if it was received in full. */
+  /** The state that the UDF sent to be saved for its next run. Set only if the member received all of it. */
   kept: Uint8Array | undefined;
   nextTakeMs: Millis = never;
   private readonly own: FuzzFunction;
@@ -449,7 +449,7 @@ export class FakeFunction implements UdfConnection {
   private say(message: UnaskedMessage): void {
     switch (message) {
       case 'info':
-        // Edge type 7 does not exist.
+        // `wants: 7` is deliberately invalid: the protocol has only 0 (stream) and 1 (batch).
         this.writer.info({ wants: 7, provides: 0, options: {} });
         return;
       case 'init':

@@ -55,7 +55,7 @@ export class FakeFunctions implements UdfPort {
     return this.functions.every(({ quirks }) => !quirks.some((quirk) => isLax(quirk)));
   }
 
-  /** Returns an observer for the next run. */
+  /** Returns an observer that records the next run of the task. Undefined if the task uses no UDFs. */
   watch(environment: PipelineEnvironment): RunWatch | undefined {
     if (this.functions.length === 0) return undefined;
     this.record = new RunRecord(environment);

@@ -33,8 +33,8 @@ function optionCall(draw: Draw, { name, types }: FunctionOption): string {
 }
 
 /**
- * Generates a literal of exactly the given type. Passing a variable, or a number of another type, is already tested
- * with other nodes.
+ * Generates a literal of exactly the given type. Variables and numbers of the wrong type are left out, because the
+ * arguments of other nodes already cover them.
  */
 function argument(draw: Draw, type: UdfOptionType): string {
   switch (type) {

@@ -9,7 +9,7 @@ export type Step =
   /** A request body with arbitrary bytes, which need not be UTF-8 or line protocol. */
   | { readonly kind: 'bytes'; readonly bytes: readonly number[] }
   | { readonly kind: 'batch'; readonly query: number; readonly batch: BatchData }
-  /** InfluxDB's response to all running queries, possibly with an error at the end. */
+  /** InfluxDB's response to all running queries: the data in `lines`, followed by `error` unless that is null. */
   | { readonly kind: 'answer'; readonly lines: readonly string[]; readonly error: string | null }
   | { readonly kind: 'pass'; readonly ms: number }
   /**

@@ -8,7 +8,7 @@ import { randomDeed } from './fuzz-deed.ts';
 import type { Deed } from './fuzz-deed.ts';
 import type { EdgeKind } from './fuzz-nodes.ts';
 
-/** By default a UDF returns all points, responds to every request immediately, and exits when its input ends. */
+/** By default a UDF echoes every point back, responds to every request immediately, and exits when its input ends. */
 export interface FuzzFunction {
   readonly name: string;
   readonly wants: EdgeKind;
@@ -28,7 +28,7 @@ export type Quirk =
    * make to that copy.
    */
   | { readonly kind: 'makes'; readonly points: readonly (readonly Change[])[] }
-  /** Returns the points this many times. */
+  /** The UDF sends the points back this many times. */
   | { readonly kind: 'repeats'; readonly times: number }
   /** Number of points per batch, for a UDF that creates batches from a stream. */
   | { readonly kind: 'gathers'; readonly points: number }
@@ -48,8 +48,8 @@ export type Quirk =
   /** After its input has ended, the UDF exits with this error. If `error` is null, the UDF never exits. */
   | { readonly kind: 'ends'; readonly error: string | null }
   /**
-   * The UDF performs `deed` the `nth` time that the moment `at` occurs, counting from 1: for example, on its third
-   * point.
+   * The UDF performs `deed` on the `nth` occurrence of `at`, counting from 1. For example, `at: 'point', nth: 3` means
+   * on its third point.
    */
   | { readonly kind: 'does'; readonly at: Moment; readonly nth: number; readonly deed: Deed };
 
@@ -62,7 +62,7 @@ export function quirkOf<K extends Quirk['kind']>({ quirks }: FuzzFunction, kind:
   return quirks.find((quirk): quirk is QuirkOf<K> => quirk.kind === kind);
 }
 
-/** Returns the UDF descriptions that the member would have after startup. */
+/** Returns the descriptions that these UDFs would give a member at startup: input type, output type and options. */
 export function infosOf(functions: readonly FuzzFunction[]): ReadonlyMap<string, UdfInfo> {
   return new Map(
     functions.map(({ name, wants, provides, options }) => [

@@ -1,4 +1,7 @@
-/** The literals and names in fuzzing scripts. Most of them also occur in the data, and some are unusual. */
+/**
+ * The literals and names used in randomly generated scripts. Most also occur in the generated data, and some are
+ * deliberately odd.
+ */
 import type { Draw } from './draw.ts';
 
 export const fieldNames = ['v', 'v', 'v', 'w', 'n', 's', 'b'];

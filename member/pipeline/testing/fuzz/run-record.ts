@@ -14,7 +14,7 @@ export class RunRecord implements RunWatch {
     this.environment = environment;
   }
 
-  /** The points or batches that the node has emitted. Points that UDFs do not support are omitted. */
+  /** The points or batches that the node has emitted. Points that can't be sent to a UDF are omitted. */
   of(node: string): readonly string[] {
     return this.texts.get(node) ?? [];
   }

@@ -30,8 +30,8 @@ export interface ClusterApi {
   /** Rotates the cluster's keys. Returns the members that are not using the new keys yet. */
   rotateKeys(): Promise<Result<readonly string[], OperationError>>;
   /**
-   * Names of the data that is no longer used but was saved: handlers whose ID was already taken when their member
-   * joined (rule D9), and the handlers and topic states from before this member was removed (rule D11).
+   * Lists the files in `removed/`, which hold data that is no longer used: handlers whose IDs were already taken when
+   * this member joined (rule D9), and the handlers and topic states it had before it was removed (rule D11).
    */
   setAside(): Promise<readonly string[]>;
   /**

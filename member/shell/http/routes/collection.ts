@@ -55,7 +55,7 @@ export function replyOf<T>(result: Result<T, ApiError>, show: (value: T) => Plai
 
 /**
  * One page of a list, with the default fields unless the request specifies others. Each object's properties are sorted
- * by name. Requesting an unknown field is an error only if the page is not empty.
+ * by name. Requesting an unknown field is an error, unless the page is empty.
  */
 export function listPage<T extends { readonly id: string }>(
   exchange: Exchange,

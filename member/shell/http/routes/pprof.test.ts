@@ -35,7 +35,9 @@ test('a profile can be read as text, and an unknown one gives a 404', async () =
   expect(await get('nosuch')).toMatchObject({ status: 404 });
 });
 
-/** Given the expected bytes below, `go tool pprof -raw` prints the profile that this test defines. */
+/**
+ * To verify the expected bytes below, pass them to `go tool pprof -raw`. It prints the profile that this test defines.
+ */
 test("writes a profile in pprof's format", () => {
   const frame = (name: string) => ({ name, file: 'f.ts', line: 3 });
   const samples = [{ stack: [frame('inner'), frame('outer')], value: 300 }];

@@ -1,6 +1,6 @@
 /**
- * `/replays` (http-api.md#replays). A running replay's outputs are served under its own path, separate from the live
- * task's.
+ * `/replays` (http-api.md#replays). While a replay runs, the outputs of its `httpOut` nodes are served under the
+ * replay's path, so they don't mix with those of the live task.
  */
 import { formatRfc3339 } from '../../../base/rfc3339.ts';
 import type { Result } from '../../../base/result.ts';

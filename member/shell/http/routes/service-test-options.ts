@@ -34,8 +34,8 @@ export function wrongTestOption(usualOptions: TestDefaults, given: WireObject): 
 }
 
 /**
- * The type of an option's value, as named in error messages. Null counts as a list, because empty default lists are
- * given as null.
+ * The type of an option's value, as named in error messages. Null counts as a list, because the defaults use null for
+ * an empty list.
  */
 function kindOf(value: WireValue | undefined): string {
   if (value === null || value === undefined || Array.isArray(value)) return 'a list';

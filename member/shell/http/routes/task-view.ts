@@ -40,7 +40,7 @@ export function selfLink(href: string): GoJson {
   return { rel: 'self', href };
 }
 
-/** The fields of a task or template, in the order the API prints them. */
+/** A getter for each field of a task or template, in the order the API prints them. */
 type Values<Item, Definition> = Readonly<
   Record<string, (item: Item, shown: ViewContext & ViewOptions & { readonly define: () => Definition }) => GoJson>
 >;

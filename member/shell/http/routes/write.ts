@@ -1,5 +1,5 @@
 /**
- * `POST /write`, with and without the base path (http-api.md#writing-points). All points that are sent over HTTP arrive
+ * `POST /write` and `POST /kapacitor/v1/write` (http-api.md#writing-points). All points that are sent over HTTP arrive
  * here.
  */
 import type { LineProtocolParser } from '../../../influx/line-protocol/parse.ts';

@@ -62,7 +62,7 @@ export function udfService(functions: Readonly<Record<string, UdfFunction>>, now
   return new UdfService({ functions: new Map(Object.entries(functions)), logger, nowMs, wallNs });
 }
 
-/** A script that has been started. */
+/** Runs a TICKscript that uses UDFs, for tests. */
 export class FunctionRun {
   readonly world = new FakeWorld();
   readonly run: PipelineRun;

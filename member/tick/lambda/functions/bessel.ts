@@ -6,7 +6,10 @@
 const eulerGamma = 0.5772156649015329;
 /** For x at or above this value, the asymptotic series are fully accurate for orders 0 and 1. */
 const farFrom = 25;
-/** Above this order, looping over the orders is not worthwhile. The result is 0 or an asymptotic approximation. */
+/**
+ * Above this order, the recurrence (one step per order) would take too long, so the result is either 0 or an asymptotic
+ * approximation.
+ */
 const orderLimit = 1_000_000;
 
 export function besselJ(order: number, x: number): number {
@@ -56,7 +59,10 @@ function logFactorial(n: number): number {
   return n * Math.log(n) - n + 0.5 * Math.log(2 * Math.PI * n) + 1 / (12 * n) - 1 / (360 * n ** 3);
 }
 
-/** Calculates all orders up to `n` at once with Miller's backward recurrence, scaled with J0 + 2 J2 + 2 J4 + … = 1. */
+/**
+ * Calculates all orders up to `n` at once with Miller's backward recurrence. The results are normalized using the
+ * identity J0 + 2 J2 + 2 J4 + … = 1.
+ */
 function downwards(x: number, n: number): Float64Array {
   const top = Math.max(n, Math.ceil(x));
   const start = 2 * Math.ceil((top + 30 + Math.sqrt(60 * top)) / 2);
@@ -116,7 +122,9 @@ function farY(n: number, x: number): number {
   return Math.sqrt(2 / (Math.PI * x)) * (p * sine + q * cosine);
 }
 
-/** Sine and cosine of x - (n/2 + ¼)π, computed without subtracting from a large x. */
+/**
+ * Sine and cosine of x - (n/2 + ¼)π. The subtraction itself is avoided, because it would lose precision for large x.
+ */
 function shifted(n: number, x: number): readonly [number, number] {
   const sine = (Math.sin(x) - Math.cos(x)) * Math.SQRT1_2;
   const cosine = (Math.sin(x) + Math.cos(x)) * Math.SQRT1_2;
@@ -132,7 +140,7 @@ function shifted(n: number, x: number): readonly [number, number] {
   }
 }
 
-/** Neumann's series, which uses the functions of the first kind. */
+/** Computes Y0(x) with Neumann's series, which is a sum of Bessel functions of the first kind (J). */
 function nearY0(x: number): number {
   const j = ordersFor(x);
   let sum = 0;

@@ -30,7 +30,7 @@ export function refusePositions(
 ): (types: readonly ValueType[]) => string {
   const isText = style.startsWith('as');
   return (types) => {
-    // pow10's error message says it needs two arguments, although it takes one.
+    // As in 1.5.4, the error message for `pow10` says that it needs two arguments, although it takes only one.
     const wanted = args.length === 1 && args[0] === 'int' ? 2 : args.length;
     if (types.length !== args.length)
       return `${name} expects exactly ${numbers[wanted]} argument${wanted === 1 ? '' : 's'}`;

@@ -1,5 +1,6 @@
 /**
- * Mathematical functions that JavaScript lacks, accurate to about 14 digits, with Go's results for special arguments.
+ * Mathematical functions that JavaScript lacks, accurate to about 14 digits. Special cases such as 0, NaN and infinity
+ * give the same results as in Go.
  */
 
 const sqrtPi = Math.sqrt(Math.PI);
@@ -59,7 +60,7 @@ export function gamma(x: number): number {
   return Math.sqrt(2 * Math.PI) * half * Math.exp(-base) * half * sum;
 }
 
-/** sin(πx), exact near whole numbers. */
+/** sin(πx), computed so that it stays accurate when x is close to a whole number. */
 function sinPi(x: number): number {
   const whole = Math.round(x);
   return Math.sin(Math.PI * (x - whole)) * (whole % 2 === 0 ? 1 : -1);
@@ -79,7 +80,7 @@ export function frexp(x: number): readonly [number, number] {
   const scaled = isTiny ? x * 2 ** 52 : x;
   let exponent = Math.max(-1023, Math.floor(Math.log2(Math.abs(scaled))) + 1);
   let fraction = scaled * 2 ** -exponent;
-  // log2 may be off by one near a power of two.
+  // Near a power of two, rounding in `Math.log2` can leave the exponent off by one.
   while (Math.abs(fraction) < 0.5) {
     fraction *= 2;
     exponent--;
@@ -106,13 +107,13 @@ export function logb(x: number): number {
 
 export function log2(x: number): number {
   const [fraction, exponent] = frexp(x);
-  // Exact for powers of two.
+  // Powers of two are a special case, so that their result is exact.
   return fraction === 0.5 ? exponent - 1 : Math.log(fraction) * Math.LOG2E + exponent;
 }
 
 const log10Of2 = 0.3010299956639812;
 
-/** Uses log2, as Go does, so that the last digits are the same. */
+/** Computed from log2, as in Go, so that the result matches Go's to the last digit. */
 export function log10(x: number): number {
   return log2(x) * log10Of2;
 }
@@ -134,7 +135,8 @@ export function min(x: number, y: number): number {
 }
 
 /**
- * Handles the integer part of y by repeatedly squaring the mantissa of x, as Go does, so that the last digits match.
+ * Computes x to the power y. As in Go, the integer part of y is applied by repeatedly squaring the mantissa of x, so
+ * that the result matches Go's to the last digit.
  */
 export function pow(x: number, y: number): number {
   if (y === 0 || x === 1) return 1;

@@ -3,7 +3,10 @@ import { countText, countTextOf, spend } from '../../../base/work.ts';
 import { utf8Length } from '../../../base/utf8.ts';
 import { decodeUtf8, encodeUtf8, isAscii } from '../../text/utf8.ts';
 
-/** Work units charged for each character that is processed separately, and for each replacement (see `spend`). */
+/**
+ * The cost of processing one character individually, or of making one replacement. It counts against the work limit
+ * (see `spend` in base/work.ts).
+ */
 const characterWork = 50;
 
 /** The number of non-overlapping matches. If `part` is empty, returns the number of characters plus one. */
