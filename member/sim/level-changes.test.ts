@@ -60,8 +60,8 @@ test('a returning owner sends a level change, even though the other owner sent a
   world.start(third);
   await world.run(20_000);
   await change('CRITICAL');
-  // This repeated CRITICAL must not be delivered. The surviving owner has just sent one itself, so it knows that the
-  // level is unchanged.
+  // This repeated CRITICAL must not be delivered. `first` has just sent a CRITICAL itself, so it knows that the level
+  // is unchanged.
   await change('CRITICAL');
   world.start(second);
   await world.run(20_000);
