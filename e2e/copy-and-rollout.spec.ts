@@ -34,7 +34,7 @@ test('copies a cluster into a new lab, and rolls a change out to each of its mem
     expect(await lab(['copy', 'prod-us'])).toMatchObject({ code: 1, stderr: expect.stringContaining('prod-eu') });
 
     const copied = await lab(['copy', 'prod-eu', 'eu-copy']);
-    expect(copied.stdout, copied.stderr).toContain('All alerts of eu-copy go to its inbox');
+    expect(copied.stdout, copied.stderr).toContain('All alerts from eu-copy go to its inbox');
     expect(copied.code, copied.stdout).toBe(0);
     expect(await lab(['rollout', 'eu-copy', 'prod-eu'])).toMatchObject({
       code: 0,

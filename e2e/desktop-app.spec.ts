@@ -113,11 +113,11 @@ test('an alert of a chosen connection appears as a notification, and a click ope
 test('the command lines can be put on the PATH and taken away again', async () => {
   const { page, messages } = await start();
   await expect(new FirstStart(page).start).toBeVisible();
-  await choose('menu', /Put the command lines on PATH$/);
+  await choose('menu', /Add command-line tools to PATH$/);
   const file = join(home, '.local/bin/kapacitor-lab');
   await expect.poll(() => messages.join()).toContain('New terminals can run kapacitor, kapacitorctl, kapacitor-lab.');
   expect(execFileSync(file, ['help'], { encoding: 'utf8' })).toContain('usage: kapacitor-lab');
-  await choose('menu', /Remove the command lines from PATH$/);
+  await choose('menu', /Remove command-line tools from PATH$/);
   await expect.poll(() => existsSync(file)).toBe(false);
 });
 

@@ -46,7 +46,7 @@ function openInBrowser(link: string): void {
         ? ['cmd', ['/c', 'start', '', link]]
         : ['xdg-open', [link]];
   const opener = spawn(program, words, { detached: true, stdio: 'ignore' });
-  opener.on('error', () => say('No browser could be opened. Open the link yourself.'));
+  opener.on('error', () => say('Could not open a browser. Open the link manually.'));
   opener.unref();
 }
 

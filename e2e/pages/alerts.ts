@@ -12,7 +12,7 @@ export class Alerts {
     this.page = page;
     this.list = page.getByRole('listbox', { name: 'Alert events' });
     this.detail = page.getByRole('region', { name: 'Alert detail' });
-    this.outcome = this.detail.getByRole('status', { name: 'What happened to it' });
+    this.outcome = this.detail.getByRole('status', { name: 'What happened to this alert' });
     this.table = this.detail.getByRole('table', { name: 'What each member did' });
   }
 
@@ -29,7 +29,7 @@ export class Alerts {
   }
 
   picture(event: string): Locator {
-    return this.detail.getByRole('img', { name: `Life of the alert ${event}` });
+    return this.detail.getByRole('img', { name: `Timeline of alert ${event}` });
   }
 
   /** Returns the cells of each table row: time since the event, member, role, action, and outcome. */

@@ -25,7 +25,7 @@ export async function connect(page: Page, facts: ConnectionFacts): Promise<void>
   await wizard.getByRole('textbox', { name: 'API address of any member' }).fill(addresses.join(' '));
   await next.click();
   if (ca !== undefined) {
-    await expect(wizard.getByRole('alert')).toContainText('Add the CA file of the cluster');
+    await expect(wizard.getByRole('alert')).toContainText('Add the CA file for the cluster');
     await wizard.getByLabel('CA file').setInputFiles(pem(ca));
   }
   if (client !== undefined) {
@@ -36,7 +36,7 @@ export async function connect(page: Page, facts: ConnectionFacts): Promise<void>
     await wizard.getByLabel('Login').selectOption('Token');
     await wizard.getByLabel('Token').fill(login.token);
   } else if (login !== undefined) {
-    await wizard.getByLabel('Login').selectOption('User and password');
+    await wizard.getByLabel('Login').selectOption('Username and password');
     await wizard.getByRole('textbox', { name: 'User' }).fill(login.user);
     await wizard.getByLabel('Password').fill(login.password);
   }
@@ -59,6 +59,6 @@ async function throughTunnel(wizard: Locator, tunnel: NonNullable<ConnectionFact
   await wizard.getByRole('textbox', { name: 'SSH user' }).fill(tunnel.user ?? '');
   await wizard.getByRole('textbox', { name: 'Key file' }).fill(tunnel.keyFile ?? '');
   await wizard.getByRole('button', { name: 'Next' }).click();
-  await wizard.getByRole('button', { name: 'This is the right host' }).click();
+  await wizard.getByRole('button', { name: 'Trust this host' }).click();
   await wizard.getByRole('button', { name: 'Next' }).click();
 }

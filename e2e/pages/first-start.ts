@@ -11,7 +11,7 @@ export class FirstStart {
   constructor(page: Page) {
     this.page = page;
     this.plan = page.getByRole('table', { name: 'What will run' });
-    this.start = page.getByRole('button', { name: 'Start lab' });
+    this.start = page.getByRole('button', { name: 'Start lab', exact: true });
     this.steps = page.getByRole('list', { name: 'Startup steps' });
     this.topology = page.getByRole('main', { name: 'Topology' });
   }

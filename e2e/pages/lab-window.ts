@@ -98,7 +98,7 @@ export class LabWindow {
   }
 
   async closeNotes(): Promise<void> {
-    const close = this.page.getByRole('button', { name: 'Close this notification' });
+    const close = this.page.getByRole('button', { name: 'Close notification' });
     while ((await close.count()) > 0)
       await close
         .first()

@@ -11,7 +11,7 @@ import { expect, test } from '../fixtures/window-test.ts';
 import type { LabWindow } from '../pages/lab-window.ts';
 
 const editorOf = ({ page }: LabWindow, member: string): Locator =>
-  page.getByRole('textbox', { name: `kapacitor.conf of ${member}` });
+  page.getByRole('textbox', { name: `kapacitor.conf for ${member}` });
 
 async function member(lab: LabWindow, name: string): Promise<ReadyMember> {
   const found = (await runningMembers(lab.home)).find((one) => one.name === name);
@@ -81,7 +81,7 @@ test('S10: a file with which the member does not start is taken back', async ({ 
   await page.getByRole('tab', { name: 'kapacitor-2' }).click();
   await writeLine(lab, 'kapacitor-2', '[rpc]', '[rpc]\nssl-ca = "/none"\nssl-cert = "/none"\nssl-key = "/none"');
   await page.getByRole('button', { name: 'Apply and restart kapacitor-2' }).click();
-  await expect(lab.note(/kapacitor-2 runs with its old file again/)).toBeVisible({ timeout: 60_000 });
+  await expect(lab.note(/kapacitor-2 is running with its old file again/)).toBeVisible({ timeout: 60_000 });
   expect(readFileSync(file, 'utf8')).toBe(before);
   await page.getByRole('button', { name: 'Discard' }).click();
 });
@@ -121,7 +121,7 @@ test('S9: shows what one member has differently, and one click brings it in line
   await expect(cell('cpu_high', 'kapacitor-1: same')).toBeVisible();
   await expect(cell('logging.level', 'kapacitor-3: differs')).toBeVisible();
   await expect(page.getByRole('region', { name: 'Difference in cpu_high' })).toContainText('// only here');
-  await page.getByRole('button', { name: 'Bring kapacitor-3 in line' }).click();
+  await page.getByRole('button', { name: 'Sync kapacitor-3' }).click();
   await expect(page.getByText('All members match')).toBeVisible({ timeout: 60_000 });
   expect(await labCommand(home, 'config', 'kapacitor-3')).toContain('level = "INFO"');
 
@@ -146,9 +146,9 @@ test('D6: predicts what other settings would do, and measures it on the lab with
   await expect(slider).toHaveAttribute('aria-valuetext', '3 s');
   const table = page.getByRole('table', { name: 'Predicted and measured' });
   const row = (name: RegExp): Locator => table.getByRole('row', { name });
-  await expect(row(/^The second owner delivers after/)).toContainText('3 s');
-  await page.getByRole('button', { name: 'Measure in the lab' }).click();
-  for (const name of [/^A dead member is detected/, /^The second owner delivers/, /^Gossip bytes/]) {
+  await expect(row(/^Time until the second owner delivers/)).toContainText('3 s');
+  await page.getByRole('button', { name: 'Measure in lab' }).click();
+  for (const name of [/^Time to detect a dead member/, /^Time until the second owner delivers/, /^Gossip bytes/]) {
     await expect(row(name).getByRole('cell').last()).toHaveText(/^[\d.]+ (ms|s|\/s)$/, { timeout: 200_000 });
   }
   // The members' previous settings are restored.

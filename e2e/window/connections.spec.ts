@@ -53,7 +53,9 @@ test('M18, M23: one address is enough to see a whole cluster, and a member that 
   process.kill(remote.ready.members[2]?.pid ?? 0, 'SIGKILL');
   await page.getByRole('tab', { name: 'All labs and connections' }).click();
   const table = page.getByRole('table', { name: 'Members of prod-eu' });
-  await expect(table.getByRole('row').filter({ hasText: 'port failed' })).toContainText(/nothing listens.*\d\ss ago/);
+  await expect(table.getByRole('row').filter({ hasText: 'port failed' })).toContainText(
+    /nothing is listening.*\d\ss ago/,
+  );
 
   // When all members stop responding, the map still shows each member along with the age of its data.
   for (const { pid } of remote.ready.members.slice(0, 2)) process.kill(pid ?? 0, 'SIGKILL');
@@ -165,7 +167,7 @@ test('changes made in a copy reach the cluster member by member, and are taken b
   await page.getByRole('button', { name: 'Roll out 1 change' }).click();
   const order = page.getByRole('list', { name: 'Order' }).getByRole('listitem');
   await order.nth(0).getByRole('button', { name: 'Continue now' }).click({ timeout: 30_000 });
-  await expect(order.nth(1)).toContainText('being watched');
+  await expect(order.nth(1)).toContainText('being monitored');
 
   await page.getByRole('tab', { name: 'All labs and connections' }).click();
   await page.getByRole('switch', { name: 'Read-only' }).click();
@@ -175,7 +177,7 @@ test('changes made in a copy reach the cluster member by member, and are taken b
   const [first, second] = remote.ready.members;
   process.kill(second?.pid ?? 0, 'SIGKILL');
   await expect(page.getByRole('status').filter({ hasText: 'Still changed' })).toContainText(
-    'has not answered for 10 s',
+    'has not responded for 10 s',
     {
       timeout: 60_000,
     },

@@ -17,7 +17,7 @@ test('a shape changes what a host sends, from the window and from the command li
   const shapes = lab.page.getByRole('radiogroup', { name: 'Shape of web-04' });
   const row = lab.page.getByRole('row', { name: /^web-04, / });
   await shapes.getByRole('radio', { name: 'gap' }).click();
-  await expect(row).toHaveAccessibleName(/silent for \d+ s more/);
+  await expect(row).toHaveAccessibleName(/silent for another \d+ s/);
   const points = lab.page.getByRole('table', { name: 'Latest points' });
   await expect(points.getByRole('row').nth(4)).toContainText('web-05');
   await labCommand(lab.home, 'data', 'web-04', 'flapping');
@@ -27,7 +27,7 @@ test('a shape changes what a host sends, from the window and from the command li
   await expect(rates).toContainText('paused');
   await lab.page.getByRole('button', { name: 'Resume' }).click();
   await expect(rates).toContainText('all equal');
-  await lab.page.getByRole('button', { name: 'Calm all hosts' }).click();
+  await lab.page.getByRole('button', { name: 'Reset all hosts' }).click();
   await expect(shapes.getByRole('radio', { name: 'steady' })).toBeChecked();
   await expect(points.getByRole('row').nth(4)).toContainText('web-04');
   await expect(points.getByRole('row').nth(4)).toContainText('kapacitor-1, kapacitor-2, kapacitor-3');
@@ -44,7 +44,7 @@ test('own lines are checked while typing, tried without sending, and then reach 
   await expect(page.getByRole('alert')).toContainText('cpu-total is not a number.');
   const send = page.getByRole('button', { name: 'Send 1 line' });
   await expect(send).toHaveAttribute('aria-disabled', 'true');
-  await page.getByRole('button', { name: 'Make it a tag' }).click();
+  await page.getByRole('button', { name: 'Convert to tag' }).click();
   await expect(editor).toContainText('cpu,host=web-77,cpu=cpu-total usage_idle=3');
 
   // The sample task averages over two seconds, so one point is not enough for it.

@@ -19,12 +19,12 @@ test('freeze and thaw from the menu change the badge, story line, countdown and 
   await expect(topology.member('kapacitor-2')).toHaveAccessibleName(/^kapacitor-2, suspect, dead in \d/, {
     timeout: 20_000,
   });
-  await expect(topology.inspector.getByRole('progressbar', { name: 'Suspicion time left' })).toBeVisible();
+  await expect(topology.inspector.getByRole('progressbar', { name: 'Time until declared dead' })).toBeVisible();
   await expect(topology.member('kapacitor-2')).toHaveAccessibleName('kapacitor-2, dead', { timeout: 20_000 });
   await topology.expectBelief('kapacitor-1', ['self', 'dead', 'alive']);
   await topology.expectBelief('kapacitor-3', ['alive', 'dead', 'self']);
   // A frozen member does not respond, so its last known view of the cluster must not be shown as current.
-  await topology.expectBelief('kapacitor-2', ['no answer', 'self', 'no answer']);
+  await topology.expectBelief('kapacitor-2', ['no reply', 'self', 'no reply']);
   await lab.expectStory(/^kapacitor-2 is frozen\. No other member has noticed yet\.$/, 1000);
   await lab.expectStory(/suspects? kapacitor-2\. It will be declared dead in \d.* unless it answers\.$/, 1000);
   await lab.expectStory(/^kapacitor-2 has been dead for \d+ s\. The other two carry on\.$/, 5000);

@@ -79,7 +79,7 @@ test('with an InfluxDB, removing a member says what happens to its subscription'
   const influx = await influxOf(home);
   const before = await subscriptions(influx);
   expect(before.length).toBeGreaterThan(2);
-  await note.getByRole('button', { name: 'Drop its subscription' }).click();
+  await note.getByRole('button', { name: 'Drop subscription' }).click();
   await expect(window.note(/\d+ subscriptions? for kapacitor-3 dropped\./)).toBeVisible();
   const others = (await runningMembers(home)).map(({ api }) => api);
   const after = await subscriptions(influx);

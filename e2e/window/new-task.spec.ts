@@ -14,7 +14,7 @@ test.afterEach(async ({ lab }) => {
 
 test('a threshold rule is written as TICKscript, fires, and opens as a form again', async ({ lab }) => {
   const { page } = lab;
-  const words = page.getByRole('status', { name: 'The rule in words' });
+  const words = page.getByRole('status', { name: 'Rule summary' });
   const critical = page.getByRole('spinbutton', { name: 'critical threshold' });
   await lab.goTo('Tasks');
   await page.getByRole('button', { name: 'New task' }).click();
@@ -22,10 +22,10 @@ test('a threshold rule is written as TICKscript, fires, and opens as a form agai
   await page.getByRole('textbox', { name: 'Task name' }).fill(id);
   await critical.fill('15');
   await expect(words).toContainText('Critical when');
-  const script = page.getByRole('region', { name: 'TICKscript of the rule' });
+  const script = page.getByRole('region', { name: 'TICKscript for this rule' });
   await expect(script).toContainText('var crit = 15.0');
   await expect(script).toContainText('from the form');
-  await expect(page.getByRole('region', { name: 'Where it would have fired' })).toContainText(/\d+ events?/);
+  await expect(page.getByRole('region', { name: 'When this rule would have fired' })).toContainText(/\d+ events?/);
 
   // The threshold can be changed in the chart, too.
   await page.getByRole('slider', { name: 'Critical threshold' }).press('ArrowUp');
@@ -37,7 +37,7 @@ test('a threshold rule is written as TICKscript, fires, and opens as a form agai
   await expect(critical).toHaveValue('12');
   await lab.tasks.write(id, typed.replace('    |alert()', '    |log()\n    |alert()'));
   await expect(words).toContainText('The form can’t show this script.');
-  await page.getByRole('button', { name: 'Return to the form' }).click();
+  await page.getByRole('button', { name: 'Back to form' }).click();
   await expect(script).toContainText('var crit = 12.0');
 
   await page.getByRole('button', { name: 'Define on 3 members' }).click();

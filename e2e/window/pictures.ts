@@ -160,7 +160,7 @@ async function failover(lab: LabWindow, theme: Theme): Promise<void> {
   await range.getByRole('radio', { name: '15 s' }).click();
   const isHeld = lab.page
     .getByRole('status', { name: 'What is happening' })
-    .filter({ hasText: /has stopped answering\. .* holds the alert and takes over in/ });
+    .filter({ hasText: /has stopped responding\. .* holds the alert and takes over in/ });
   for (let attempt = 1; attempt <= 6; attempt++) {
     await labCommand(lab.home, 'fault', 'crash', owner);
     await labCommand(lab.home, 'fault', 'incident', 'web-03', 'hot');

@@ -24,10 +24,10 @@ test('a stream is recorded, replayed at once and in real time, and the command l
   const [member] = await runningMembers(lab.home);
   await lab.goTo('Tasks');
   await page.getByRole('tab', { name: /^Recordings/ }).click();
-  await page.getByRole('button', { name: 'Record the stream' }).click();
+  await page.getByRole('button', { name: 'Record stream' }).click();
   const dialog = page.getByRole('dialog', { name: 'Record data' });
   await dialog.getByRole('textbox', { name: 'Name' }).fill('web-06 runs hot');
-  await dialog.getByRole('combobox', { name: 'Points that reach' }).selectOption('cpu_high');
+  await dialog.getByRole('combobox', { name: 'Points received by' }).selectOption('cpu_high');
   await dialog.getByRole('button', { name: 'Record', exact: true }).click();
   const row = page.getByRole('option', { name: /^web-06 runs hot, stream/ });
   await expect(row).toContainText(/\d+ points/);
@@ -55,8 +55,8 @@ test('a stream is recorded, replayed at once and in real time, and the command l
   await expect(table.getByRole('row')).toHaveCount(1);
   await expect.poll(async () => (await rowsOf(table)).length, { timeout: 60_000 }).toBe(shown.length);
 
-  await page.getByRole('button', { name: 'More ways to replay' }).click();
-  await page.getByRole('menuitem', { name: 'Send the alerts too' }).click();
+  await page.getByRole('button', { name: 'More replay options' }).click();
+  await page.getByRole('menuitem', { name: 'Replay and send alerts' }).click();
   await expect
     .poll(async () => (await kapacitor(member?.api ?? '', 'list', 'replays')).stdout)
     .toMatch(/cpu_high\s+web-06_runs_hot\s+/);

@@ -74,7 +74,7 @@ test('M20, S15: secrets of connections appear in no file, export, log, journal o
       .replaceAll('"isReadOnly": true', '"isReadOnly": false');
     expect(changed).toContain('"isReadOnly": false');
     const file = { name: 'team.json', mimeType: 'application/json', buffer: Buffer.from(changed) };
-    await page.getByLabel('File with connections').setInputFiles(file);
+    await page.getByLabel('Connections file').setInputFiles(file);
     const preview = page.getByRole('dialog', { name: 'Import connections' });
     await expect(preview.getByRole('listitem')).toContainText(member.url);
     await expect(preview).toContainText('the name is in use: by-password');

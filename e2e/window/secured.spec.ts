@@ -55,14 +55,14 @@ test('originals are put together by hand, and the window says what they can not 
   await test.step('nobody is said to agree, and nothing is counted', async () => {
     const story = page.getByRole('status', { name: 'What is happening' });
     await expect(story).toHaveText(/^Both members of old are responding. They are not in a cluster/);
-    await expect(page.getByRole('heading', { name: 'Not known here' })).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'Not available' })).toBeVisible();
     await expect(page.getByRole('heading', { name: 'Last 15 minutes' })).toHaveCount(0);
     await expect(page.getByRole('button', { name: /^Link / })).toHaveCount(0);
   });
   await test.step('their alerts are not known, but the levels of their topics are', async () => {
     await page.getByRole('link', { name: 'Alerts' }).click();
     await expect(page.getByText("These members don't report their alerts")).toBeVisible();
-    await page.getByRole('button', { name: 'Show the topics' }).click();
+    await page.getByRole('button', { name: 'Show topics' }).click();
     await expect(page.getByRole('row', { name: /^hot .*CRITICAL/ })).toBeVisible();
   });
   await test.step('options, tasks, logs and differences can be read', async () => {

@@ -55,8 +55,8 @@ test('M14: a handler that is created, edited, tested and deleted in the window i
   await everywhere(lab, 'slack-ops', { channel: '#night' });
 
   await page.getByRole('button', { name: 'Send test alert' }).click();
-  await expect(page.getByRole('status', { name: 'Outcome of the test' })).toHaveText(
-    /^Delivered by kapacitor-\d, the first owner\. The inbox answered in /,
+  await expect(page.getByRole('status', { name: 'Test result' })).toHaveText(
+    /^Delivered by kapacitor-\d, the first owner\. The inbox responded in /,
   );
   await expect(page.getByRole('group', { name: 'Slack, #night' })).toContainText(
     'testing cpu-alerts:slack-ops is CRITICAL',

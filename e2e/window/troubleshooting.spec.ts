@@ -34,15 +34,17 @@ test('shows processes, ports, queues, errors and versions, and saves a report wi
   const processes = page.getByRole('table', { name: 'Processes' });
   await expect(processes.getByRole('row', { name: /^kapacitor-1 / })).toContainText(/running[\d.]+ %\d+ MB/);
   await expect(processes.getByRole('row', { name: /^host / })).toContainText('inbox');
-  await expect(page.getByRole('region', { name: 'Checks' })).toContainText(/(\d+) of \1 answer/);
+  await expect(page.getByRole('region', { name: 'Checks' })).toContainText(/(\d+) of \1 responding/);
   await expect(page.getByRole('region', { name: 'Queues and journal' })).toContainText('Journal');
   await expect(page.getByRole('region', { name: 'Versions' })).toContainText('kapacitor-1');
   await expect(async () => {
     await page.getByRole('button', { name: 'Check again' }).click();
-    await expect(page.getByRole('list', { name: 'Last errors and exits' })).toContainText('leaky', { timeout: 1_000 });
+    await expect(page.getByRole('list', { name: 'Recent errors and exits' })).toContainText('leaky', {
+      timeout: 1_000,
+    });
   }).toPass({ timeout: 20_000 });
 
-  await page.getByRole('button', { name: 'Write report' }).click();
+  await page.getByRole('button', { name: 'Create report' }).click();
   const dialog = page.getByRole('dialog', { name: 'Report' });
   const shown = dialog.getByRole('region', { name: 'Report text' });
   await expect(shown).toContainText('Kapacitor Lab report');

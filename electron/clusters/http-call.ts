@@ -51,7 +51,7 @@ export function httpCall(url: string, call: HttpCall = {}): Promise<Result<HttpA
         response.on('error', (error) => resolve(err(error.message)));
       },
     );
-    const timer = setTimeout(() => asked.destroy(new Error(`no answer within ${timeoutMs / 1_000} s`)), timeoutMs);
+    const timer = setTimeout(() => asked.destroy(new Error(`no response within ${timeoutMs / 1_000} s`)), timeoutMs);
     asked.on('error', (error) => {
       clearTimeout(timer);
       resolve(err(reasonOf(error)));

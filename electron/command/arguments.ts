@@ -211,7 +211,7 @@ function listCommand({ values, words }: Flags): Result<Command, string> {
 
 function testCommand({ values, words }: Flags): Result<Command, string> {
   const [folder = '.', surplus] = words;
-  if (surplus !== undefined) return err(`test takes one folder, not also ${quoted(surplus)}`);
+  if (surplus !== undefined) return err(`test takes only one folder; remove ${quoted(surplus)}`);
   return ok({ kind: 'test', folder, isJson: values.has('json') });
 }
 

@@ -193,7 +193,7 @@ async function config(client: ControlClient, command: ClientCommand, output: Out
   output.event({ event: 'configured', member: name, settings: words });
   output.text(
     applied.value.isRunning
-      ? `${name} runs with the new settings`
+      ? `${name} is running with the new settings`
       : `${name} is not running; it will start with the new settings`,
   );
   return 0;

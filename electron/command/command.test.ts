@@ -78,7 +78,7 @@ describe('command line', () => {
   test('runs the tests of one folder, by default the current one', () => {
     expect(parsed('test')).toEqual({ ok: true, value: { kind: 'test', folder: '.', isJson: false } });
     expect(parsed('test scripts --json')).toMatchObject({ value: { folder: 'scripts', isJson: true } });
-    expect(parsed('test a b')).toEqual({ ok: false, error: 'test takes one folder, not also "b"' });
+    expect(parsed('test a b')).toEqual({ ok: false, error: 'test takes only one folder; remove "b"' });
   });
 
   test.each([
@@ -131,7 +131,7 @@ describe('command line', () => {
     expect(parsed('fault explode x')).toMatchObject({
       error: expect.stringMatching(/^there is no fault "explode"; choose from crash, freeze, /),
     });
-    expect(parsed('fault')).toMatchObject({ error: expect.stringMatching(/^fault needs a kind; choose from crash, /) });
+    expect(parsed('fault')).toMatchObject({ error: expect.stringMatching(/^specify a fault; choose from crash, /) });
   });
 
   test('help lists the commands, and explains one with its options', () => {

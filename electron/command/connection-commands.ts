@@ -53,7 +53,7 @@ async function openConnection(name: string, home: string): Promise<Result<Opened
   const secrets = await book.secretsOf(name);
   const { login, user, certificate } = settings;
   if (certificate !== null && typeof secrets.clientKey !== 'string')
-    return err(`the key of the client certificate for ${name} is not in the key store of this computer`);
+    return err(`the client certificate key for ${name} is not in this computer's key store`);
   if (login !== 'none' && typeof secrets[login] !== 'string') {
     const answer = await ask(login === 'token' ? `Token for ${name}: ` : `Password of ${user} for ${name}: `, true);
     typed.set(name, JSON.stringify({ ...secrets, [login]: answer }));
@@ -94,7 +94,7 @@ export async function runCopy({ connection, lab }: CopyCommand, surroundings: Su
   const failed = all.filter(({ outcome }) => outcome === 'failed').length;
   output.event({ event: 'copied', lab: copied.value.lab, items: all, failed, secretsRemoved: secrets });
   tellSummary(all, secrets, output);
-  output.text(`\nAll alerts of ${copied.value.lab} go to its inbox, whatever their handlers say.`);
+  output.text(`\nAll alerts from ${copied.value.lab} go to its inbox, whatever their handlers say.`);
   return failed === 0 ? 0 : 1;
 }
 

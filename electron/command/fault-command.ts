@@ -55,7 +55,7 @@ export function faultCalls(
     case 'start':
       return ok([{ name: `member.${kind}`, input: { name: first } }]);
     default: {
-      const problem = kind === '' ? 'fault needs a kind' : `there is no fault ${JSON.stringify(kind)}`;
+      const problem = kind === '' ? 'specify a fault' : `there is no fault ${JSON.stringify(kind)}`;
       return err(`${problem}; choose from ${Object.keys(faultForms).join(', ')}`);
     }
   }

@@ -122,7 +122,7 @@ function nameOf({ kind, id, topic }: CopiedItem): string {
 
 function tellWhatFollows({ from, to }: ImportCommand, copied: Definitions['tasks'], output: Output): void {
   if (to === null) {
-    output.text('\nFrom now on all alerts of this lab go to its inbox, whatever their handlers say.');
+    output.text('\nFrom now on all alerts from this lab go to its inbox, whatever their handlers say.');
     return;
   }
   const running = copied.filter(({ status }) => status === 'enabled').map(({ id }) => id);

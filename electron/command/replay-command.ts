@@ -48,7 +48,7 @@ async function jobOf(client: ControlClient, command: ReplayCommand): Promise<Res
     const data = await read(name, path);
     if (data === null) continue;
     const task = await read(name, `/tasks/${encodeURIComponent(wanted)}?script-format=raw`);
-    if (task === null) return err(`${name} keeps ${recording}, but has no task ${wanted}`);
+    if (task === null) return err(`${name} has the recording ${recording}, but no task ${wanted}`);
     const { script, dbrps, vars } = task as {
       readonly script: string;
       readonly dbrps: unknown;

@@ -35,7 +35,7 @@ export const options: Readonly<Record<string, Option>> = {
   only: option('KIND/ID', 'one item, such as task/cpu_high or option/logging.level; may be repeated'),
   keep: option(null, 'keep the new settings'),
   pause: option('TIME', 'how long each member must stay healthy before the next one is changed (60s)'),
-  task: option('TASK', 'the task whose script gets the recording'),
+  task: option('TASK', 'the task to replay the recording into'),
   compare: option('FILE', 'another version of the script: shows which alerts are gained, lost or moved'),
   lab: option('NAME', 'the lab with this name, see kapacitor-lab list (default: the lab used last)'),
   dir: option('DIR', 'a lab in any other folder'),
@@ -123,7 +123,7 @@ export const commands = {
     options: ['lab', 'dir', 'json'],
     more: [
       'KEY is written as in alert.redundancy or influxdb.0.urls. KEY without a value restores the default.',
-      'A wrong value is refused. If the member does not start with the new file, it gets the old one back.',
+      'Invalid values are rejected. If the member does not start with the new file, the old file is restored.',
     ],
   },
   align: {
@@ -139,11 +139,11 @@ export const commands = {
     words: '[KEY=VALUE …]',
     text: 'Try settings: crash the first owner of a topic three times, and see how long everything takes.',
     options: ['keep', 'lab', 'dir', 'json'],
-    more: ['All members restart with these settings, and get their old ones back at the end.'],
+    more: ['All members restart with these settings. The old settings are restored at the end.'],
   },
   inbox: {
     words: 'on|off|empty|restore',
-    text: 'Choose whether alerts that would leave this computer go to the inbox of the lab instead.',
+    text: 'Choose whether alerts that would leave this computer go to the lab inbox instead.',
     options: ['lab', 'dir', 'json'],
     more: [
       'on       they go to the inbox; programs on this computer still get theirs (a new lab starts this way)',
@@ -154,7 +154,7 @@ export const commands = {
   },
   mark: {
     words: 'NAME [TIME]',
-    text: 'Name a moment on the timeline. Saved films keep their marks.',
+    text: 'Name a moment on the timeline. Saved sessions keep their marks.',
     options: ['lab', 'dir', 'json'],
     more: ['TIME is written as in 2026-11-25T14:36:04Z. Without it, the current moment is marked.'],
   },
@@ -188,7 +188,7 @@ export const commands = {
   },
   copy: {
     words: 'CONNECTION [LAB]',
-    text: 'Copy tasks, templates and topic handlers from a connection of the window into a lab.',
+    text: 'Copy tasks, templates and topic handlers from a saved connection into a lab.',
     options: ['json'],
     more: [
       'Starts the lab if it is not running. Without LAB, it makes a new one. The cluster is only read.',
@@ -197,7 +197,7 @@ export const commands = {
   },
   rollout: {
     words: 'LAB CONNECTION',
-    text: 'Bring what you have changed in a copied lab back to its cluster, one member after another.',
+    text: 'Roll out your changes from a copied lab to its cluster, one member at a time.',
     options: ['pause', 'dry-run', 'json'],
     more: [
       'If a member does not stay healthy, or if you press Ctrl C, all members get their old definitions back.',

@@ -43,7 +43,7 @@ export function appLink({ cluster, ...rest }: Place): string {
 /** Parses a link. Error messages explain the problem but never quote the link, because it is untrusted input. */
 export function readAppLink(text: string): Result<Place, string> {
   const [, cluster, query = ''] = (text.length <= longestLink && form.exec(text)) || [];
-  if (cluster === undefined) return err('It must begin with kapacitor-lab://open/ and a name.');
+  if (cluster === undefined) return err('The link must begin with kapacitor-lab://open/ and a name.');
   const pairs = query.split('&').filter((pair) => pair !== '');
   const read = place.safeParse({
     ...empty,
@@ -52,7 +52,7 @@ export function readAppLink(text: string): Result<Place, string> {
   });
   if (read.success) return ok(read.data);
   const [issue] = read.error.issues;
-  return err(`Its part "${issue?.path.join('.') || 'query'}" is not valid.`);
+  return err(`The "${issue?.path.join('.') || 'query'}" part of the link is not valid.`);
 }
 
 function valueOf([key = '', ...value]: readonly string[]): readonly [string, unknown] {

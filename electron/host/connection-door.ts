@@ -144,14 +144,14 @@ export class ConnectionDoor implements WireServer {
       'api.change': (change) => this.change(change),
       'data.recent': async ({ seconds }) => {
         const [first] = this.reached().reached;
-        if (first === undefined) throw new HostFailure('unreachable', 'no member of this cluster answers');
+        if (first === undefined) throw new HostFailure('unreachable', 'no member of this cluster is responding');
         const writes = await recentElsewhere(first.api, seconds);
         if (!writes.ok) throw new HostFailure('unreachable', writes.error);
         return { writes: writes.value };
       },
       'config.read': async ({ name }) => {
         const member = this.reached().reached.find((one) => one.name === name);
-        if (member === undefined) throw new HostFailure('unreachable', `${name} does not answer`);
+        if (member === undefined) throw new HostFailure('unreachable', `${name} is not responding`);
         const values = await valuesOf(member.api);
         if (values === null) throw new HostFailure('refused', `${name} does not show its options`);
         return { file: '', running: '', values, locked: [] };

@@ -103,7 +103,7 @@ export class Rollouts {
     if (this.isClosed) throw new HostFailure('wrong-state', 'the connection was closed, so nothing was changed');
     const away = this.options.store.state.members.filter(({ process }) => process !== 'running');
     if (away.length > 0)
-      throw new HostFailure('wrong-state', `${away[0]?.name ?? ''} does not answer, so nothing was changed`);
+      throw new HostFailure('wrong-state', `${away[0]?.name ?? ''} is not responding, so nothing was changed`);
     const chosen = reviewedChanges(changes, items);
     if (!chosen.ok) throw new HostFailure('refused', chosen.error);
     this.current = new Rollout({

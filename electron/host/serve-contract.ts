@@ -71,7 +71,8 @@ async function answer(
     const value = await call(parsed.data);
     if (options.checksOutputs) {
       const output = requests[name].output.safeParse(value);
-      if (!output.success) throw new Error(`${name} returned an invalid answer: ${issueText(output.error.issues[0])}`);
+      if (!output.success)
+        throw new Error(`${name} returned an invalid response: ${issueText(output.error.issues[0])}`);
     }
     return { ok: true, value };
   } catch (error) {

@@ -17,7 +17,7 @@ export function troubleCalls(lab: Lab): CallGroup<'trouble'> {
       return { text: shown };
     },
     'trouble.save': async () => {
-      if (shown === null) throw new HostFailure('wrong-state', 'there is no report yet; look at one first');
+      if (shown === null) throw new HostFailure('wrong-state', 'there is no report yet; create one first');
       const file = join(lab.plan.dir, `report-${new Date().toISOString().replaceAll(':', '-').slice(0, 19)}.txt`);
       await writeWhole(file, shown);
       return { file };

@@ -99,7 +99,9 @@ export async function applyConfig(
   }
   await writeWhole(file, old);
   const again = await restart(running, name, observers);
-  const now = again.ok ? 'runs with its old file again' : `has its old file back, but still fails: ${again.error}`;
+  const now = again.ok
+    ? 'is running with its old file again'
+    : `has its old file back, but still fails: ${again.error}`;
   return failure('member-failed', `${started.error}; ${name} ${now}`);
 }
 

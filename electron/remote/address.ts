@@ -18,7 +18,7 @@ export function readAddress(text: string): Result<Address, string> {
     .replace(/^(['"])(.*)\1$/, '$2');
   const whole = /^[a-z][a-z0-9+.-]*:\/\//i.test(trimmed) ? trimmed : `http://${trimmed}`;
   const url = trimmed !== '' && URL.canParse(whole) ? new URL(whole) : null;
-  if (url === null || url.hostname === '') return err('This is not an address. Write it like https://host:9092.');
+  if (url === null || url.hostname === '') return err('This is not a valid address. Use the format https://host:9092.');
   if (!/^https?:$/.test(url.protocol)) return err('The address must begin with http:// or https://.');
   // The URL class drops the default ports of http and https. If the user typed one of them explicitly, keep it.
   const hasPort = url.port !== '' || /:\d+$/.test(whole.replace(/^[^/]*\/\//, '').replace(/[/?#].*$/, ''));

@@ -41,7 +41,7 @@ describe('a cluster elsewhere', () => {
     await second?.stop();
     expect(await store.until((state) => processes(state).includes('unreachable'), 8_000)).toBe(true);
     const dead = store.state.members.find(({ process }) => process === 'unreachable');
-    expect(dead).toMatchObject({ id: 'b', reason: expect.stringContaining('nothing listens') });
+    expect(dead).toMatchObject({ id: 'b', reason: expect.stringContaining('nothing is listening') });
     expect(dead?.views).toHaveLength(3);
     const reach = store.state.connection?.reach.find(({ member: name }) => name === dead?.name);
     expect(reach?.nextTryAt).toBeGreaterThan(Date.now());

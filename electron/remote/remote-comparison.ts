@@ -27,7 +27,7 @@ const readLimitMs = 30_000;
 export async function compareRemote(members: RemoteMembers): Promise<Comparison> {
   const { reached, away, isCluster } = members;
   const read = reached.map(async (member) => ({ name: member.name, content: await contentOf(member) }));
-  const unread = away.map((name): ReadContent => ({ name, content: err('it does not answer') }));
+  const unread = away.map((name): ReadContent => ({ name, content: err('it is not responding') }));
   return comparisonOf([...(await Promise.all(read)), ...unread], isCluster);
 }
 
@@ -37,7 +37,7 @@ export async function alignRemote(
 ): Promise<Result<AlignedItem[], string>> {
   const [target, source] = [member, like].map((name) => members.reached.find((one) => one.name === name));
   if (target === undefined || source === undefined)
-    return err(`${target === undefined ? member : like} does not answer`);
+    return err(`${target === undefined ? member : like} is not responding`);
   const [own, model] = await Promise.all([contentOf(target), contentOf(source)]);
   if (!own.ok) return own;
   if (!model.ok) return model;

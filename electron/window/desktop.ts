@@ -142,7 +142,7 @@ export class Desktop {
       const message = await change(commandFolder(), this.launchers);
       if (message !== undefined) await dialog.showMessageBox({ message });
     } catch (error) {
-      dialog.showErrorBox('The command lines were not changed', errorText(error));
+      dialog.showErrorBox('The command-line tools were not changed', errorText(error));
     }
     await this.lookForCommands();
   }

@@ -57,7 +57,7 @@ test("shows the page's actions with their keys", () => {
     '  New lab',
     '  -',
     '  Keep labs running when the window is closed',
-    '  Put the command lines on PATH',
+    '  Add command-line tools to PATH',
     '  -',
     '  quit',
     'editMenu',
@@ -79,7 +79,7 @@ test("shows the page's actions with their keys", () => {
 test("on macOS, the app's own entries are in its own menu", () => {
   const menu = template({ isMac: true, actions: [] });
   expect(menu.map(({ label, role }) => label ?? role)).toEqual(['Kapacitor Lab', 'File', 'editMenu', 'windowMenu']);
-  expect(outline(menu.slice(0, 1))).toContain('  Put the command lines on PATH');
+  expect(outline(menu.slice(0, 1))).toContain('  Add command-line tools to PATH');
 });
 
 test('each entry does what it says', () => {
@@ -87,8 +87,8 @@ test('each entry does what it says', () => {
     find(template(part), label)?.click?.({ checked: true } as never, undefined, {});
   click('Crash kapacitor-1');
   click('Keep labs running when the window is closed');
-  click('Put the command lines on PATH');
-  click('Remove the command lines from PATH', { hasCommandLines: true });
+  click('Add command-line tools to PATH');
+  click('Remove command-line tools from PATH', { hasCommandLines: true });
   expect(calls.splice(0)).toEqual(['run Crash kapacitor-1', 'background true', 'install', 'remove']);
 });
 

@@ -87,8 +87,8 @@ function ownEntries(facts: MenuFacts, on: MenuHandlers): MenuItemConstructorOpti
       click: ({ checked }) => on.runInBackground(checked),
     },
     facts.hasCommandLines
-      ? { label: 'Remove the command lines from PATH', click: on.removeCommandLines }
-      : { label: 'Put the command lines on PATH', click: on.installCommandLines },
+      ? { label: 'Remove command-line tools from PATH', click: on.removeCommandLines }
+      : { label: 'Add command-line tools to PATH', click: on.installCommandLines },
   ];
 }
 

@@ -44,7 +44,7 @@ export function StatusBar({ isLabOpen }: { readonly isLabOpen: boolean }): React
       ) : !isLabOpen ? (
         <StartFacts />
       ) : isLost ? (
-        <span>As it was at {clock(since)}</span>
+        <span>Last updated at {clock(since)}</span>
       ) : (
         <LabFacts />
       )}
@@ -68,7 +68,8 @@ function PastFacts(): ReactElement {
   return (
     <>
       <span className="flex items-center gap-[5px] text-focus">
-        <Icon of={History} size={12} /> {replay.isFilm ? `Film, ${behind} before the end` : `Past, ${behind} behind`}
+        <Icon of={History} size={12} />{' '}
+        {replay.isFilm ? `Saved session, ${behind} before the end` : `History, ${behind} behind live`}
       </span>
       {!replay.isFilm && (
         <>
@@ -169,7 +170,8 @@ function clusterFact(host: HostState | null, isShort: boolean): readonly [string
   const members = host === null ? [] : allMembers(host);
   if (host === null || members.length === 0) return ['no members', 'unknown'];
   const { sides } = clusterSides(host);
-  if (sides.length === 0) return [`0 of ${members.length} ${host.connection === null ? 'running' : 'answer'}`, 'dead'];
+  if (sides.length === 0)
+    return [`0 of ${members.length} ${host.connection === null ? 'running' : 'responding'}`, 'dead'];
   if (sides.length > 1)
     return [`split, ${listed(sides.map((side) => String(side.length)))} of ${members.length}`, 'suspect'];
   const bad =
@@ -179,7 +181,7 @@ function clusterFact(host: HostState | null, isShort: boolean): readonly [string
   const state = host.members.find((member) => member.clusterState !== null)?.clusterState;
   const well = members.filter((member) => carriesOn(member) && member.badge === null).length;
   const isUnlisted = host.connection?.lacks.includes('members') === true;
-  const alive = `${well} of ${members.length} ${isUnlisted ? 'answer' : 'alive'}`;
+  const alive = `${well} of ${members.length} ${isUnlisted ? 'responding' : 'alive'}`;
   return [
     isShort || isUnlisted ? alive : `${state ?? 'not started'}, ${alive}`,
     bad?.status ?? (well < members.length ? 'unknown' : 'alive'),

@@ -3,7 +3,7 @@ import { expect, test, vi } from 'vitest';
 import { renderLab } from '../testing/render-lab.tsx';
 
 const notes = () =>
-  screen.getAllByRole('status').filter((note) => note.querySelector('[aria-label="Close this notification"]'));
+  screen.getAllByRole('status').filter((note) => note.querySelector('[aria-label="Close notification"]'));
 
 async function chooseFor(member: string, action: string): Promise<void> {
   fireEvent.contextMenu(screen.getByRole('button', { name: new RegExp(`^${member}, alive`) }));

@@ -78,8 +78,8 @@ const nextSteps: Readonly<Record<HostError['code'], string>> = {
   'port-taken': 'Free the port or choose other ports.',
   'member-failed': "See the member's log for the cause.",
   refused: 'Nothing was changed.',
-  timeout: 'It may still take effect.',
-  unreachable: 'Try again when the window is connected.',
+  timeout: 'The change may still take effect.',
+  unreachable: 'Try again once the connection is restored.',
   unknown: "See the host's log for the cause.",
 };
 
@@ -227,7 +227,11 @@ function labActions({ ask }: Tools): LabActions {
       if ((await ask('inbox.catch', { isOn }, 'Could not change the setting.')) === null) return;
       showNote(
         isOn
-          ? { title: 'Alerts for other computers now go to the inbox.', icon: Inbox, durationMs: shortNoteMs }
+          ? {
+              title: 'Alerts that would leave this computer now go to the inbox.',
+              icon: Inbox,
+              durationMs: shortNoteMs,
+            }
           : { title: 'Handlers now reach their real targets.', icon: Send },
       );
     },
@@ -258,7 +262,7 @@ function labActions({ ask }: Tools): LabActions {
       const { left } = done.value;
       const title = `${name} has been removed from the cluster.`;
       if (left === null) return showNote({ title, text: 'The other members no longer list it.', icon: LogOut });
-      const drop = { label: 'Drop its subscription', run: () => void unsubscribe(name, left.destination) };
+      const drop = { label: 'Drop subscription', run: () => void unsubscribe(name, left.destination) };
       // This toast asks the user to act, so it stays until dismissed.
       showNote({ title, text: left.hint, icon: LogOut, durationMs: Infinity, actions: [drop] });
     },
@@ -284,7 +288,7 @@ async function saveProfile({ host, ask }: Tools): Promise<void> {
   // If the saved profile differs from the lab, the toast stays until the user dismisses it.
   const rest =
     notes.length === 0
-      ? { text: 'Open it on any computer to recreate this lab.' }
+      ? { text: 'Open the file on any computer to recreate this lab.' }
       : { text: notes.join(' '), durationMs: Infinity };
   showNote({ title: `Saved ${file}.`, icon: Save, ...rest });
 }

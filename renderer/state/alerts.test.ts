@@ -52,7 +52,7 @@ describe('lists what each member did', () => {
       [second, `Took over, after 2 s, ${first} silent`],
       [second, 'Finished handler inbox: post, 11 ms'],
       [second, 'Handled the event, 2.01 s'],
-      [first, `Learned that it had been handled, by ${second}`],
+      [first, `Learned that the event had been handled, by ${second}`],
       [first, `Dropped ${third}'s copy: the event had already been handled`],
     ]);
   });

@@ -176,7 +176,7 @@ function deliveredSentence(host: HostState, history: History, alert: AlertRecord
     `${after}. ${old}`,
   ];
   if (alert.outcome === 'duplicate')
-    return [...head, `The second delivery is allowed: ${alert.cause ?? 'the cause was not recorded'}.`];
+    return [...head, `A second delivery is expected in this case: ${alert.cause ?? 'the cause was not recorded'}.`];
   return [...head, ...silentOwners(host, history, alert)];
 }
 
@@ -358,7 +358,7 @@ function stepWords(
     case 'failed':
       return { did: `Handler ${step.note}`, outcome: 'failed', tone: 'bad' };
     case 'told':
-      return { did: `Learned that it had been handled${aside}`, outcome: 'notified', tone: 'plain' };
+      return { did: `Learned that the event had been handled${aside}`, outcome: 'notified', tone: 'plain' };
     case 'dropped':
       return { did: droppedText(step.note), outcome: 'dropped', tone: 'plain' };
     case 'inline':

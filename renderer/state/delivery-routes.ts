@@ -99,7 +99,7 @@ function fromRing(
 function splitWord(owner: Owner, owners: readonly Owner[], delayMs: number): string | null {
   const first = owners.find((other) => other.rank < owner.rank);
   if (first === undefined) return 'at once';
-  return `${duration(owner.rank * delayMs)} later, as it hears nothing from ${numberOf(first.name)}`;
+  return `${duration(owner.rank * delayMs)} later, with no reply from ${numberOf(first.name)}`;
 }
 
 const isUp = ({ role }: Owner): boolean => role !== 'silent';

@@ -44,7 +44,7 @@ export async function savedFilm(
     const file = await new Response(stream).blob();
     if (file.size <= limitBytes) return ok({ file, without });
   }
-  return err(`This film is too large to save: it is over ${Math.round(limitBytes / 1_000_000)} MB.`);
+  return err(`This session is too large to save: it is over ${Math.round(limitBytes / 1_000_000)} MB.`);
 }
 
 export async function openFilm(file: Blob): Promise<Result<OpenedFilm, string>> {
@@ -55,11 +55,11 @@ export async function openFilm(file: Blob): Promise<Result<OpenedFilm, string>> 
   try {
     for (let part = await reader.read(); !part.done; part = await reader.read()) {
       length += part.value.length;
-      if (length > textLimit) return err('It unpacks to more than 1 GB.');
+      if (length > textLimit) return err('The file is larger than 1 GB when unpacked.');
       unpacked.take(decoder.decode(part.value, { stream: true }));
     }
   } catch {
-    return err('It is damaged, or not a film.');
+    return err('The file is damaged or is not a saved session.');
   }
   return unpacked.end();
 }
@@ -81,11 +81,11 @@ export class FilmReader {
   /** Validates the film, because the file is untrusted. */
   end(): Result<OpenedFilm, string> {
     const { film, title } = this;
-    if (title === null) return err('It is damaged, or not a film.');
+    if (title === null) return err('The file is damaged or is not a saved session.');
     const isSound = [film.from, film.to].every(
       (at) => at !== null && hostState.safeParse(film.worldAt(at).host).success,
     );
-    if (!isSound || this.unread > 1) return err('It is damaged, or from a newer version.');
+    if (!isSound || this.unread > 1) return err('The file is damaged or was saved by a newer version.');
     return ok({ title, film });
   }
 

@@ -59,7 +59,7 @@ test('explains a suspicion in order of time, and ignores further probes', () => 
     `${three} probed it, got no reply, and asked ${one}`,
     `${three} got no reply through other members either`,
     `${three} suspects it`,
-    `${one} heard it from ${three}`,
+    `${one} heard the suspicion from ${three}`,
     `${three}: ${one} confirms, so the timeout is shorter`,
     `${three} declared it dead`,
   ]);

@@ -183,5 +183,5 @@ function indirectText(observer: string, relays: readonly string[]): string {
 }
 
 function suspectedText(observer: string, from: string): string {
-  return from === observer ? `${observer} ${suspects}` : `${observer} heard it from ${from}`;
+  return from === observer ? `${observer} ${suspects}` : `${observer} heard the suspicion from ${from}`;
 }

@@ -54,7 +54,7 @@ describe('an owner took over', () => {
         'takes over',
         'delivered once, +2.034 s',
         'published after 14 ms, sent to both owners',
-        'no answer, kept for later',
+        'no response, queued',
       ]),
     );
   });

@@ -464,7 +464,7 @@ function silentMarks(layout: Layout): readonly LifeMark[] {
         y2: end,
       },
       { kind: 'cross', x: x2, y: end },
-      { kind: 'text', x: x2 + 12, y: end + 4, text: 'no answer, kept for later', isStrong: false },
+      { kind: 'text', x: x2 + 12, y: end + 4, text: 'no response, queued', isStrong: false },
     ];
   });
 }

@@ -9,7 +9,7 @@ export function statusWord({ status, process }: Pick<MemberFacts, 'status' | 'pr
   switch (status) {
     case 'unknown':
       // A member on another computer may still be running even if it does not respond.
-      return process === 'running' || process === 'frozen' || process === 'unreachable' ? 'no answer' : 'not running';
+      return process === 'running' || process === 'frozen' || process === 'unreachable' ? 'no response' : 'not running';
     case 'ghost':
       return 'not started';
     case 'starting':

@@ -141,13 +141,13 @@ describe('a split', () => {
 describe('rule 3: an owner waits for a silent one', () => {
   test('suspected by both others', () => {
     expect(told({ members: believing('suspect', crashed), alerts: [held] })).toBe(
-      `${two} has stopped answering. ${three} holds the alert and takes over in 0.6 s.`,
+      `${two} has stopped responding. ${three} holds the alert and takes over in 0.6 s.`,
     );
   });
 
   test('not suspected yet', () => {
     expect(told({ members: believing('alive', crashed), alerts: [held] })).toBe(
-      `${two} has stopped answering. ${three} holds the alert and takes over in 0.6 s.`,
+      `${two} has stopped responding. ${three} holds the alert and takes over in 0.6 s.`,
     );
   });
 

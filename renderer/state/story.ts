@@ -271,10 +271,10 @@ function silence(members: readonly MemberFacts[], wait: Waiting): readonly Story
   const silent = silentOwners(members, wait);
   const first = silent[0];
   if (first === undefined) return ['The first owner has not delivered the alert yet. '];
-  if (silent.length > 1) return [strong(listed(silent.map((member) => member.name))), ' have stopped answering. '];
+  if (silent.length > 1) return [strong(listed(silent.map((member) => member.name))), ' have stopped responding. '];
   if (first.status === 'dead') return [strong(first.name), ' is dead. '];
   const hasStopped = first.status === 'suspect' || first.badge !== null;
-  return [strong(first.name), hasStopped ? ' has stopped answering. ' : ' has not delivered the alert yet. '];
+  return [strong(first.name), hasStopped ? ' has stopped responding. ' : ' has not delivered the alert yet. '];
 }
 
 /** A takeover stays in the story line for ten seconds, even if the owner it replaced is still suspect or dead. */

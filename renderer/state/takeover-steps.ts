@@ -41,7 +41,7 @@ export function takeoverSteps(
   if (waiting !== undefined)
     steps.push({
       at: waiting.at,
-      text: `${number} receives it as ${ownerWord(waiting.rank ?? 1)} and waits`,
+      text: `${number} receives the alert as ${ownerWord(waiting.rank ?? 1)} and waits`,
       look: 'plain',
     });
   const taken = own.find(isTakeover);
@@ -51,10 +51,14 @@ export function takeoverSteps(
   }
   const delivery = alert.deliveries.find(({ member }) => member !== null && nameOf(host.members, member) === owner);
   if (delivery !== undefined)
-    steps.push({ at: delivery.at, text: `${number} delivers it to the inbox`, look: 'strong' });
+    steps.push({ at: delivery.at, text: `${number} delivers the alert to the inbox`, look: 'strong' });
   else if (wait !== null) {
     const before = listed(wait.before.map(numberOf));
-    steps.push({ at: wait.until, text: `${number} delivers it, unless ${before} gets there first`, look: 'ahead' });
+    steps.push({
+      at: wait.until,
+      text: `${number} delivers the alert, unless ${before} gets there first`,
+      look: 'ahead',
+    });
   }
   return steps.map((step) => ({ ...step, text: capital(step.text) }));
 }

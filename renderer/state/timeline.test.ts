@@ -199,7 +199,7 @@ test('a member elsewhere that does not answer is not said to be down, and someth
     statuses: { ...alive, [name]: [{ status: 'unknown' as const, from: 0, to: null }] },
   };
   const scene = timelineScene(host, seen, null, frame, anchor);
-  expect(scene.past.map(({ label }) => label)).toEqual(['no answer', null, null]);
+  expect(scene.past.map(({ label }) => label)).toEqual(['no response', null, null]);
   expect(scene.isEmpty).toBe(false);
   expect(timelineScene(aHost(), { ...seen, statuses: alive }, null, frame, anchor).isEmpty).toBe(true);
 });

@@ -89,7 +89,7 @@ const sampleChanges: RequestOutput<'rollout.compare'>['changes'] = [
       {
         of: 'merge',
         result: 'error',
-        text: 'The same place was also changed on kapacitor-3. Decide there or in the lab.',
+        text: 'The same part was also changed on kapacitor-3. Resolve the conflict there or in the lab.',
       },
     ],
   },

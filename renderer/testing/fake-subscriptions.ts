@@ -12,9 +12,9 @@ export function fakeSubscriptions(): ShownSubscription[] {
   ];
   const internal = rows.map((row) => ({ ...row, database: '_internal', retentionPolicy: 'monitor' }));
   const twice = 'kapacitor-1 already gets these points through its own subscription, so it counts each point twice.';
-  const gone = 'kapacitor-4 was removed from this lab, and nothing answers at its address.';
+  const gone = 'kapacitor-4 was removed from this lab, and nothing responds at its address.';
   const unknown =
-    'It does not lead to a member of this lab, and the address does not answer: getaddrinfo ENOTFOUND old-laptop.';
+    'The destination is not a member of this lab and is not responding: getaddrinfo ENOTFOUND old-laptop.';
   return [
     ...rows,
     { ...one(clusterId, 'http://127.0.0.1:19092', 'duplicate', 'kapacitor-1', twice), isSafeToDrop: true },

@@ -5,7 +5,7 @@ export function fakeTrouble(now: number): TroubleFacts {
   return {
     tookMs: 38,
     checks: [
-      { name: 'Ports', isFine: true, text: '10 of 10 answer' },
+      { name: 'Ports', isFine: true, text: '10 of 10 responding' },
       { name: 'Leftover processes', isFine: true, text: 'none from earlier labs' },
       { name: 'Disk', isFine: true, text: '41 GB free, the lab uses 18 MB' },
       { name: 'Lab folder', isFine: true, text: 'only you can read it' },

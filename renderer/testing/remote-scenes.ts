@@ -18,7 +18,7 @@ function report(number: number, at: number, failedAt: ProbeStep['id'] | null): P
   const cause =
     failedAt === null
       ? null
-      : 'The host is up but nothing listens on 9092. Kapacitor may have stopped, or a firewall rejects this computer.';
+      : 'The host is up but nothing is listening on 9092. Kapacitor may have stopped, or a firewall may be blocking this computer.';
   return { url: host(number), at, steps, cause, version: failedAt === null ? '1.5.4' : null };
 }
 
@@ -69,8 +69,8 @@ export const rolledBack =
     const log = [
       ...rollout.log,
       { at: now - 6_000, text: reason },
-      { at: now - 5_000, text: isStuck ? `kapacitor-2 was not restored: ${error}` : 'kapacitor-2 is as it was.' },
-      { at: now - 4_000, text: 'kapacitor-1 is as it was.' },
+      { at: now - 5_000, text: isStuck ? `kapacitor-2 was not restored: ${error}` : 'kapacitor-2 has been restored.' },
+      { at: now - 4_000, text: 'kapacitor-1 has been restored.' },
     ];
     const states = ['restored', isStuck ? 'failed' : 'restored', 'waiting'] as const;
     const members = rollout.members.map((member, index) => {

@@ -37,8 +37,8 @@ function Secret({ text }: { readonly text: string }): ReactElement {
   return (
     <button
       type="button"
-      {...(isShown ? {} : { 'aria-label': 'Show the secret' })}
-      title={isShown ? 'Hide the secret' : 'Show the secret'}
+      {...(isShown ? {} : { 'aria-label': 'Show secret' })}
+      title={isShown ? 'Hide secret' : 'Show secret'}
       onClick={() => setShown(!isShown)}
       className="rounded-xs bg-hover px-1 text-left text-ink-2 hover:text-ink-1"
     >

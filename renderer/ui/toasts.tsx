@@ -117,7 +117,7 @@ function NoteCard({ note, onClose }: { readonly note: Note; readonly onClose: ()
             {action.hint}
           </Button>
         ))}
-        <Button look="ghost" bare icon={X} aria-label="Close this notification" onClick={onClose} />
+        <Button look="ghost" bare icon={X} aria-label="Close notification" onClick={onClose} />
       </span>
     </div>
   );

@@ -84,16 +84,16 @@ async function versionOf(influx: string): Promise<Result<string, string>> {
   const at = withoutLogin(influx);
   if (!answer.ok) return err(`${whatFailed(answer.error)} (${at}: ${answer.error})`);
   const version = answer.value.headers['x-influxdb-version'];
-  if (typeof version !== 'string') return err(`${at} answers, but it is not an InfluxDB.`);
+  if (typeof version !== 'string') return err(`${at} responded, but it is not an InfluxDB server.`);
   // InfluxDB 2 and later have no subscriptions.
   return /^v?[2-9]/.test(version) ? err(`${at} is InfluxDB ${version}. Only 1.x has subscriptions.`) : ok(version);
 }
 
 function whatFailed(error: string): string {
-  if (/ENOTFOUND|EAI_AGAIN/.test(error)) return 'The name of the computer is not known.';
-  if (error.includes('ECONNREFUSED')) return 'Nothing listens on this port.';
+  if (/ENOTFOUND|EAI_AGAIN/.test(error)) return 'The hostname could not be resolved.';
+  if (error.includes('ECONNREFUSED')) return 'Nothing is listening on this port.';
   if (/certificate|SSL|TLS/i.test(error)) return 'The secure connection failed.';
-  return 'The address does not answer.';
+  return 'The address is not responding.';
 }
 
 async function surroundingsOf(lab: Lab, subscriptions: readonly FullSubscription[]): Promise<Surroundings> {

@@ -55,8 +55,8 @@ export class LabData {
     if (plan.data.kind === 'url') {
       const answer = await httpCall(`${plan.data.url.replace(/\/$/, '')}/ping`);
       return answer.ok
-        ? ok(`${plan.data.url} answers`)
-        : { ok: false, error: `${plan.data.url} does not answer: ${answer.error}` };
+        ? ok(`${plan.data.url} is responding`)
+        : { ok: false, error: `${plan.data.url} is not responding: ${answer.error}` };
     }
     if (plan.data.kind !== 'spawn' || plan.influx === null) return ok('');
     const started = await this.startInflux();

@@ -45,10 +45,10 @@ function judge(subscription: FullSubscription, all: readonly FullSubscription[],
   const verdicts = destinations.map((destination) => judgeOne(subscription, destination, all, surroundings));
   const [first] = verdicts;
   if (first === undefined)
-    return { state: 'unreachable', member: null, reason: 'It has no destination.', isSafeToDrop: false };
+    return { state: 'unreachable', member: null, reason: 'This subscription has no destination.', isSafeToDrop: false };
   if (verdicts.length === 1) return first;
   const useful = verdicts.find(({ state }) => state === 'receives');
-  const also = `It leads to ${destinations.length} addresses.`;
+  const also = `This subscription sends to ${destinations.length} addresses.`;
   return { ...(useful ?? first), reason: `${also} ${(useful ?? first).reason}`, isSafeToDrop: false };
 }
 
@@ -65,15 +65,15 @@ function judgeOne(
   if (problem === null || problem === undefined) {
     const reason =
       problem === null
-        ? 'The program there answers. It is not a member of this lab.'
+        ? 'The destination responds, but it is not a member of this lab.'
         : 'Only HTTP addresses can be checked.';
     return { state: 'receives', member: null, reason, isSafeToDrop: false };
   }
   if (past !== undefined) {
-    const reason = `${past.name} was removed from this lab, and nothing answers at its address.`;
+    const reason = `${past.name} was removed from this lab, and nothing responds at its address.`;
     return { state: 'stale', member: past.name, reason, isSafeToDrop: true };
   }
-  const reason = `It does not lead to a member of this lab, and the address does not answer: ${problem}.`;
+  const reason = `The destination is not a member of this lab and is not responding: ${problem}.`;
   return { state: 'unreachable', member: null, reason, isSafeToDrop: false };
 }
 
@@ -96,7 +96,7 @@ function judgeMember(subscription: FullSubscription, member: KnownMember, all: r
   }
   if (member.isRunning)
     return { state: 'receives', member: name, reason: `${name} gets every point.`, isSafeToDrop: false };
-  const reason = `${name} is not running. It gets points again when it runs.`;
+  const reason = `${name} is not running. It will get points again once it starts.`;
   return { state: 'unreachable', member: name, reason, isSafeToDrop: false };
 }
 

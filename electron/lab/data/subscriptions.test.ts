@@ -73,14 +73,14 @@ describe('subscriptions to an address', () => {
       const found = await subscriptionsTo(url, 'x');
       return found.ok ? '' : found.error;
     };
-    expect(await errorOf()).toBe('InfluxDB answered SHOW SUBSCRIPTIONS with status 404: ');
+    expect(await errorOf()).toBe('InfluxDB responded to SHOW SUBSCRIPTIONS with status 404: ');
     answers['SHOW'] = { status: 200, body: '<html>' };
-    expect(await errorOf()).toBe('InfluxDB answered SHOW SUBSCRIPTIONS with status 200: <html>');
+    expect(await errorOf()).toBe('InfluxDB responded to SHOW SUBSCRIPTIONS with status 200: <html>');
     answers['SHOW'] = { status: 200, body: '{"results":[{"error":"not allowed"}]}' };
     expect(await errorOf()).toBe('InfluxDB refused SHOW SUBSCRIPTIONS: not allowed');
     expect(await subscriptionsTo('http://127.0.0.1:1', 'x')).toMatchObject({
       ok: false,
-      error: expect.stringContaining('does not answer'),
+      error: expect.stringContaining('is not responding'),
     });
   });
 });

@@ -130,11 +130,11 @@ type Series = NonNullable<z.infer<typeof answerShape>['results'][number]['series
 export async function askInflux(influx: string, statement: string): Promise<Result<Series, string>> {
   const url = `${influx.replace(/\/$/, '')}/query?${new URLSearchParams({ q: statement }).toString()}`;
   const answer = await httpCall(url, { method: 'POST' });
-  if (!answer.ok) return err(`InfluxDB at ${withoutLogin(influx)} does not answer: ${answer.error}`);
+  if (!answer.ok) return err(`InfluxDB at ${withoutLogin(influx)} is not responding: ${answer.error}`);
   const { status, body } = answer.value;
   const read = status === 200 ? parsed(body) : undefined;
   if (read === undefined)
-    return err(`InfluxDB answered ${statement} with status ${status}: ${body.trim().slice(0, 500)}`);
+    return err(`InfluxDB responded to ${statement} with status ${status}: ${body.trim().slice(0, 500)}`);
   const [result] = read.results;
   return result?.error === undefined ? ok(result?.series ?? []) : err(`InfluxDB refused ${statement}: ${result.error}`);
 }

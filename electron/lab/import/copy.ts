@@ -81,7 +81,7 @@ async function busyTopics(api: KapacitorApi): Promise<Result<ReadonlySet<string>
   const listed = z
     .object({ topics: z.array(z.object({ id: z.string(), collected: z.number() })) })
     .safeParse(body.value);
-  if (!listed.success) return err(`${api.shown} does not answer like a Kapacitor`);
+  if (!listed.success) return err(`${api.shown} does not respond like a Kapacitor server`);
   return ok(new Set(listed.data.topics.filter(({ collected }) => collected > 0).map(({ id }) => id)));
 }
 
@@ -113,7 +113,7 @@ async function copyItem(
   if (status === 404) return item.refusal === null ? create(item, api) : ok(failed(item.refusal));
   if (!body.ok) return ok(failed(body.error));
   const old = item.read(body.value);
-  if (old === null) return err(`${api.shown} does not answer like a Kapacitor`);
+  if (old === null) return err(`${api.shown} does not respond like a Kapacitor server`);
   if (isSame(old, item.body)) {
     const setsStatus = replaces && isLab && old['status'] !== item.body['status'];
     return setsStatus

@@ -127,7 +127,9 @@ class Reader {
     if (!body.ok) throw new SourceFailure(`${this.source.shown} refused to list ${path}: ${body.error} (${status})`);
     const parsed = schema.safeParse(body.value);
     if (parsed.success) return parsed.data;
-    throw new SourceFailure(`${this.source.shown} does not answer like a Kapacitor: ${path}: ${issueOf(parsed.error)}`);
+    throw new SourceFailure(
+      `${this.source.shown} does not respond like a Kapacitor server: ${path}: ${issueOf(parsed.error)}`,
+    );
   }
 
   private async get(path: string, query: Readonly<Record<string, string>>) {
@@ -138,6 +140,6 @@ class Reader {
   }
 }
 
-export function issueOf({ issues: [issue] }: z.ZodError, whole = 'the answer'): string {
+export function issueOf({ issues: [issue] }: z.ZodError, whole = 'the response'): string {
   return `${issue?.path.join('.') || whole}: ${issue?.message ?? 'is unexpected'}`;
 }

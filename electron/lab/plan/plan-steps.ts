@@ -20,7 +20,7 @@ export function planSteps(plan: Plan, hasProfile: boolean): PlanStep[] {
   return [
     step(stepIds.ports, 'Ports chosen'),
     step(stepIds.inbox, 'Inbox for alerts'),
-    ...(usesInflux ? [step(stepIds.influx, plan.data.kind === 'spawn' ? 'influxd starts' : 'InfluxDB answers')] : []),
+    ...(usesInflux ? [step(stepIds.influx, plan.data.kind === 'spawn' ? 'influxd starts' : 'InfluxDB responds')] : []),
     ...plan.members.map(({ name }) => step(stepIds.member(name), `${name} starts`)),
     ...(plan.members.length > 1 ? [step(stepIds.join, 'All members agree')] : []),
     ...(hasProfile ? [] : [step(stepIds.samples, 'Sample tasks and handler')]),

@@ -24,8 +24,8 @@ async function checkPorts({ plan, store }: Lab): Promise<Check[]> {
   await Promise.all(wanted.map(async (port) => (await answers(port)) || silent.push(port)));
   const text =
     silent.length === 0
-      ? `${wanted.length} of ${wanted.length} answer`
-      : `no answer on ${silent.toSorted((a, b) => a - b).join(', ')}`;
+      ? `${wanted.length} of ${wanted.length} responding`
+      : `no response on ${silent.toSorted((a, b) => a - b).join(', ')}`;
   return [{ name: 'Ports', isFine: silent.length === 0, text }];
 }
 

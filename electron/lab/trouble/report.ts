@@ -14,7 +14,7 @@ export function reportText(state: HostState, facts: TroubleFacts, now: Date): st
   const time = (at: number): string => new Date(at).toISOString();
   return [
     `Kapacitor Lab report, ${now.toISOString()}`,
-    'Secrets were removed. Please read it once more before you share it.',
+    'Secrets were removed. Please review this report before you share it.',
     '',
     section(
       'Versions',
@@ -58,11 +58,11 @@ export function reportText(state: HostState, facts: TroubleFacts, now: Date): st
       ),
     ),
     section(
-      'Last errors and exits',
+      'Recent errors and exits',
       facts.events.map(({ at, name, text }) => `${time(at)} ${name}: ${text}`),
     ),
     section(
-      'Last commands',
+      'Recent commands',
       commands.slice(-50).map(({ at, line, outcome }) => `${time(at)} ${outcome}: ${line}`),
     ),
   ].join('\n');

@@ -84,7 +84,7 @@ async function versionsOf(lab: Lab): Promise<TroubleFacts['versions']> {
   const members = lab.plan.members.map(async (member) => {
     const answer = await clientOf(lab.plan, member).request('/ping', { timeoutMs: 1_000 });
     const version = answer.ok ? answer.value.headers['x-kapacitor-version'] : undefined;
-    return { name: member.name, version: typeof version === 'string' ? version : 'no answer' };
+    return { name: member.name, version: typeof version === 'string' ? version : 'no response' };
   });
   return [
     { name: 'Kapacitor Lab', version: lab.programs.version },

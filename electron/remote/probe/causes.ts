@@ -15,17 +15,17 @@ export function causeOf(step: ProbeStepName, { code, text }: StepFailure, place:
       return 'The tunnel is closed. Check the SSH host and the login there.';
     case 'name':
       return code === 'ENOTFOUND'
-        ? `No name server knows ${host}. Check the spelling. Internal names may need a VPN.`
-        : 'The name server does not answer. Check the network of this computer.';
+        ? `The hostname ${host} could not be resolved. Check the spelling. Internal names may need a VPN.`
+        : 'The DNS server is not responding. Check your network connection.';
     case 'route':
-      return `${host} can't be reached from this computer. It may be down, or need a VPN, or a firewall drops the packets.`;
+      return `${host} can't be reached from this computer. It may be down, behind a firewall, or only reachable over a VPN.`;
     case 'port':
-      return `The host is up but nothing listens on ${port}. Kapacitor may have stopped, or a firewall rejects this computer.`;
+      return `The host is up but nothing is listening on ${port}. Kapacitor may have stopped, or a firewall may be blocking this computer.`;
     case 'tls':
       return tlsCause(code, text, host);
     case 'login':
       return code === '403'
-        ? 'The login is right, but this user may not read tasks.'
+        ? 'The login is correct, but this user is not allowed to read tasks.'
         : 'The member refused the login. Check the user and the password or token.';
     case 'kapacitor':
       return kapacitorCause(code, text, place);
@@ -34,28 +34,27 @@ export function causeOf(step: ProbeStepName, { code, text }: StepFailure, place:
 
 function tlsCause(code: string, text: string, host: string): string {
   if (code === 'CERT_HAS_EXPIRED') return "The member's certificate has expired. It needs a new one.";
-  if (code === 'CERT_NOT_YET_VALID')
-    return "The member's certificate is not valid yet. Check the clock of this computer.";
+  if (code === 'CERT_NOT_YET_VALID') return "The member's certificate is not valid yet. Check this computer's clock.";
   if (code === 'ERR_TLS_CERT_ALTNAME_INVALID')
     return `The certificate is for another name, not for ${host}. Use the name in the certificate.`;
   if (/SELF_SIGNED|UNABLE_TO_(GET|VERIFY)|CERT_UNTRUSTED|CERT_SIGNATURE/.test(code))
-    return 'The certificate comes from an authority that this computer does not know. Add the CA file of the cluster.';
+    return 'The certificate comes from an authority that this computer does not know. Add the CA file for the cluster.';
   if (/WRONG_VERSION|PACKET_LENGTH|HTTP_REQUEST/.test(`${code} ${text}`.toUpperCase().replaceAll(' ', '_')))
     return 'This port does not use TLS. Try the address with http:// instead of https://.';
   if (/CERTIFICATE_REQUIRED|HANDSHAKE_FAILURE|BAD_CERTIFICATE/.test(code))
     return 'The member requires a client certificate, or does not accept this one.';
   if (code === 'no-answer')
-    return 'The member accepts connections but does not answer. It may be frozen or overloaded.';
+    return 'The member accepts connections but does not respond. It may be frozen or overloaded.';
   return 'No encrypted connection could be made. The port may belong to another program.';
 }
 
 function kapacitorCause(code: string, text: string, { port, protocol }: Place): string {
   if (code === 'no-answer')
-    return 'The member accepts connections but does not answer. It may be frozen or overloaded.';
+    return 'The member accepts connections but does not respond. It may be frozen or overloaded.';
   if (/HTTP request to an HTTPS server/i.test(text))
     return `Port ${port} expects TLS. Try the address with https:// instead of http://.`;
-  if (code === 'not-kapacitor') return `Another program answers on port ${port}. Check the port.`;
+  if (code === 'not-kapacitor') return `Another program is responding on port ${port}. Check the port.`;
   return protocol === 'http:'
-    ? `The connection was closed without an answer. Port ${port} may need https:// instead of http://.`
-    : `The connection was closed without an answer. Another program may use port ${port}.`;
+    ? `The connection was closed without a response. Port ${port} may need https:// instead of http://.`
+    : `The connection was closed without a response. Another program may be using port ${port}.`;
 }

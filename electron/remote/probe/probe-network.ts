@@ -21,7 +21,7 @@ export function throughDetour(detour: NonNullable<Detour>, signal: AbortSignal):
 function opened(place: NetConnectOpts, signal: AbortSignal): Promise<Socket> {
   return new Promise((resolve, reject) => {
     const socket = connect(place);
-    const abort = (): void => void socket.destroy(new Error('no answer'));
+    const abort = (): void => void socket.destroy(new Error('no response'));
     signal.addEventListener('abort', abort, { once: true });
     socket.once('connect', () => {
       signal.removeEventListener('abort', abort);

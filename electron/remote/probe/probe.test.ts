@@ -74,8 +74,8 @@ describe('a probe', () => {
   });
 
   it.each<[string, Partial<ProbeNetwork>, ProbeStepName, string]>([
-    ['unknown name', { resolve: () => Promise.reject(system('ENOTFOUND')) }, 'name', 'No name server knows'],
-    ['no name server', { resolve: () => Promise.reject(system('EAI_AGAIN')) }, 'name', 'name server does not answer'],
+    ['unknown name', { resolve: () => Promise.reject(system('ENOTFOUND')) }, 'name', 'could not be resolved'],
+    ['no name server', { resolve: () => Promise.reject(system('EAI_AGAIN')) }, 'name', 'DNS server is not responding'],
     ['no route', { connect: () => Promise.reject(system('EHOSTUNREACH')) }, 'route', "can't be reached"],
     ['dropped packets', { connect: () => new Promise(() => undefined) }, 'route', "can't be reached"],
   ])('names the step and the cause: %s', async (_what, network, step, cause) => {
@@ -90,7 +90,7 @@ describe('a probe', () => {
     const port = await listening(server);
     await new Promise((resolve) => server.close(resolve));
     const report = await probed(`http://127.0.0.1:${port}`);
-    expect([failedStep(report), report.cause]).toEqual(['port', expect.stringContaining('nothing listens')]);
+    expect([failedStep(report), report.cause]).toEqual(['port', expect.stringContaining('nothing is listening')]);
   });
 
   it.each([
@@ -120,7 +120,7 @@ describe('a probe', () => {
 
   it.each([
     ['viewer', 'wrong', 'refused the login'],
-    ['nobody', 'right', 'may not read'],
+    ['nobody', 'right', 'not allowed to read'],
   ])('checks the login of %s with a %s password', async (user, password, cause) => {
     const port = await listening(createServer(member));
     const settings = aConnection({ ...viewer, user });
@@ -138,7 +138,7 @@ describe('a probe', () => {
   it.each(['http', 'https'])('does not wait for a member that accepts and never answers: %s', async (protocol) => {
     const port = await listening(createListener(() => undefined));
     const report = await probed(`${protocol}://localhost:${port}`);
-    expect(report.cause).toContain('does not answer');
+    expect(report.cause).toContain('does not respond');
   });
 
   it('reaches a member through a tunnel, and checks its certificate for its own name', async () => {

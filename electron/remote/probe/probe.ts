@@ -162,7 +162,7 @@ class Ladder {
   async connect(work: (signal: AbortSignal) => Promise<Socket>, port: number): Promise<Socket> {
     const { result, ms } = await this.timed(work);
     if (result instanceof ProbeFailure && result.code !== 'ECONNREFUSED') throw this.failed('route', result, ms);
-    this.done.set('route', { id: 'route', state: 'ok', detail: 'host answers', ms });
+    this.done.set('route', { id: 'route', state: 'ok', detail: 'host responds', ms });
     if (result instanceof ProbeFailure) throw this.failed('port', result, ms);
     this.done.set('port', { id: 'port', state: 'ok', detail: String(port), ms });
     return result;
@@ -202,7 +202,7 @@ class Ladder {
     let timer: NodeJS.Timeout | undefined;
     const late = new Promise<ProbeFailure>((resolve) => {
       timer = setTimeout(() => {
-        resolve(new ProbeFailure('no-answer', `no answer within ${this.limitMs / 1_000} s`));
+        resolve(new ProbeFailure('no-answer', `no response within ${this.limitMs / 1_000} s`));
         limit.abort();
       }, this.limitMs);
     });

@@ -43,7 +43,7 @@ export function healthOf(name: string, api: KapacitorApi, now: () => number): He
     async problem(errorsBefore) {
       const errors = await failing();
       if (errors === null)
-        return now() - answeredAt < silentLimitMs ? null : `${name} has not answered for ${silentLimitMs / 1_000} s.`;
+        return now() - answeredAt < silentLimitMs ? null : `${name} has not responded for ${silentLimitMs / 1_000} s.`;
       const fresh = [...errors].find((id) => !errorsBefore.has(id));
       if (fresh !== undefined) return `${name} reports an error in the task ${fresh}.`;
       const list = await read('/alerts/topics', topics);

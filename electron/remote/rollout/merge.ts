@@ -128,7 +128,7 @@ function isUnreadable(all: Definitions, name: DefinitionName): boolean {
 }
 
 const problems = {
-  edit: (where: string) => `The same place was also changed on ${where}. Decide there or in the lab.`,
+  edit: (where: string) => `The same part was also changed on ${where}. Resolve the conflict there or in the lab.`,
   secret: (where: string) => `The change touches a secret on ${where}. Make this change in the cluster.`,
   taken: (where: string) => `A different one with this name exists on ${where}. Rename it in the lab.`,
   edited: (where: string) =>
@@ -209,7 +209,9 @@ export function withDependentsBlocked(changes: readonly Change[]): readonly Chan
     if (blocked.includes(change)) return change;
     const partner = blocked.find((one) => change.needs.some((name) => isSameName(name, one)));
     if (partner !== undefined)
-      return withChecks(change, [error(`It only goes out with the ${partner.kind} ${partner.id}, which is blocked.`)]);
+      return withChecks(change, [
+        error(`It can only be rolled out with the ${partner.kind} ${partner.id}, which is blocked.`),
+      ]);
     // A rename appears as a removal plus a new definition. If the new one is blocked, the removal must be blocked too.
     // Otherwise the old definition and its secrets would be deleted without a replacement.
     const heir = blocked.find(({ kind, state }) => kind === change.kind && state === 'new');

@@ -43,7 +43,7 @@ export async function prepareRollout(
     const health = healthOf(name, api, Date.now);
     members.push({ name, api, before: before.value, health, earlier: await health.counts() });
   }
-  if (members.length === 0) return err('no member of this cluster answers');
+  if (members.length === 0) return err('no member of this cluster is responding');
   const { copied: list, logins } = copied.value;
   const changes = changesOf({ copied: definitionsOf(list), lab: now.value, members, logins });
   const checked = await checkChanges(changes, members, programs.checkScripts);

@@ -49,7 +49,7 @@ export function reviewedChanges(
     if (problem !== undefined) return err(`${item.id}: ${problem.text}`);
     const missing = change.needs.find((name) => !items.some((one) => isSameName(one, name)));
     if (missing !== undefined)
-      return err(`${item.id} only goes out with the ${missing.kind} ${missing.id}; choose both`);
+      return err(`${item.id} can only be rolled out with the ${missing.kind} ${missing.id}; choose both`);
   }
   return ok(changes.filter((change) => items.some((item) => isSameName(item, change))));
 }

@@ -174,7 +174,7 @@ describe('a rollout', () => {
       rollout.rollBack();
     });
     expect(changedWhilePaused).toBe(1);
-    expect(state).toMatchObject({ status: 'rolled-back', reason: 'You have rolled it back.' });
+    expect(state).toMatchObject({ status: 'rolled-back', reason: 'You cancelled the rollout.' });
     expect(scripts()).toEqual([script, script, script]);
   });
 });

@@ -84,7 +84,7 @@ export class Rollout {
     this.isSkipped = true;
   }
 
-  rollBack(reason = 'You have rolled it back.'): void {
+  rollBack(reason = 'You cancelled the rollout.'): void {
     this.backReason ??= reason;
   }
 
@@ -182,7 +182,9 @@ export class Rollout {
     for (const member of done.toReversed()) {
       const restored = await undoSteps(member.api, this.stepsOf(member));
       this.mark(member.name, restored.ok ? 'restored' : 'failed');
-      this.tell(restored.ok ? `${member.name} is as it was.` : `${member.name} was not restored: ${restored.error}`);
+      this.tell(
+        restored.ok ? `${member.name} has been restored.` : `${member.name} was not restored: ${restored.error}`,
+      );
       if (!restored.ok) stuck.push(member.name);
     }
     if (stuck.length === 0) this.show({ status: 'rolled-back' });

@@ -32,16 +32,16 @@ const causes: readonly (readonly [RegExp, string])[] = [
     'The key of the SSH host has changed. Somebody may be intercepting the connection, or the host was reinstalled. ' +
       'Ask its administrator, then remove the old key with ssh-keygen -R.',
   ],
-  [/unknown host key/, 'This SSH host is unknown here. Compare its fingerprint with what its administrator says.'],
+  [/unknown host key/, 'This SSH host is unknown here. Verify its fingerprint with its administrator.'],
   [
     /Could not resolve hostname/,
-    'No name server knows the SSH host. Check the spelling. Internal names may need a VPN.',
+    'The SSH hostname could not be resolved. Check the spelling. Internal names may need a VPN.',
   ],
   [refusedLogin, 'The SSH host refused the login. Check the user, and the key, agent or password, then try again.'],
   [/Connection refused/, 'The SSH host is up but accepts no SSH connections on this port.'],
   [/timed out|No route to host|Network is unreachable/, "The SSH host can't be reached from this computer."],
   [/administratively prohibited|open failed/, 'The SSH host does not allow connections to the member.'],
-  [/No such file|invalid format/, 'The key file cannot be read as a key.'],
+  [/No such file|invalid format/, 'The key file does not contain a readable key.'],
   [/ENOENT/, 'This computer has no ssh program.'],
 ];
 

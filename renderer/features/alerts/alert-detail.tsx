@@ -42,7 +42,7 @@ export function AlertDetail({ alert }: { readonly alert: AlertRecord }): ReactEl
             <CopyAsText key={alert.key} text={() => alertAsText(host, history, alert)} />
           </span>
         </div>
-        <p role="status" aria-label="What happened to it" className="mt-2 max-w-[780px] text-md">
+        <p role="status" aria-label="What happened to this alert" className="mt-2 max-w-[780px] text-md">
           <Sentence parts={alertSentence(host, history, alert)} />
         </p>
       </div>

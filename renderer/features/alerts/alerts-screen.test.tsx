@@ -35,17 +35,17 @@ describe('given ten events within a quarter of an hour', () => {
   test('selects the newest event; its sentence, picture and table agree', async () => {
     await renderLab('topology', { screen: 'alerts' });
     expect(options()[0]).toBe('OK cpu_high:web-03');
-    expect(screen.getByRole('status', { name: 'What happened to it' }).textContent).toBe(
+    expect(screen.getByRole('status', { name: 'What happened to this alert' }).textContent).toBe(
       'Delivered once, by kapacitor-2, 38 ms after the event. ',
     );
-    expect(screen.getByRole('img', { name: 'Life of the alert cpu_high:web-03' })).toBeTruthy();
+    expect(screen.getByRole('img', { name: 'Timeline of alert cpu_high:web-03' })).toBeTruthy();
     expect(table()).toEqual([
       ['12 ms', 'kapacitor-1', '–', 'Published the event', 'published'],
       ['14 ms', 'kapacitor-3', 'rank 1', 'Published the event and began a 2 s wait', 'held'],
       ['14 ms', 'kapacitor-2', 'rank 0', 'Received the event', 'held'],
       ['15 ms', 'kapacitor-2', 'rank 0', 'Handled the event', 'handled'],
       ['38 ms', 'kapacitor-2', 'rank 0', 'Finished handler pager: POST /t/cpu-alerts, 200 in 21 ms', 'delivered'],
-      ['40 ms', 'kapacitor-3', 'rank 1', 'Learned that it had been handled, by kapacitor-2', 'notified'],
+      ['40 ms', 'kapacitor-3', 'rank 1', 'Learned that the event had been handled, by kapacitor-2', 'notified'],
       ['41 ms', 'kapacitor-3', 'rank 1', 'Dropped its copy as a duplicate', 'dropped'],
     ]);
   });
@@ -53,7 +53,7 @@ describe('given ten events within a quarter of an hour', () => {
   test('names the silent owner of an event that another owner took over', async () => {
     const { user } = await renderLab('topology', { screen: 'alerts' });
     await user.click(within(list()).getByRole('option', { name: /^CRITICAL cpu_high:web-03/ }));
-    expect(screen.getByRole('status', { name: 'What happened to it' }).textContent).toBe(
+    expect(screen.getByRole('status', { name: 'What happened to this alert' }).textContent).toBe(
       'Delivered once, by kapacitor-3, 2.03 s after the event. The first owner, kapacitor-2, did not respond.',
     );
     expect(table().map((row) => row.at(-1))).toEqual(['held', 'same event', 'silent', 'took over', 'delivered']);
@@ -64,7 +64,7 @@ describe('given ten events within a quarter of an hour', () => {
     const option = within(list()).getByRole('option', { name: /^CRITICAL cpu_inline:web-05/ });
     expect(option.textContent).toContain('delivered 3 times');
     await user.click(option);
-    expect(screen.getByRole('status', { name: 'What happened to it' }).textContent).toMatch(
+    expect(screen.getByRole('status', { name: 'What happened to this alert' }).textContent).toMatch(
       /^Delivered three times, by kapacitor-1, kapacitor-2 and kapacitor-3\./,
     );
   });
@@ -83,8 +83,8 @@ describe('given ten events within a quarter of an hour', () => {
     await user.click(screen.getByRole('radio', { name: 'CRITICAL' }));
     expect(options()).toEqual(['CRITICAL cpu_high:web-03', 'CRITICAL cpu_inline:web-05']);
     await user.type(screen.getByRole('searchbox', { name: 'Filter by ID or member' }), 'no such thing');
-    expect(screen.getByText('No event matches')).toBeTruthy();
-    await user.click(screen.getByRole('button', { name: 'Clear the filter' }));
+    expect(screen.getByText('No matching events')).toBeTruthy();
+    await user.click(screen.getByRole('button', { name: 'Clear filter' }));
     expect(options()).toHaveLength(10);
   });
 
@@ -107,11 +107,11 @@ describe('given ten events within a quarter of an hour', () => {
 
 test('an unfinished event names the member that holds it, and then becomes a delivery', async () => {
   const { pass } = await renderLab('failover', { screen: 'alerts' });
-  expect(screen.getByRole('status', { name: 'What happened to it' }).textContent).toBe(
+  expect(screen.getByRole('status', { name: 'What happened to this alert' }).textContent).toBe(
     'Not delivered yet. The first owner, kapacitor-2, did not respond: you crashed it two seconds earlier.',
   );
   await pass(1_500);
-  expect(screen.getByRole('status', { name: 'What happened to it' }).textContent).toMatch(
+  expect(screen.getByRole('status', { name: 'What happened to this alert' }).textContent).toMatch(
     /^Delivered once, by kapacitor-3, 2\.0\d s after the event\./,
   );
 });

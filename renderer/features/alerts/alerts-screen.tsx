@@ -60,7 +60,7 @@ function AlertFacts({ counts }: { readonly counts: AlertCounts }): ReactElement 
     [counts.inline, 'inline'],
     [counts.unsent, 'not delivered'],
     [counts.unchanged, 'not sent again'],
-    [counts.pending, 'under way'],
+    [counts.pending, 'in progress'],
     [counts.duplicates, counts.duplicates === 1 ? 'duplicate' : 'duplicates'],
     [counts.lost, 'lost'],
   ];
@@ -197,8 +197,8 @@ function AlertBody({ alerts, filter, counts, onFilter }: AlertBodyProps): ReactE
         {shown.length === 0 ? (
           <EmptyPanel
             icon={SearchX}
-            title="No event matches"
-            action={<Button onClick={() => onFilter({ level: null, topic: null, text: '' })}>Clear the filter</Button>}
+            title="No matching events"
+            action={<Button onClick={() => onFilter({ level: null, topic: null, text: '' })}>Clear filter</Button>}
           />
         ) : (
           <AlertList
@@ -278,9 +278,9 @@ function NoAlerts(): ReactElement {
       <EmptyPanel
         icon={Bell}
         title="These members don't report their alerts"
-        action={<Button onClick={() => goTo('topics')}>Show the topics</Button>}
+        action={<Button onClick={() => goTo('topics')}>Show topics</Button>}
       >
-        An original Kapacitor only reports the current level of each topic.
+        InfluxData’s Kapacitor only reports the current level of each topic.
       </EmptyPanel>
     );
   return (

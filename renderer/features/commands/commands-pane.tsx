@@ -14,7 +14,7 @@ export function CommandsPane(): ReactElement {
   if (commands.length === 0) {
     return (
       <EmptyPanel icon={ChevronRight} title="No commands yet">
-        Each change you make appears here as a command line, ready to copy.
+        Each change you make appears here as a command, ready to copy.
       </EmptyPanel>
     );
   }

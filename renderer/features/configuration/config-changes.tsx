@@ -34,11 +34,11 @@ export function ConfigChanges({
   if (running === text && progress === null) return null;
   return (
     <section
-      aria-label="Changes to the file in use"
+      aria-label="Changes to the current file"
       className="flex max-h-2/5 min-h-0 shrink-0 flex-col border-t border-line-2"
     >
       <div className="flex h-9 shrink-0 items-center gap-2 pr-3.5 pl-5">
-        <span className="font-semibold">Changes to the file in use</span>
+        <span className="font-semibold">Changes to the current file</span>
         <span className="num text-xs text-alive">+{added}</span>
         <span className="num text-xs text-dead">−{removed}</span>
         <span role="status" className="ml-auto flex items-center gap-1.5 text-xs text-ink-3">
@@ -55,7 +55,7 @@ export function ConfigChanges({
                 Fix the error before applying
                 {onShowProblem !== null && (
                   <Button look="ghost" className="h-6 text-xs" onClick={onShowProblem}>
-                    Show it
+                    Show error
                   </Button>
                 )}
               </>

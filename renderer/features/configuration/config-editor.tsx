@@ -84,7 +84,7 @@ export function ConfigEditor(props: ConfigEditorProps): ReactElement {
       <div className="flex min-w-0 flex-1 flex-col">
         <CodeEditor
           ref={setView}
-          label={`kapacitor.conf of ${name}`}
+          label={`kapacitor.conf for ${name}`}
           value={text}
           onChange={onChange}
           onCursor={(cursor) => setLine(cursor.line)}
@@ -176,7 +176,7 @@ function LineProblem({
   const fixed = entry === undefined || option === undefined ? null : fixFor(option.field, valueText(text, entry));
   return (
     <Problem
-      message={`${message}. ${name} keeps running with its old file.`}
+      message={`${message}. ${name} is still running with its previous configuration.`}
       fix={
         entry === undefined || fixed === null ? null : (
           <Button className="h-6 text-xs" onClick={() => onFix(entry, fixed)}>

@@ -13,7 +13,7 @@ async function configuration(): Promise<RenderedLab> {
 }
 
 const editor = (): EditorView =>
-  present(EditorView.findFromDOM(screen.getByRole('textbox', { name: /^kapacitor.conf of/ })), 'no editor');
+  present(EditorView.findFromDOM(screen.getByRole('textbox', { name: /^kapacitor.conf for/ })), 'no editor');
 
 async function write(lab: RenderedLab, before: string, now: string): Promise<void> {
   const from = editor().state.doc.toString().indexOf(before);
@@ -39,17 +39,17 @@ test("shows the member's own message at a wrong value, offers the right one, and
   const lab = await configuration();
   await write(lab, '"2s"', '"5"');
   expect(screen.getByRole('alert').textContent).toContain(
-    '[alert] delay-per-member = "5": must be a duration such as "10s" or "1m30s". kapacitor-1 keeps running',
+    '[alert] delay-per-member = "5": must be a duration such as "10s" or "1m30s". kapacitor-1 is still running',
   );
   expect(apply().getAttribute('aria-disabled')).toBe('true');
   await lab.user.click(screen.getByRole('button', { name: 'Use "5s"' }));
   await lab.pass(300);
   expect(screen.queryByRole('alert')).toBeNull();
-  expect(screen.getByRole('region', { name: 'Changes to the file in use' }).textContent).toContain('"5s"');
+  expect(screen.getByRole('region', { name: 'Changes to the current file' }).textContent).toContain('"5s"');
   await lab.user.click(apply());
   await lab.pass(300);
   expect(commands(lab).at(-1)).toBe('kapacitor-lab config kapacitor-1 alert.delay-per-member=5s');
-  expect(screen.queryByRole('region', { name: 'Changes to the file in use' })).toBeNull();
+  expect(screen.queryByRole('region', { name: 'Changes to the current file' })).toBeNull();
 });
 
 test('applying to all members makes the same change in each file, and keeps what differs there', async () => {
@@ -75,13 +75,13 @@ test('shows secrets as dots in the editor and in the changes, and writes their r
   const lab = await configuration();
   expect(editor().dom.textContent).not.toMatch(/the-key-of-this-lab|hunter2/);
   await write(lab, 'username = "lab"', 'username = "ops"');
-  const changes = screen.getByRole('region', { name: 'Changes to the file in use' });
+  const changes = screen.getByRole('region', { name: 'Changes to the current file' });
   expect(changes.textContent).toContain('password = "••••••••"');
-  await lab.user.click(within(changes).getByRole('button', { name: 'Show the secret' }));
+  await lab.user.click(within(changes).getByRole('button', { name: 'Show secret' }));
   expect(changes.textContent).toContain('password = "hunter2"');
 
   act(() => editor().dispatch({ selection: { anchor: editor().state.doc.toString().indexOf('password') } }));
-  const toggle = within(inspector()).getByRole('button', { name: 'Show or hide in the editor' });
+  const toggle = within(inspector()).getByRole('button', { name: 'Show or hide in editor' });
   await lab.user.click(toggle);
   expect(editor().dom.textContent).toContain('password = "hunter2"');
   act(() => editor().dispatch({ selection: { anchor: 0 } }));

@@ -135,7 +135,7 @@ function MemberConfig({ name, config, configs, choice }: MemberConfigProps): Rea
         facts={
           <>
             <Facts name={name} choice={choice} />
-            {isOutdated && <Chip tone="suspect">edited, and changed elsewhere</Chip>}
+            {isOutdated && <Chip tone="suspect">edited here and elsewhere</Chip>}
           </>
         }
         actions={

@@ -127,7 +127,7 @@ function Option({
           <dt>Default</dt>
           <dd className="mono">{defaultText(field)}</dd>
           <dt>Allowed</dt>
-          <dd>{config.locked.includes(path) ? 'The lab sets this itself.' : allowedText(field)}</dd>
+          <dd>{config.locked.includes(path) ? 'Managed by the lab.' : allowedText(field)}</dd>
           <Others name={name} path={path} configs={configs} />
           <dt>Takes effect</dt>
           <dd>after a restart, about 1 s</dd>
@@ -136,7 +136,7 @@ function Option({
       {optionSecrets(path, written).length > 0 && (
         <Part title="Secret">
           <Button icon={Eye} onClick={onToggleSecret}>
-            Show or hide in the editor
+            Show or hide in editor
           </Button>
         </Part>
       )}

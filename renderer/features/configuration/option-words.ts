@@ -16,8 +16,8 @@ export function defaultText(field: Field<unknown>): string {
 
 /** The heading for the effects of raising the value. */
 export function tradeOffTitle(kind: FieldKind): string {
-  if (kind === 'bool') return 'Turn it on';
-  return kind === 'int' || kind === 'float' || kind === 'duration' ? 'Raise it' : 'Set it higher';
+  if (kind === 'bool') return 'If you turn this on';
+  return kind === 'int' || kind === 'float' || kind === 'duration' ? 'If you increase this' : 'If you set this higher';
 }
 
 /** Values that always fail a field's validation. The resulting error message says what the field allows. */

@@ -57,7 +57,7 @@ function Options({
   const [edited, setEdited] = useState<string | null>(null);
   const canChange = useCanChange();
   const shown = Object.keys(values).filter((path) => path.includes(filter));
-  if (shown.length === 0) return <EmptyPanel icon={SlidersHorizontal} title="No option matches" />;
+  if (shown.length === 0) return <EmptyPanel icon={SlidersHorizontal} title="No matching options" />;
   return (
     <div
       data-region="canvas"
@@ -131,7 +131,7 @@ function Edit({ member, path, values, onClose }: EditProps): ReactElement {
           Set on {member}
         </Button>
         <Button icon={Undo2} onClick={() => send({ delete: [key] })}>
-          Use the value from the file
+          Use value from file
         </Button>
         <Button look="ghost" onClick={onClose}>
           Cancel

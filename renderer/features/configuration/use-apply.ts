@@ -44,7 +44,7 @@ export function useApply(): Apply {
             text:
               done.length === 0
                 ? 'Nothing else was changed.'
-                : `${listed(done)} already ${done.length === 1 ? 'has' : 'have'} it.`,
+                : `${listed(done)} already ${done.length === 1 ? 'has' : 'have'} the new file.`,
             icon: CircleX,
             tone: 'bad',
             durationMs: 20_000,

@@ -18,7 +18,7 @@ interface AccessProps {
 
 const logins: readonly { readonly value: ConnectionSettings['login']; readonly name: string }[] = [
   { value: 'none', name: 'No login' },
-  { value: 'password', name: 'User and password' },
+  { value: 'password', name: 'Username and password' },
   { value: 'token', name: 'Token' },
 ];
 
@@ -130,9 +130,9 @@ function TunnelFields({ tunnel, password, onTunnel, onPassword, hostKey }: Tunne
       </div>
       {hostKey !== null && tunnel.hostKey !== hostKey && (
         <p className="text-xs">
-          Its fingerprint is <span className="mono break-all">{hostKey}</span>.{' '}
+          The host’s fingerprint is <span className="mono break-all">{hostKey}</span>.{' '}
           <Button className="ml-1 h-6 text-xs" onClick={() => onTunnel({ ...tunnel, hostKey })}>
-            This is the right host
+            Trust this host
           </Button>
         </p>
       )}

@@ -14,7 +14,7 @@ import { AccessStep } from './access-step.tsx';
 import { freshDraft, furthestReport, isReached, withAddresses, type Draft } from './draft.ts';
 import { GuardStep } from './guard-step.tsx';
 
-const steps = ['Address', 'Access', 'Members and protection'] as const;
+const steps = ['Address', 'Access', 'Members and safeguards'] as const;
 type Step = (typeof steps)[number];
 export type Probed = RequestOutput<'connections.probe'>;
 
@@ -49,7 +49,7 @@ export function ConnectWizard({ edited, onClose }: WizardProps): ReactElement {
               </Button>
             )}
             <Button look="primary" isOff={isBusy} onClick={wizard.next}>
-              {step === 'Members and protection'
+              {step === 'Members and safeguards'
                 ? connectText(edited, reached, probed?.state.reach.length ?? 0)
                 : 'Next'}
             </Button>
@@ -68,8 +68,8 @@ export function ConnectWizard({ edited, onClose }: WizardProps): ReactElement {
             onChange={wizard.setText}
             placeholder="https://kapacitor-1.example.com:9092"
             hint={
-              'Anything that KAPACITOR_URL accepts. The other members are found automatically. ' +
-              'For the original Kapacitor, enter the addresses of all servers, separated by spaces.'
+              'Same format as KAPACITOR_URL. The other members are found automatically. ' +
+              'For InfluxData’s Kapacitor, enter the addresses of all servers, separated by spaces.'
             }
             onKeyDown={(event) => event.key === 'Enter' && void wizard.next()}
           />
@@ -77,7 +77,7 @@ export function ConnectWizard({ edited, onClose }: WizardProps): ReactElement {
         {step === 'Access' && (
           <AccessStep draft={draft} onDraft={wizard.setDraft} failure={probed?.state.tunnel ?? null} />
         )}
-        {step === 'Members and protection' && probed !== null && (
+        {step === 'Members and safeguards' && probed !== null && (
           <GuardStep draft={draft} onDraft={wizard.setDraft} probed={probed} />
         )}
         {problem !== null && <Problem problem={problem} />}
@@ -133,7 +133,7 @@ function useWizard(edited: ConnectionSettings | null, onClose: () => void) {
     if (!answer.ok) return fail(answer.error);
     setProbed(answer.value);
     const { state } = answer.value;
-    if (isReached(state)) return setStep('Members and protection');
+    if (isReached(state)) return setStep('Members and safeguards');
     const report = furthestReport(state);
     const failed = report?.steps.find((one) => one.state === 'failed');
     setProblem({
@@ -178,7 +178,7 @@ function useWizard(edited: ConnectionSettings | null, onClose: () => void) {
     isBusy,
     back: () => {
       setProblem(null);
-      setStep(step === 'Members and protection' ? 'Access' : 'Address');
+      setStep(step === 'Members and safeguards' ? 'Access' : 'Address');
     },
     next: async () => {
       setProblem(null);
@@ -224,7 +224,7 @@ function SecretsNote({ draft }: { readonly draft: Draft }): ReactNode {
   return (
     <span className="flex items-center gap-2 text-xs text-ink-3">
       <Icon of={KeyRound} size={14} />
-      Secrets are saved in this computer’s key store. If it has none, you must enter them again after a restart.
+      Secrets are saved in this computer’s key store. Without a key store, you must re-enter them after a restart.
     </span>
   );
 }

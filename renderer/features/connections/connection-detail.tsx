@@ -86,7 +86,7 @@ function Body({ settings }: DetailProps): ReactElement {
   const host = useWorld((world) => world.host);
   const now = useNow(1000);
   const connection = host?.connection ?? null;
-  if (host === null || connection === null) return <LoadingPanel what="Connecting to its members" />;
+  if (host === null || connection === null) return <LoadingPanel what="Connecting to the members" />;
   const story = remoteStory(host, now);
   return (
     <div className="min-h-0 flex-1 overflow-y-auto">
@@ -121,9 +121,9 @@ function Members({ host, reach, now }: MembersProps): ReactElement {
       <thead>
         <tr className="border-b border-line-1">
           <th className={head}>Member</th>
-          <th className={head}>Others report</th>
+          <th className={head}>Reported status</th>
           <th className={head}>Reached</th>
-          <th className={classes(head, 'text-right')}>Answered</th>
+          <th className={classes(head, 'text-right')}>Last response</th>
         </tr>
       </thead>
       <tbody>
@@ -228,7 +228,7 @@ function Behaviour({ settings }: DetailProps): ReactElement {
   };
   const logins = { none: 'No login.', password: `User ${user ?? ''}.`, token: 'Token login.' };
   return (
-    <section aria-label="How this connection behaves" className="grid gap-3 px-5 py-4">
+    <section aria-label="Connection settings" className="grid gap-3 px-5 py-4">
       <div className="grid grid-cols-2 gap-3">
         <Guard label="Read-only" on={isReadOnly} onChange={(on) => save({ isReadOnly: on })}>
           Nothing in this app can change the cluster until you switch this off.
@@ -246,7 +246,7 @@ function Behaviour({ settings }: DetailProps): ReactElement {
         {logins[login]} {ca !== null && 'Private CA.'}{' '}
         {tunnel === null ? 'Direct connection.' : `Through the SSH host ${tunnel.host}.`}
         <span className="ml-auto flex items-center gap-2">
-          {isRemoving && <span>Its secrets are deleted too.</span>}
+          {isRemoving && <span>Saved secrets will be deleted too.</span>}
           <Button
             look={isRemoving ? 'danger' : 'ghost'}
             icon={Trash2}

@@ -16,7 +16,7 @@ export function ConnectionTopics({ host }: { readonly host: HostState }): ReactE
           <th className={head}>Topic</th>
           <th className={head}>Level</th>
           <th className={head}>Sent by</th>
-          <th className={head}>If that fails</th>
+          <th className={head}>Fallback</th>
         </tr>
       </thead>
       <tbody>

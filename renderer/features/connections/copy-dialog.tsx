@@ -76,7 +76,7 @@ export function CopyDialog({ from, onClose }: { readonly from: string; readonly 
           <p className="flex gap-2.5 rounded-md bg-alive-soft px-3 py-2.5">
             <Icon of={BellOff} size={15} className="mt-0.5 shrink-0 text-alive" />
             <span>
-              <b>Nobody is paged.</b> Everything that this lab would send goes to its inbox, and stays there.
+              <b>Nobody will be paged.</b> All alerts from this lab go to its inbox instead.
             </span>
           </p>
           {contents !== null && contents.secrets.length > 0 && <Secrets from={from} secrets={contents.secrets} />}
@@ -251,7 +251,7 @@ function DoneDialog({ from, lab, result, onClose }: DoneProps): ReactElement {
             <li key={keyOf(item)} className="flex min-h-9 items-center gap-2.5 border-t border-line-2 px-3.5 py-2">
               <Icon of={Minus} size={14} className="shrink-0 text-suspect" />
               <span>
-                <b className="font-[550]">{item.id}</b> stayed in {from}: {item.reason}
+                <b className="font-[550]">{item.id}</b> was not copied from {from}: {item.reason}
               </span>
             </li>
           ))}

@@ -43,7 +43,7 @@ export function Transfer({ names }: { readonly names: readonly string[] }): Reac
   };
   return (
     <div className="mt-auto flex gap-1 pt-3">
-      <FileButton look="ghost" icon={Download} label="File with connections" accept=".json" onFile={read}>
+      <FileButton look="ghost" icon={Download} label="Connections file" accept=".json" onFile={read}>
         Import
       </FileButton>
       <Button look="ghost" icon={Upload} isOff={names.length === 0} onClick={exportAll}>
@@ -104,7 +104,7 @@ function NewConnection({ settings }: { readonly settings: ConnectionSettings }):
       {tunnel !== null && <span>Connects through the SSH host {tunnel.host}.</span>}
       {skipVerify && <span className="text-suspect">Does not verify the cluster's certificates.</span>}
       {(login !== 'none' || certificate !== null) && (
-        <span>The file has no secrets. Edit the connection to enter them.</span>
+        <span>The file contains no secrets. Edit the connection to enter them.</span>
       )}
     </li>
   );

@@ -70,7 +70,7 @@ function checkLine(line: string): Pick<CheckedLine, 'hasTime' | 'problem'> {
   const value = /number|boolean/.test(scanned.error) ? wrongValue(line) : null;
   if (value !== null) return { hasTime: false, problem: { ...value, original } };
   const title = `${scanned.error.charAt(0).toUpperCase()}${scanned.error.slice(1)}.`;
-  const help = 'A line is measurement,tag=value field=value, with an optional timestamp in nanoseconds at the end.';
+  const help = 'The format is measurement,tag=value field=value, with an optional timestamp in nanoseconds at the end.';
   return { hasTime: false, problem: { title, help, original, from: 0, to: line.length, fixes: [] } };
 }
 
@@ -92,12 +92,12 @@ function wrongValue(line: string): Omit<LineProblem, 'original'> | null {
   const quoted = `${line.slice(0, from)}"${value}"${line.slice(from + value.length)}`;
   const others = fields.filter((field) => field !== wrong).map(([field]) => field);
   const time = rest.slice((fields.at(-1)?.index ?? 0) + (fields.at(-1)?.[0].length ?? 0));
-  const tag = { label: 'Make it a tag', text: `${key},${whole} ${others.join(',')}${time}` };
+  const tag = { label: 'Convert to tag', text: `${key},${whole} ${others.join(',')}${time}` };
   return {
     title: `${value} is not a number.`,
     help: 'String values need quotes. Tags go before the space.',
     from,
     to: from + value.length,
-    fixes: [...(others.length > 0 ? [tag] : []), { label: 'Put it in quotes', text: quoted }],
+    fixes: [...(others.length > 0 ? [tag] : []), { label: 'Add quotes', text: quoted }],
   };
 }

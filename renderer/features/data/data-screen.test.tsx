@@ -23,14 +23,14 @@ test('a shape is chosen with one click or key, and can be ended for all hosts', 
   expect(gap.title).toBe('gap');
   await lab.user.click(gap);
   await lab.pass(50);
-  expect(hosts.getByRole('row', { name: /^web-02, silent for \d+ s more$/ })).toBeTruthy();
+  expect(hosts.getByRole('row', { name: /^web-02, silent for another \d+ s$/ })).toBeTruthy();
   await lab.user.keyboard('{ArrowDown}h');
   await lab.pass(50);
-  expect(hosts.getByRole('row', { name: /^web-03, hot for \d+ s more$/ })).toBeTruthy();
+  expect(hosts.getByRole('row', { name: /^web-03, hot for another \d+ s$/ })).toBeTruthy();
   await lab.user.keyboard('{ArrowDown}{Shift>}[Digit3]{/Shift}');
   await lab.pass(50);
   expect(hosts.getByRole('row', { name: /^web-04, goes silent in \d+ s$/ })).toBeTruthy();
-  await lab.user.click(screen.getByRole('button', { name: 'Calm all hosts' }));
+  await lab.user.click(screen.getByRole('button', { name: 'Reset all hosts' }));
   await lab.pass(50);
   expect(hosts.getAllByRole('row', { name: /^web-0\d, steady$/ })).toHaveLength(6);
   expect(commands(lab).slice(-4)).toEqual([
@@ -45,7 +45,7 @@ test('only subscriptions that the lab can prove useless are ticked, and dropping
   const lab = await data('influxdb');
   await lab.user.click(screen.getByRole('button', { name: 'Look on this computer' }));
   await lab.pass(50);
-  expect(screen.getByText('kapacitor-1 gets points twice. Two more subscriptions lead nowhere.')).toBeTruthy();
+  expect(screen.getByText('kapacitor-1 receives each point twice. Two more subscriptions lead nowhere.')).toBeTruthy();
   await lab.user.click(screen.getByRole('button', { name: 'Drop 2 subscriptions' }));
   const dialog = screen.getByRole('dialog', { name: 'Drop 2 subscriptions?' });
   expect(within(dialog).getAllByText(/^DROP SUBSCRIPTION/)).toHaveLength(2);
@@ -60,7 +60,7 @@ test('a lab without data offers four shapes, and the chosen one begins at once',
   const lab = await data('generator', 'no-data');
   await lab.user.click(screen.getByRole('button', { name: /^spike/ }));
   await lab.pass(50);
-  expect(screen.getByRole('row', { name: /^web-01, hot for \d+ s more$/ })).toBeTruthy();
+  expect(screen.getByRole('row', { name: /^web-01, hot for another \d+ s$/ })).toBeTruthy();
   expect(commands(lab).at(-1)).toBe('kapacitor-lab data web-01 spike');
 });
 

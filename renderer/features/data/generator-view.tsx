@@ -39,9 +39,9 @@ function NoGenerator(): ReactElement {
         <EmptyPanel
           icon={Activity}
           title="The data comes from your InfluxDB"
-          action={<Button onClick={() => goTo('data', 'influxdb')}>Show its subscriptions</Button>}
+          action={<Button onClick={() => goTo('data', 'influxdb')}>Show subscriptions</Button>}
         >
-          Sample data is off so that it does not mix with yours.
+          Sample data is turned off to keep it out of your own data.
         </EmptyPanel>
       )}
     </>
@@ -126,10 +126,10 @@ function Generator(): ReactElement {
                 <Button
                   icon={Wind}
                   bare={isNarrow}
-                  aria-label="Calm all hosts"
+                  aria-label="Reset all hosts"
                   onClick={() => actions.shape('all', 'steady')}
                 >
-                  {isNarrow ? null : 'Calm all hosts'}
+                  {isNarrow ? null : 'Reset all hosts'}
                 </Button>
                 <Button icon={isPaused ? Play : Pause} onClick={() => actions.pauseData(!isPaused)}>
                   {isPaused ? 'Resume' : 'Pause'}
@@ -275,10 +275,10 @@ function HostRow({ host, second, limit, hasLimitName, onChoose }: HostRowProps):
             look="ghost"
             icon={isHot ? Wind : Flame}
             className="text-xs!"
-            spokenName={isHot ? `Calm ${name} down` : `Make ${name} run hot`}
+            spokenName={isHot ? `Cool ${name} down` : `Make ${name} run hot`}
             onClick={() => onChoose(isHot ? 'steady' : 'spike')}
           >
-            {isHot ? 'Calm down' : 'Run hot'}
+            {isHot ? 'Cool down' : 'Run hot'}
           </Button>
         )}
       </span>

@@ -28,7 +28,7 @@ export function shapeOf({ spans }: DataHost, second: number): Shape {
 }
 
 const going: Readonly<Record<Incident, string>> = { hot: 'hot', gap: 'silent', flapping: 'flapping' };
-const coming: Readonly<Record<Incident, string>> = { hot: 'runs hot', gap: 'goes silent', flapping: 'begins to flap' };
+const coming: Readonly<Record<Incident, string>> = { hot: 'runs hot', gap: 'goes silent', flapping: 'starts flapping' };
 
 /**
  * Describes the shape of a host's data: `steady`, `hot for 12 s more`, `goes silent in 42 s` or `changes every 6 s`.
@@ -37,7 +37,7 @@ export function shapeWords({ spans }: DataHost, second: number): string {
   const span = currentSpan(spans, second);
   if (span === undefined) return 'steady';
   if (span.from > second) return `${coming[span.incident]} in ${span.from - second} s`;
-  if (span.until !== null) return `${going[span.incident]} for ${span.until - second} s more`;
+  if (span.until !== null) return `${going[span.incident]} for another ${span.until - second} s`;
   return span.incident === 'flapping' ? `changes every ${flapSeconds} s` : `${going[span.incident]} until you stop it`;
 }
 

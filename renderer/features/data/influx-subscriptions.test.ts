@@ -5,9 +5,9 @@ import { influxStory, placesOf } from './influx-subscriptions.ts';
 test('one sentence says what is wrong', () => {
   const all = fakeSubscriptions();
   const only = (...states: string[]) => influxStory(all.filter(({ state }) => states.includes(state)));
-  expect(influxStory(all)).toBe('kapacitor-1 gets points twice. Two more subscriptions lead nowhere.');
+  expect(influxStory(all)).toBe('kapacitor-1 receives each point twice. Two more subscriptions lead nowhere.');
   expect(only('stale')).toBe('One subscription leads nowhere.');
-  expect(only('duplicate')).toBe('kapacitor-1 gets points twice.');
+  expect(only('duplicate')).toBe('kapacitor-1 receives each point twice.');
   expect(only('receives')).toBeNull();
 });
 

@@ -92,8 +92,8 @@ export function influxStory(subscriptions: readonly ShownSubscription[]): string
     twice.length === 0
       ? ''
       : twice.length === 1
-        ? `${twice[0] ?? ''} gets points twice.`
-        : `${capital(inWords(twice.length))} members get points twice.`;
+        ? `${twice[0] ?? ''} receives each point twice.`
+        : `${capital(inWords(twice.length))} members receive each point twice.`;
   const leads = nowhere === 1 ? 'leads' : 'lead';
   const more = first === '' ? '' : ' more';
   const second =

@@ -156,7 +156,7 @@ function NotAsked(): ReactElement {
       title="Which InfluxDB?"
       action={<Button onClick={() => readInflux(lab, 'http://127.0.0.1:8086')}>Look on this computer</Button>}
     >
-      Type its address, with a user name and password if it needs them: http://user:password@host:8086
+      Enter the InfluxDB URL, with a username and password if needed: http://user:password@host:8086
     </EmptyPanel>
   );
 }
@@ -200,7 +200,7 @@ function AddressBar(): ReactElement {
               <Icon of={Check} size={11} />
               InfluxDB {answer.version}
             </Chip>
-            answered in {duration(answer.tookMs)}
+            responded in {duration(answer.tookMs)}
           </span>
         )
       )}

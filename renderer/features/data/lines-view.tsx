@@ -152,7 +152,7 @@ function LinesSide({ lines, running, tasks }: LinesSideProps): ReactElement {
           ))}
         </ul>
         <p className="mt-2 text-xs text-ink-2">
-          Leave one out to see what the cluster does when members have different data.
+          Deselect a member to see what the cluster does when members have different data.
         </p>
       </SideSection>
       <WouldHappen lines={lines} place={place} pace={pace} tasks={tasks} />
@@ -259,7 +259,7 @@ function OpenFile({
 }): ReactElement {
   const read = async (file: File): Promise<void> => onText(await file.text());
   return (
-    <FileButton icon={Upload} bare={isBare} aria-label="Open file" label="File with line protocol" onFile={read}>
+    <FileButton icon={Upload} bare={isBare} aria-label="Open file" label="Line protocol file" onFile={read}>
       {isBare ? null : 'Open file'}
     </FileButton>
   );

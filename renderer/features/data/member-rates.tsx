@@ -42,7 +42,7 @@ export function MemberRates({ second, taken }: { readonly second: number; readon
           <span className="text-alive">all equal</span>
         ) : (
           <span className="text-suspect">
-            {behind.length === 1 ? `${behind[0]?.name ?? ''} gets fewer` : 'not equal'}
+            {behind.length === 1 ? `lower on ${behind[0]?.name ?? ''}` : 'not equal'}
           </span>
         )
       }
@@ -114,7 +114,7 @@ export function Readers(): ReactElement {
     <SideSection title="Read by" note={<span className="text-ink-3">of {pointsPerSecond} points/s</span>}>
       {readers.length === 0 ? (
         <p className="text-xs text-ink-2">
-          {value !== null ? 'No enabled task reads this data.' : (error?.message ?? 'Reading the tasks')}
+          {value !== null ? 'No enabled task reads this data.' : (error?.message ?? 'Reading tasks')}
         </p>
       ) : (
         <ul className="flex flex-col gap-1.5 text-xs">

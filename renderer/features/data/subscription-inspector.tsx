@@ -14,7 +14,7 @@ const effects: Readonly<Record<SubscriptionState, string>> = {
   receives: 'Each point written to this database is forwarded immediately.',
   duplicate: 'Counts and sums on this member are higher than on the others, so its alerts can differ.',
   stale: 'InfluxDB tries to send each point, fails, and writes an error to its log.',
-  unreachable: 'InfluxDB tries to send each point, and keeps the unsent points in memory.',
+  unreachable: 'InfluxDB tries to send each point and keeps unsent points in memory.',
 };
 
 /** Explains why a subscription is in its current state and what that means, and shows the statement that drops it. */
@@ -73,7 +73,7 @@ export function SubscriptionInspector({
           <CopyButton label="Copy statement" text={dropStatement} className="ml-auto" />
         </div>
         <Button icon={Trash2} className="mt-3" isOff={!useCanChange()} onClick={onDrop}>
-          Drop only this one
+          Drop this subscription
         </Button>
       </SideSection>
     </aside>

@@ -35,7 +35,7 @@ test('one click brings the member in line, with the restart last, and without th
     'Set smtp.password to a secret value',
   ]);
   await lab.user.click(screen.getByRole('checkbox', { name: 'Define deadman_hosts' }));
-  await lab.user.click(screen.getByRole('button', { name: 'Bring kapacitor-3 in line' }));
+  await lab.user.click(screen.getByRole('button', { name: 'Sync kapacitor-3' }));
   await lab.pass(200);
   expect(lab.host.cluster.state.commands.map(({ line }) => line).slice(-2)).toEqual([
     'kapacitor-lab align kapacitor-3 --like kapacitor-1 --only template/host_threshold',
@@ -43,7 +43,7 @@ test('one click brings the member in line, with the restart last, and without th
   ]);
   expect(screen.getByText('Applied 3 of 4 changes to kapacitor-3.')).toBeTruthy();
   await lab.user.click(screen.getByRole('checkbox', { name: 'Define deadman_hosts' }));
-  await lab.user.click(screen.getByRole('button', { name: 'Bring kapacitor-3 in line' }));
+  await lab.user.click(screen.getByRole('button', { name: 'Sync kapacitor-3' }));
   await lab.pass(200);
   expect(screen.getByText('All members match')).toBeTruthy();
 });
@@ -56,7 +56,7 @@ test('a secret that differs is shown only on request', async () => {
   expect(difference.textContent).not.toMatch(/hunter2|swordfish/);
   await lab.user.click(screen.getByRole('radio', { name: 'Side by side' }));
   expect(difference.textContent).not.toMatch(/hunter2|swordfish/);
-  const [first] = within(difference).getAllByRole('button', { name: 'Show the secret' });
+  const [first] = within(difference).getAllByRole('button', { name: 'Show secret' });
   await lab.user.click(present(first, 'there are no dots'));
   expect(difference.textContent).toContain('swordfish');
 });

@@ -159,18 +159,18 @@ function AlignButton({
   if (isClear)
     return (
       <Button look="primary" isOff={isBusy} onClick={() => onRun(choice)}>
-        Bring {member} in line
+        Sync {member}
       </Button>
     );
   return (
     <ButtonMenu
-      label="Which one is right?"
+      label="Which member is correct?"
       width={240}
       groups={[
         [
-          { name: `${like} is right`, detail: `changes ${member}`, run: () => void onRun(choice) },
+          { name: `${like} is correct`, detail: `changes ${member}`, run: () => void onRun(choice) },
           {
-            name: `${member} is right`,
+            name: `${member} is correct`,
             detail: `changes ${like}`,
             run: () => void onRun({ ...choice, member: like, like: member }),
           },

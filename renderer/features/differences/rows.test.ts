@@ -37,7 +37,7 @@ test('steps define templates before tasks, and restart the member at the end', (
   );
   expect(stepsFor(compared, { member: 'k2', like: 'k1' }).map(({ title, note }) => `${title}: ${note}`)).toEqual([
     'Define the template disk: It will be created on k2.',
-    'Define cpu: The task restarts, and its counts start again at zero.',
+    'Define cpu: The task restarts and its counters are reset.',
     'Set smtp.password to a secret value: Restarts k2.',
   ]);
 });

@@ -101,14 +101,14 @@ function stepFor(item: ComparedItem, member: string, like: string, isLab: boolea
     return {
       item,
       title: `Define the template ${id}`,
-      note: isNew ? `It will be created on ${member}.` : 'Its tasks change too.',
+      note: isNew ? `It will be created on ${member}.` : 'Tasks that use this template change too.',
     };
   if (kind === 'handler')
     return {
       item,
       title: `Define the handler ${id}`,
-      note: isNew ? `It will be created on ${member}.` : 'It applies to all future alerts in its topic.',
+      note: isNew ? `It will be created on ${member}.` : 'The handler applies to all future alerts in its topic.',
     };
-  const note = isNew ? `It will be created on ${member}.` : 'The task restarts, and its counts start again at zero.';
+  const note = isNew ? `It will be created on ${member}.` : 'The task restarts and its counters are reset.';
   return { item, title: `Define ${id}`, note };
 }

@@ -28,7 +28,7 @@ export function StepList({
   return (
     <section aria-label={`Steps for ${member}`} className="px-5 py-3.5">
       <h2 className="mb-2.5 font-semibold">
-        To bring {member} in line <span className="ml-1 text-xs font-normal text-ink-3">with {like}</span>
+        Steps to sync {member} <span className="ml-1 text-xs font-normal text-ink-3">with {like}</span>
       </h2>
       <ol className="rounded-md bg-raised shadow-line">
         {steps.map(({ item, title, note }) => {

@@ -99,7 +99,7 @@ function Plan(): ReactElement {
       </div>
       <div className="mt-3.5 flex gap-[18px] text-xs text-ink-3">
         <span className="flex items-center gap-[5px]">
-          <Kbd>Enter</Kbd> starts it
+          <Kbd>Enter</Kbd> to start
         </span>
         <span>No account, no network, nothing to install.</span>
       </div>
@@ -166,7 +166,7 @@ function Progress(): ReactElement {
         {isFailed && lab.error !== null
           ? capital(lab.error.message)
           : isStopping
-            ? 'The members leave one after another. Their data is kept, and you can start the same lab again here.'
+            ? 'The members leave one at a time. Their data is kept, so you can restart the lab here.'
             : 'Each line below is a real process. The map shows what the members themselves report.'}
       </p>
       {!isStopping && (

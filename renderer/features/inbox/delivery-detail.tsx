@@ -72,7 +72,7 @@ function DetailHead({ delivery, host }: Pick<DetailProps, 'delivery' | 'host'>):
           )}
           {alert !== null && (
             <Button icon={Bell} onClick={() => openAlert(alert.key)}>
-              Show the alert
+              Show alert
             </Button>
           )}
         </span>

@@ -126,7 +126,7 @@ function NoDeliveries(): ReactElement {
           )
         }
       >
-        While the switch above is on, alerts for Slack, mail and other services arrive here. Nobody is paged.
+        While the switch above is on, alerts for Slack, email and other services arrive here. Nobody is paged.
       </EmptyPanel>
     </div>
   );
@@ -155,7 +155,7 @@ function Body({ deliveries }: { readonly deliveries: readonly InboxDelivery[] })
       <div className={classes('flex min-h-0 shrink-0 flex-col border-line-1', width)}>
         <div className="flex h-10 shrink-0 items-center overflow-x-auto border-b border-line-1 pr-3 pl-5">
           <Segmented
-            label="Kind"
+            label="Type"
             isTight
             value={kinds.includes(kind) ? kind : everyKind}
             onChange={setKind}

@@ -22,7 +22,7 @@ test('follows new lines, and says when no line matches', async () => {
   await pass(500);
   expect(screen.getByRole('log', { name: 'Log lines' }).textContent).toContain('process is crashed');
   await user.type(screen.getByRole('searchbox', { name: 'Filter lines' }), 'nothing like it');
-  expect(screen.getByText('No lines match')).toBeTruthy();
+  expect(screen.getByText('No matching lines')).toBeTruthy();
   await user.click(screen.getByRole('button', { name: 'Clear filter' }));
   expect(screen.getByRole('log', { name: 'Log lines' })).toBeTruthy();
 });

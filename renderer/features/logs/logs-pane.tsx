@@ -140,7 +140,7 @@ export function LogsPane(): ReactElement {
     return (
       <EmptyPanel
         icon={SearchX}
-        title="No lines match"
+        title="No matching lines"
         action={
           <Button
             onClick={() => {

@@ -39,7 +39,7 @@ export function MessageField({ rule, onChange, example }: MessageFieldProps): Re
         groups={[variablesOf(rule).map(([name, detail]): MenuItem => ({ name, detail, run: () => insert(name) }))]}
         trigger={
           <Button look="ghost" icon={Braces} className="absolute -top-1.5 right-0 h-6 text-xs">
-            Insert a variable
+            Insert variable
           </Button>
         }
       />
@@ -54,7 +54,7 @@ function variablesOf({ kind, take, field, each }: Rule): readonly (readonly [str
     relative: [
       ['{{ index .Fields "change" }}', 'how much it changed'],
       ['{{ index .Fields "now.value" }}', `the ${takeName(take)} ${field}`],
-      ['{{ index .Fields "before.value" }}', 'the value before'],
+      ['{{ index .Fields "before.value" }}', 'the previous value'],
     ],
     deadman: [],
   } as const;

@@ -19,8 +19,8 @@ async function newTask(): Promise<RenderedLab> {
 const type = (role: string, name: string, value: string): void => {
   fireEvent.change(screen.getByRole(role, { name }), { target: { value } });
 };
-const words = (): string | null => screen.getByRole('status', { name: 'The rule in words' }).textContent;
-const script = (): string | null => screen.getByRole('region', { name: 'TICKscript of the rule' }).textContent;
+const words = (): string | null => screen.getByRole('status', { name: 'Rule summary' }).textContent;
+const script = (): string | null => screen.getByRole('region', { name: 'TICKscript for this rule' }).textContent;
 
 test('begins with the data that there is, and shows at once where the rule would have fired', async () => {
   const lab = await newTask();
@@ -31,7 +31,7 @@ test('begins with the data that there is, and shows at once where the rule would
   expect(script()).toContain('var crit = 10.0');
   await lab.pass(1_000);
   // In the sample data, web-03 runs hot once.
-  expect(screen.getByRole('region', { name: 'Where it would have fired' }).textContent).toContain(
+  expect(screen.getByRole('region', { name: 'When this rule would have fired' }).textContent).toContain(
     '2 events for web-03',
   );
 });
@@ -90,7 +90,7 @@ test('the form stays usable while a line of the script is half typed, and what i
   expect(script()).not.toContain('.detai');
   fireEvent.click(screen.getByRole('button', { name: 'Restore my script' }));
   expect(script()).toContain('.detai');
-  fireEvent.click(screen.getByRole('button', { name: 'Return to the form' }));
+  fireEvent.click(screen.getByRole('button', { name: 'Back to form' }));
   expect(words()).toContain('is below 30 %');
 });
 
@@ -98,7 +98,7 @@ test('the message is a field, and a menu explains its variables', async () => {
   const lab = await newTask();
   type('spinbutton', 'critical threshold', '10');
   type('textbox', 'Message', 'CPU of ');
-  fireEvent.keyDown(screen.getByRole('button', { name: 'Insert a variable' }), { key: 'Enter' });
+  fireEvent.keyDown(screen.getByRole('button', { name: 'Insert variable' }), { key: 'Enter' });
   const variable = screen.getByRole('menuitem', { name: '{{ index .Tags "host" }}' });
   expect(variable.textContent).toContain('the host');
   fireEvent.click(variable);

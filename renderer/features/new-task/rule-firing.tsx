@@ -35,9 +35,9 @@ export function RuleFiring({ draft, events, outcome, step }: RuleFiringProps): R
   const { rule, isForm } = draft;
   const why = useReason(draft, outcome);
   return (
-    <section aria-label="Where it would have fired" className="shrink-0 border-t border-line-2 pb-1.5">
+    <section aria-label="When this rule would have fired" className="shrink-0 border-t border-line-2 pb-1.5">
       <div className="flex h-10 items-center gap-2 pr-3.5 pl-5">
-        <h2 className="font-[550] whitespace-nowrap">Where it would have fired</h2>
+        <h2 className="font-[550] whitespace-nowrap">When this rule would have fired</h2>
         {outcome?.kind === 'shown' && <OutcomeLine label="Rule result" of={firedSentence(outcome, fired)} />}
         {!isNarrow && isForm && why === null && rule.kind !== 'deadman' && (
           <span className="overflow-hidden text-xs text-ellipsis whitespace-nowrap text-ink-3">

@@ -52,7 +52,7 @@ export function RuleForm({ rule, onChange, known, step, example }: RuleFormProps
           />
         </div>
       )}
-      <Section title={rule.kind === 'deadman' ? 'Alert when nothing arrives' : `Alert when the ${takeName(rule.take)}`}>
+      <Section title={rule.kind === 'deadman' ? 'Alert when no data arrives' : `Alert when the ${takeName(rule.take)}`}>
         {rule.kind === 'relative' && <ChangeFields rule={rule} set={set} />}
         {hasValue ? (
           <Levels rule={rule} onChange={onChange} step={step} />
@@ -202,7 +202,7 @@ function ChangeFields({ rule, set }: PartProps): ReactElement {
         onChange={(direction) => set({ direction })}
       />
       <SelectField
-        label="By how much"
+        label="Measure change"
         value={rule.isPercent ? 'percent' : 'absolute'}
         options={[
           { value: 'percent', name: 'as a percentage' },

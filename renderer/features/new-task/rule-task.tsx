@@ -94,16 +94,16 @@ function RuleStory({ draft }: { readonly draft: RuleDraft }): ReactElement {
   return (
     <div className="flex min-h-11 shrink-0 items-center gap-3 border-b border-line-1 py-1.5 pr-3.5 pl-5">
       <Icon of={isForm ? Bell : TriangleAlert} size={16} className={isForm ? 'text-ink-2' : 'text-suspect'} />
-      <span role="status" aria-label="The rule in words" className="min-w-0 text-md tracking-[-.006em]">
+      <span role="status" aria-label="Rule summary" className="min-w-0 text-md tracking-[-.006em]">
         {isForm ? (
           <Sentence parts={ruleSentence(rule)} />
         ) : (
-          'The form can’t show this script. If you change the form, it replaces the script.'
+          'The form can’t show this script. Editing the form will overwrite your script.'
         )}
       </span>
       {!isForm && (
         <Button className="ml-auto" onClick={returnToForm}>
-          Return to the form
+          Back to form
         </Button>
       )}
       {restore !== null && (
@@ -132,7 +132,7 @@ function RuleScript({ draft, name, problem, isFixed, editor }: RuleScriptProps):
         <TaskName name={name} problem={problem} isFixed={isFixed} />
         {problem === null && !isNarrow && (
           <span className="overflow-hidden text-xs text-ellipsis whitespace-nowrap text-ink-3">
-            {draft.isForm ? 'plain TICKscript, written from the form' : 'TICKscript, edited by hand'}
+            {draft.isForm ? 'plain TICKscript, generated from the form' : 'TICKscript, edited by hand'}
           </span>
         )}
         <Button
@@ -145,7 +145,7 @@ function RuleScript({ draft, name, problem, isFixed, editor }: RuleScriptProps):
           Edit as script
         </Button>
       </div>
-      <section aria-label="TICKscript of the rule" className="flex min-h-[180px] flex-1 flex-col">
+      <section aria-label="TICKscript for this rule" className="flex min-h-[180px] flex-1 flex-col">
         <TickEditor
           ref={editor}
           label={`TICKscript of ${name}`}

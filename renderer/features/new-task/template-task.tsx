@@ -35,7 +35,7 @@ export function TemplateTask({ task }: { readonly task: NewTask }): ReactElement
       <TaskHead task={task} content={nothing} isOff />
       {value !== null ? (
         <EmptyPanel icon={LayoutTemplate} title="No templates yet">
-          A template is a script with variables, and many tasks can share it. Define one in a terminal:
+          A template is a script with variables that many tasks can share. Define one in a terminal:
           <code className="mono mt-1 block">kapacitor define-template NAME -tick FILE</code>
         </EmptyPanel>
       ) : error === null ? (
@@ -101,7 +101,7 @@ function TemplateBody({ task, template, templates }: TemplateBodyProps): ReactEl
         <div className="flex min-w-0 flex-1 flex-col">
           <div className="flex h-11 shrink-0 items-center gap-2 border-b border-line-1 pr-3.5 pl-5">
             <span className="overflow-hidden text-md font-semibold text-ellipsis whitespace-nowrap">{template.id}</span>
-            {!isNarrow && <span className="text-xs text-ink-3">the template, with the values this task will use</span>}
+            {!isNarrow && <span className="text-xs text-ink-3">template with this task’s values filled in</span>}
             <Button
               look="ghost"
               icon={FilePen}
@@ -114,7 +114,7 @@ function TemplateBody({ task, template, templates }: TemplateBodyProps): ReactEl
               Edit template
             </Button>
           </div>
-          <section aria-label="TICKscript of the template" className="flex min-h-[180px] flex-1 flex-col">
+          <section aria-label="Template script" className="flex min-h-[180px] flex-1 flex-col">
             <TickEditor
               label={`TICKscript of ${template.id}`}
               value={template.script}
@@ -267,8 +267,8 @@ function OnTheCommandLine({ content }: { readonly content: TaskContent }): React
     <div className="shrink-0 border-t border-line-2 px-5 pt-3.5 pb-4">
       <div className="mb-2.5 flex items-center gap-2">
         <h2 className="font-[550]">On the command line</h2>
-        <span className="text-xs text-ink-3">the values as a file, to keep with your scripts</span>
-        <CopyButton label="Copy the values" text={`${JSON.stringify(content.vars ?? {}, null, 2)}\n`} />
+        <span className="text-xs text-ink-3">save these values in a file next to your scripts</span>
+        <CopyButton label="Copy values" text={`${JSON.stringify(content.vars ?? {}, null, 2)}\n`} />
       </div>
       <CommandLine line={kapacitorCommand(member, ...defineWords({ ...content, id: content.id || 'NAME' }))} />
     </div>

@@ -102,7 +102,7 @@ export function RecordDialog(props: RecordDialogProps): ReactElement {
       width={560}
       foot={
         <>
-          <span className="text-xs text-ink-2">A recording stays on the member that made it.</span>
+          <span className="text-xs text-ink-2">Recordings are stored on the member that made them.</span>
           <Button look="ghost" className="ml-auto" onClick={onClose}>
             Cancel
           </Button>
@@ -129,7 +129,7 @@ export function RecordDialog(props: RecordDialogProps): ReactElement {
         {kind === 'stream' ? (
           <div className="grid grid-cols-2 gap-3">
             <SelectField
-              label="Points that reach"
+              label="Points received by"
               value={task}
               options={streams.map((value) => ({ value, name: value }))}
               hint={streams.length === 0 ? 'This member has no stream task.' : undefined}
@@ -164,14 +164,14 @@ export function RecordDialog(props: RecordDialogProps): ReactElement {
         )}
         <div className="grid grid-cols-2 gap-3">
           <SelectField
-            label="Kept on"
+            label="Stored on"
             value={member}
             options={members.map((value) => ({ value, name: value }))}
             onChange={(name) => set({ member: name })}
           />
           {kind === 'query' && (
             <SelectField
-              label="For tasks of type"
+              label="Task type"
               value={filled.type}
               options={[
                 { value: 'stream', name: 'stream' },

@@ -78,15 +78,19 @@ export function RecordingView({ recorded }: { readonly recorded: Recorded }): Re
           )}
           {!isNarrow && (
             <span className="min-w-0 overflow-hidden text-xs text-ellipsis whitespace-nowrap text-ink-3">
-              recorded on {member} at {clock(recorded.at).slice(0, 5)}; a replay sends nothing
+              recorded on {member} at {clock(recorded.at).slice(0, 5)}; replays send no alerts
             </span>
           )}
           {canChange && <DeleteRecording recorded={recorded} />}
         </div>
         {status === 'failed' ? (
-          <ErrorPanel title="Nothing was recorded." original={error} next="Delete it, fix the problem and try again." />
+          <ErrorPanel
+            title="Nothing was recorded."
+            original={error}
+            next="Delete this recording, fix the problem and try again."
+          />
         ) : status === 'running' ? (
-          <LoadingPanel what={`Recording on ${member}`} note="You can replay it as soon as it has finished." />
+          <LoadingPanel what={`Recording on ${member}`} note="You can replay the recording once it has finished." />
         ) : tasks === null ? (
           <LoadingPanel what={`Reading tasks from ${member}`} />
         ) : tasks.length === 0 ? (
@@ -207,10 +211,10 @@ function SendToo({
   };
   return (
     <ButtonMenu
-      label="More ways to replay"
+      label="More replay options"
       width={300}
-      groups={[[{ name: 'Send the alerts too', icon: Send, command, run: () => void run() }]]}
-      trigger={<Button look="primary" bare icon={ChevronDown} aria-label="More ways to replay" />}
+      groups={[[{ name: 'Replay and send alerts', icon: Send, command, run: () => void run() }]]}
+      trigger={<Button look="primary" bare icon={ChevronDown} aria-label="More replay options" />}
     />
   );
 }

@@ -39,14 +39,14 @@ export default function RecordingsScreen(): ReactElement {
                 <Button
                   icon={Database}
                   bare={isNarrow}
-                  aria-label="Record a query"
-                  {...(isNarrow ? { title: 'Record a query' } : {})}
+                  aria-label="Record query"
+                  {...(isNarrow ? { title: 'Record query' } : {})}
                   onClick={() => setKind('query')}
                 >
-                  {isNarrow ? null : 'Record a query'}
+                  {isNarrow ? null : 'Record query'}
                 </Button>
                 <Button icon={CircleDot} className="[&_svg]:text-dead!" onClick={() => setKind('stream')}>
-                  Record the stream
+                  Record stream
                 </Button>
               </>
             )}
@@ -76,14 +76,14 @@ export default function RecordingsScreen(): ReactElement {
                 <Button onClick={() => setKind('stream')}>Record a minute</Button>
                 {isLab && (
                   <Button look="primary" onClick={useLastMinutes}>
-                    Use the last 5 minutes
+                    Use last 5 minutes
                   </Button>
                 )}
               </span>
             )
           }
         >
-          Record a minute and try your script on it as often as you like.
+          Record a minute of data, then test your script against it as often as you like.
         </EmptyPanel>
       ) : error === null ? (
         <LoadingColumns

@@ -8,7 +8,7 @@ export interface CheckLine {
 
 const passed = {
   script: 'All scripts compile',
-  database: 'The cluster already uses their databases',
+  database: 'The cluster already uses all required databases',
 };
 
 function problemOf(id: string, { of, result }: RolloutCheck): string {

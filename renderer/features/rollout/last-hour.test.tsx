@@ -25,7 +25,7 @@ test('plays the last hour through both versions, and counts their alerts', async
     </LabProvider>,
   );
   const part = within(screen.getByRole('region', { name: 'The last hour' }));
-  await user.click(part.getByRole('button', { name: 'Run it through both versions' }));
+  await user.click(part.getByRole('button', { name: 'Test both versions' }));
   await pass(500);
   const counts = part.getAllByText(/ alerts?$/).map(({ textContent }) => Number(/\d+/.exec(textContent)?.[0]));
   expect(counts[0]).toBeGreaterThan(10);

@@ -61,7 +61,7 @@ export function LastHour({ versions }: { readonly versions: NonNullable<RolloutC
           Reads the points from {name}’s InfluxDB. Nothing is sent.
         </span>
         <Button icon={History} isOff={isBusy} className="ml-auto" onClick={play}>
-          {isBusy ? 'Running it' : 'Run it through both versions'}
+          {isBusy ? 'Testing' : 'Test both versions'}
         </Button>
       </div>
       {typeof played === 'string' && (

@@ -11,8 +11,8 @@ type Member = RolloutState['members'][number];
 
 const words: Readonly<Record<Member['state'], string>> = {
   waiting: 'not changed yet',
-  changing: 'getting the changes',
-  watched: 'being watched',
+  changing: 'applying changes',
+  watched: 'being monitored',
   done: 'changed and healthy',
   changed: 'changed',
   skipped: 'nothing to change',

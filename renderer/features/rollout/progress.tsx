@@ -124,12 +124,12 @@ function sentence({ status, reason, members, items }: RolloutState, name: string
     case 'running':
       return watched === undefined
         ? `${name} is being updated, one member at a time.`
-        : `${watched} has been updated and is being watched.${isNext}`;
+        : `${watched} has been updated and is being monitored.${isNext}`;
     case 'paused':
       return `Paused.${isNext}`;
     case 'done':
       return items.some(({ skipped }) => skipped.length > 0)
-        ? `Applied ${counted(items.length, 'change')} to ${name}. Not all applied to every member.`
+        ? `Applied ${counted(items.length, 'change')} to ${name}. Some were skipped on some members.`
         : `Applied ${counted(items.length, 'change')} to all members of ${name}.`;
     case 'rolling-back':
       return `${reason ?? ''} All changes are being rolled back.`;

@@ -23,7 +23,7 @@ test('after a rollback, no member is said to be changed later', async () => {
 test('shows what each member does without and with the changes', async () => {
   const lab = await renderLab('rolling-out', { screen: 'tasks', views: { tasks: 'rollout' } });
   await lab.pass(100);
-  expect(screen.getByText('kapacitor-2 has been updated and is being watched. kapacitor-3 is next.')).toBeTruthy();
+  expect(screen.getByText('kapacitor-2 has been updated and is being monitored. kapacitor-3 is next.')).toBeTruthy();
   const figures = (name: string): readonly string[] =>
     within(screen.getByRole('table', { name: `Statistics for ${name}` }))
       .getAllByRole('row')

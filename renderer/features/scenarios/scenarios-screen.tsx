@@ -22,7 +22,10 @@ export function ScenariosScreen(): ReactElement {
   const scenarios = useHost((host) => host.scenarios);
   return (
     <>
-      <ScreenHeader title="Scenarios" facts={<Fact>{counted(scenarios.length, 'scenario')} on real processes</Fact>} />
+      <ScreenHeader
+        title="Scenarios"
+        facts={<Fact>{counted(scenarios.length, 'scenario')} using real processes</Fact>}
+      />
       <div data-region="canvas" className="min-h-0 flex-1 overflow-y-auto p-5">
         {scenarios.length === 0 ? (
           <EmptyPanel icon={Clapperboard} title="No scenarios">

@@ -162,9 +162,9 @@ function Appearance(): ReactElement {
           ))}
         </span>
       </Line>
-      <Line title="Gossip on links" text="Shows probes and their replies as they happen.">
+      <Line title="Show gossip on links" text="Shows probes and their replies as they happen.">
         <SwitchButton
-          label="Gossip on links"
+          label="Show gossip on links"
           on={isGossipShown}
           onChange={(on) => session.setState({ isGossipShown: on })}
         />

@@ -63,7 +63,7 @@ export function PipelinePane({
         <span className="ml-auto flex items-center gap-1.5">
           {row.holders.length > 1 && (
             <Segmented
-              label="Figures of"
+              label="Statistics from"
               isTight
               value={member ?? ''}
               onChange={(name) => onMember(name === '' ? null : name)}

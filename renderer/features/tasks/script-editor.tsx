@@ -66,9 +66,7 @@ export function ScriptEditor(props: ScriptEditorProps): ReactElement {
         </span>
         {script !== saved && (
           <>
-            <Chip tone={isOutdated ? 'suspect' : 'focus'}>
-              {isOutdated ? 'edited, and changed elsewhere' : 'edited'}
-            </Chip>
+            <Chip tone={isOutdated ? 'suspect' : 'focus'}>{isOutdated ? 'edited here and elsewhere' : 'edited'}</Chip>
             <Button look="ghost" bare icon={Undo2} aria-label="Discard changes" onClick={() => edit(null)} />
           </>
         )}

@@ -29,7 +29,7 @@ test('many series, slow nodes and large windows are flagged', () => {
   expect(costWarnings({ node, growth: null, held: 5_000_000 })).toEqual([
     expect.stringMatching(/^handles 12.000 series/),
     expect.stringMatching(/^keeps about 5.000.000 points/),
-    expect.stringMatching(/^takes 2 ms per point\. More than 500 points a second/),
+    expect.stringMatching(/^takes 2 ms per point\. More than 500 points per second/),
   ]);
 });
 

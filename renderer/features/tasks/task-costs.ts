@@ -75,7 +75,7 @@ export function costWarnings({ node: { title, stats }, growth, held }: NodeCost)
         ]
       : []),
     ...(ns >= costLimits.nsPerPoint
-      ? [`takes ${shortTime(ns)} per point. More than ${figure(1e9 / ns)} points a second would pile up.`]
+      ? [`takes ${shortTime(ns)} per point. More than ${figure(1e9 / ns)} points per second would cause a backlog.`]
       : []),
   ];
 }

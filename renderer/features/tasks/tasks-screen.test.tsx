@@ -117,10 +117,10 @@ test('after a failure, only the member that failed is asked again', async () => 
   await lab.pass(100);
   const dialog = screen.getByRole('dialog', { hidden: true });
   expect(dialog.textContent).toContain('Two of three accepted the script. The other one was not changed.');
-  expect(dialog.textContent).toContain('kapacitor-3 has crashed. Start it, then repeat.');
+  expect(dialog.textContent).toContain('kapacitor-3 has crashed. Start it, then try again.');
   fireEvent.click(within(dialog).getByText('Start kapacitor-3'));
   await lab.pass(100);
-  expect(dialog.textContent).toContain('kapacitor-3 is starting. Repeat once it is running.');
+  expect(dialog.textContent).toContain('kapacitor-3 is starting. Try again once it is running.');
   expect(within(dialog).getByText('Repeat on kapacitor-3').closest('[aria-disabled=true]')).not.toBeNull();
   await lab.pass(1_000);
   const before = commands(lab).length;

@@ -177,8 +177,8 @@ function TaskBody({ rows, templates, members, filter, onClearFilter }: TaskBodyP
         {task === undefined && template === undefined ? (
           <EmptyPanel
             icon={SearchX}
-            title="No task matches"
-            action={<Button onClick={onClearFilter}>Clear the filter</Button>}
+            title="No matching tasks"
+            action={<Button onClick={onClearFilter}>Clear filter</Button>}
           />
         ) : (
           <TaskList

@@ -72,7 +72,7 @@ async function remove({ id, holders }: TaskRow, api: MemberApi, changes: TaskCha
   const restore = (): Promise<readonly string[]> =>
     onEach(done, `Could not restore ${id} on every member.`, async (member) => {
       const known = kept.get(member);
-      if (known?.ok !== true) throw new Error(`${member} deleted ${id}, but its version was not kept`);
+      if (known?.ok !== true) throw new Error(`${member} deleted ${id}, but no copy was saved`);
       return changes.define(member, contentOf(known.value), known.value.status);
     });
   showNote({

@@ -79,10 +79,10 @@ export function TimelineTools(): ReactElement {
           icon={Film}
           iconSize={14}
           bare={isNarrow}
-          aria-label="Save film"
+          aria-label="Save session"
           onClick={() => saveFilm()}
         >
-          {isNarrow ? null : 'Save film'}
+          {isNarrow ? null : 'Save session'}
         </Button>
       )}
     </>

@@ -37,7 +37,7 @@ export function HandlerForm({ handler, isNew, events, onSet, onKind }: HandlerFo
   return (
     <div className="grid min-w-0 content-start gap-3 py-3.5 pr-4 pl-5">
       {isNew && <TextField label="Name" value={handler.id} onChange={(id) => onSet(['id'], id)} />}
-      <SelectField label="Kind" value={kind} options={choices} onChange={onKind} />
+      <SelectField label="Type" value={kind} options={choices} onChange={onKind} />
       <div className="grid grid-cols-2 gap-3">
         {shown.map((field, index) => (
           <OptionField

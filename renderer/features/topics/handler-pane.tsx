@@ -103,8 +103,8 @@ export function HandlerPane({ editing, others, events }: HandlerPaneProps): Reac
         {refusal?.isOurs === false && (
           <div className="px-5 py-3.5 text-xs text-ink-2">
             <h3 className="mb-1 text-ink-3">Why every owner must respond</h3>
-            Handlers belong to the whole cluster. An owner that missed this change would come back without it, and its
-            alerts would still be handled the old way.
+            Handlers belong to the whole cluster. An owner that missed this change would keep handling alerts the old
+            way.
           </div>
         )}
       </div>

@@ -78,7 +78,7 @@ export function readHandler(text: string, saved: HandlerSpec | null): Result<Han
   };
   for (const [name, part] of Object.entries({ id, topic, kind, match }))
     if (part !== undefined && part !== null && typeof part !== 'string')
-      return err({ line: lineOf(name), message: `${name} must be text.` });
+      return err({ line: lineOf(name), message: `${name} must be a string.` });
   if (options !== undefined && options !== null && (typeof options !== 'object' || Array.isArray(options)))
     return err({ line: lineOf('options'), message: 'options must have keys, such as channel.' });
   const given = options === undefined || options === null ? null : recordOf(options);

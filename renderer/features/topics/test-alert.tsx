@@ -49,7 +49,7 @@ export function TestAlert({ handler, save }: TestAlertProps): ReactElement {
   if (fed.length > 0) {
     return (
       <p className="px-5 py-3.5 text-xs text-ink-2">
-        This handler only passes events on. To test it, send a test alert through a handler of {fed.join(', ')}.
+        This handler only forwards events. To test it, send a test alert through a handler for {fed.join(', ')}.
       </p>
     );
   }
@@ -58,7 +58,7 @@ export function TestAlert({ handler, save }: TestAlertProps): ReactElement {
       <div className="flex flex-wrap items-center gap-2">
         <h3 className="font-[550]">Test</h3>
         <Segmented
-          label="Level of the test alert"
+          label="Test alert level"
           isTight
           value={level}
           onChange={setLevel}
@@ -123,7 +123,7 @@ function useTest(handler: HandlerSpec): {
   return { outcome, send };
 }
 
-const notOurs = 'This member cannot test a single handler. The original Kapacitor lacks this.';
+const notOurs = 'This member cannot test a single handler. InfluxData’s Kapacitor does not support this.';
 
 /**
  * Only Kapacitor Lab's members have the test route. They report a missing handler as `unknown handler`, so any other
@@ -143,11 +143,11 @@ function OutcomeLine({ outcome, handler }: { readonly outcome: Outcome; readonly
   const who = `${member}, ${ranks[rank] ?? 'an owner'}`;
   return (
     <>
-      <div role="status" aria-label="Outcome of the test" className="flex items-start gap-2 text-xs">
+      <div role="status" aria-label="Test result" className="flex items-start gap-2 text-xs">
         <Icon of={error === null ? Check : CircleX} size={15} className={error === null ? 'text-alive' : 'text-dead'} />
         {error === null ? (
           <span>
-            <b className="font-[550]">Delivered</b> by {who}. {arrived === null ? 'The target' : 'The inbox'} answered
+            <b className="font-[550]">Delivered</b> by {who}. {arrived === null ? 'The target' : 'The inbox'} responded
             in {duration(tookMs)}.
           </span>
         ) : (
@@ -163,7 +163,7 @@ function OutcomeLine({ outcome, handler }: { readonly outcome: Outcome; readonly
           </div>
           <div className="flex items-center gap-1.5 text-xs text-ink-2">
             <Icon of={Inbox} size={14} />
-            Handlers of this lab send to its inbox.
+            This lab’s handlers send to its inbox.
             <Button look="ghost" className="ml-auto text-xs" onClick={() => goTo('alerts', 'inbox')}>
               Show in inbox
             </Button>

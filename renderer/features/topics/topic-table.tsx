@@ -41,7 +41,7 @@ export function TopicTable({ rows, shown, onShow }: TopicTableProps): ReactEleme
           <th scope="col" className="w-20">
             Owners
           </th>
-          {!isNarrow && <th scope="col">Events come from</th>}
+          {!isNarrow && <th scope="col">Event sources</th>}
           <th scope="col" className="w-16 text-right">
             Events
           </th>

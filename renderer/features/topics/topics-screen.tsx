@@ -54,8 +54,8 @@ export default function TopicsScreen(): ReactElement {
       ) : topic === null ? (
         <EmptyPanel
           icon={SearchX}
-          title="No topic matches"
-          action={<Button onClick={() => setFilter('')}>Clear the filter</Button>}
+          title="No matching topics"
+          action={<Button onClick={() => setFilter('')}>Clear filter</Button>}
         />
       ) : (
         <Body data={data} rows={rows} topic={topic} editing={editing} />
@@ -72,7 +72,7 @@ function TopicFacts({ data }: { readonly data: TopicData }): ReactElement | null
   if (isNarrow || data.rows.length === 0) return null;
   return (
     <>
-      {areOriginals && <Fact>handlers on {data.member}; each original Kapacitor has its own</Fact>}
+      {areOriginals && <Fact>handlers on {data.member}; InfluxData’s Kapacitor does not share them</Fact>}
       <Fact>
         <b className="num">{figure(data.rows.length)}</b> {data.rows.length === 1 ? 'topic' : 'topics'}
       </Fact>
@@ -173,7 +173,7 @@ function Body({ data, rows, topic, editing }: BodyProps): ReactElement {
       <div className={classes('flex min-w-0 flex-col', isSlim ? 'shrink-0' : 'min-h-0 max-w-[542px] basis-[44%]')}>
         {choice === null && topic.state.handlers === null ? null : choice === null ? (
           <EmptyPanel icon={FileCode} title="No handler selected">
-            Create one to send events from {topic.topic} somewhere.
+            Create a handler to deliver events from {topic.topic}.
           </EmptyPanel>
         ) : (
           <HandlerPane editing={editing} others={others} events={own} />
@@ -226,7 +226,7 @@ function ownersInWords(owners: readonly Owner[], delayMs: number): string {
   const named = (role: Owner['role']): readonly string[] =>
     owners.filter((owner) => owner.role === role).map(({ name }) => name);
   const [handles, silent] = [named('delivers'), named('silent')];
-  const doNotAnswer = `${listed(silent)} ${silent.length === 1 ? 'does' : 'do'} not answer`;
+  const doNotAnswer = `${listed(silent)} ${silent.length === 1 ? 'is' : 'are'} not responding`;
   if (owners.length === 0) return '';
   if (silent.length === owners.length) return doNotAnswer;
   const next = owners.find(({ role }) => role === 'standby' || role === 'waits');

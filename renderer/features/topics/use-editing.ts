@@ -160,7 +160,9 @@ function problemOf(handler: HandlerSpec, choice: Choice, { handlers }: TopicData
     return `A handler can't move to another topic. Create a new one for ${handler.topic} and delete this one.`;
   const others = (handlers.get(handler.topic) ?? []).filter(({ id }) => id !== choice.id);
   const loop = publishLoop(handler, new Map(handlers).set(handler.topic, others));
-  return loop === null ? null : `Its events would loop: ${loop.join(' → ')}. Publish to a topic outside this chain.`;
+  return loop === null
+    ? null
+    : `This handler would create a loop: ${loop.join(' → ')}. Publish to a topic outside this chain.`;
 }
 
 interface Target extends Pick<Editing, 'address'> {

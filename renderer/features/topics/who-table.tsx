@@ -82,8 +82,8 @@ export function WhoTable({ rows, events, chosen, onNew, ...rest }: WhoTableProps
       </div>
       {rows.length > 1 && (
         <p className="px-5 py-2.5 text-xs text-ink-3">
-          Handlers run at the same time. Saved ones are listed by name.
-          {onNew !== undefined && ' To move one in the list, change its id in the YAML.'}
+          Handlers run at the same time. Saved handlers are sorted by name.
+          {onNew !== undefined && ' To reorder them, change their IDs in the YAML.'}
         </p>
       )}
     </>
@@ -177,7 +177,7 @@ function RowHead({ row, isLastInside, isChosen, isStop, onChoose, onShowTopic, o
           handler.match === '' ? quiet : 'mono text-ink-2',
         )}
       >
-        {handler.match.trim() || (through === null ? 'every event' : `every event of ${handler.topic}`)}
+        {handler.match.trim() || (through === null ? 'every event' : `every event in ${handler.topic}`)}
       </span>
       {goesOn.map((topic) => (
         <button

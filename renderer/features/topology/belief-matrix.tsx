@@ -104,8 +104,8 @@ function MatrixCell({ cell, density }: { readonly cell: Cell; readonly density: 
   if (cell.kind === 'self') return <td className={classes(base, 'text-ink-3')}>{isSmall ? '·' : 'self'}</td>;
   if (cell.kind === 'silent') {
     return (
-      <td aria-label="no answer" className={classes(base, 'hatch-grey text-ink-3')}>
-        {density === 'words' ? 'no answer' : isSmall ? '' : '–'}
+      <td aria-label="no reply" className={classes(base, 'hatch-grey text-ink-3')}>
+        {density === 'words' ? 'no reply' : isSmall ? '' : '–'}
       </td>
     );
   }

@@ -62,9 +62,9 @@ function CalmSections(): ReactElement {
 /** Lists the information that Kapacitor 1.5.4 can't report. An empty section would suggest that everything is fine. */
 function UnknownSection({ lacksMembers }: { readonly lacksMembers: boolean }): ReactElement {
   return (
-    <Section title="Not known here" className="flex-1">
+    <Section title="Not available" className="flex-1">
       <ul className="flex list-disc flex-col gap-1.5 pl-4 text-xs text-ink-2">
-        {lacksMembers && <li>Whether the members see each other. Original Kapacitors have no member list.</li>}
+        {lacksMembers && <li>Whether the members see each other. InfluxData’s Kapacitor has no member list.</li>}
         <li>Which member sent an alert, and how many times. Topics show the current levels.</li>
       </ul>
     </Section>
@@ -125,7 +125,7 @@ function OwnerDuty({ owner, delayMs }: { readonly owner: Owner; readonly delayMs
   if (role === 'silent') return <span className="text-suspect">silent</span>;
   if (tookOver !== null) return <b className="font-[550] text-ink-1">delivering now</b>;
   if (role === 'waits') return <>waits {wait}, then steps in</>;
-  return <>{rank === 0 ? 'handles at once' : `steps in after ${wait}`}</>;
+  return <>{rank === 0 ? 'handles first' : `steps in after ${wait}`}</>;
 }
 
 interface OwnerLineProps {

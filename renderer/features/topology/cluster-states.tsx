@@ -31,9 +31,9 @@ export function DoubledSection(): ReactElement | null {
       note={<span className="text-suspect">{counted(doubled.from.length, 'delivery', 'deliveries')}</span>}
     >
       <ol className="grid grid-cols-[44px_1fr] gap-y-[5px] text-xs">
-        <Step at="0.0 s">Each side sees it and raises the alert.</Step>
+        <Step at="0.0 s">Each side sees the data and raises the alert.</Step>
         <Step at={seconds(at(first) - alert.at)}>
-          <b className="font-[550]">{first}</b> has rank {rank} and delivers it.
+          <b className="font-[550]">{first}</b> has rank {rank} and delivers the alert.
         </Step>
         {others.map((name) => (
           <Step key={name} at={seconds(at(name) - alert.at)}>
@@ -81,12 +81,12 @@ export function SplitFoot(): ReactElement | null {
     <div className={foot}>
       {hasCut && (
         <Button icon={Undo2} onClick={heal}>
-          Heal the cut
+          Heal partition
         </Button>
       )}
       {doubled !== null && (
         <Button look="ghost" onClick={() => openAlert(doubled.key)}>
-          Show the {inWords(doubled.from.length)} deliveries
+          Show {inWords(doubled.from.length)} deliveries
         </Button>
       )}
     </div>

@@ -72,7 +72,7 @@ export function DragHint({ drag, links }: { readonly drag: Drag; readonly links:
 function hintOf(drag: Drag, links: readonly LinkFacts[]): string {
   if (drag.kind === 'across') {
     const first = links.find((link) => link.key === drag.crossed[0]);
-    if (first === undefined) return 'Draw over a link to cut it';
+    if (first === undefined) return 'Drag across a link to cut it';
     return drag.crossed.length === 1
       ? `Cut the link between ${numberOf(first.a)} and ${numberOf(first.b)}`
       : `Cut ${counted(drag.crossed.length, 'link')} in both directions`;

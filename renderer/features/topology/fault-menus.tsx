@@ -133,7 +133,7 @@ function memberItems(
         run: () => void actions.process(back, name),
       },
       {
-        name: 'Heal this',
+        name: 'Heal member',
         icon: Undo2,
         key: 'h',
         isOff: facts.badge === null && !hasLinkFault,
@@ -249,7 +249,7 @@ function linkItems(link: LinkFacts, actions: Actions): readonly (readonly MenuIt
     ],
     [
       {
-        name: 'Heal this',
+        name: 'Heal link',
         icon: Undo2,
         key: 'h',
         isOff: !link.hasFault,

@@ -17,7 +17,7 @@ import { classes } from '../../ui/class-names.ts';
 const words: Readonly<Record<Exclude<LaneState, LinkFaultKind>, string>> = {
   healthy: 'healthy',
   unanswered: 'no ack',
-  down: 'not asked',
+  down: 'not probed',
   'not-yet': 'not yet',
 };
 const tones: Readonly<Record<Exclude<LaneState, LinkFaultKind>, ChipTone>> = {
@@ -77,13 +77,13 @@ function BreakSection({
   const [jitterMs, setJitter] = useState(0);
   const [loss, setLoss] = useState<number>(faultDefaults.loss * 100);
   return (
-    <Section title="Break it" className="flex flex-1 flex-col gap-2.5">
+    <Section title="Add a fault" className="flex flex-1 flex-col gap-2.5">
       <div className="flex flex-wrap gap-1.5">
         <Button icon={Unlink} onClick={() => actions.faultLink(a, b, cutFault)}>
           Cut both ways
         </Button>
         <Button icon={Undo2} isOff={!hasFault} onClick={() => actions.healLink(a, b)}>
-          Heal this
+          Heal link
         </Button>
       </div>
       <div className="flex items-end gap-1.5">

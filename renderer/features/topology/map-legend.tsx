@@ -90,7 +90,7 @@ function ManyLines(): ReactElement {
         <svg width="24" height="10">
           <path d="M0 5H24" stroke="var(--kl-ink-3)" strokeWidth="1.6" strokeDasharray="5 4" />
         </svg>
-        stands by
+        on standby
       </span>
     </>
   );

@@ -57,7 +57,7 @@ function AsOf(): ReactElement | null {
   return (
     <div className="num absolute top-4 left-5 flex h-6 items-center gap-1.5 rounded-sm bg-suspect-soft pr-2.5 pl-2 text-xs text-suspect">
       <Icon of={Clock} size={12} />
-      As it was at {clock(since)}
+      Last updated at {clock(since)}
     </div>
   );
 }

@@ -72,7 +72,7 @@ function Countdown({ from, until }: { readonly from: number; readonly until: num
         <span className="text-ink-2">until it is declared dead, unless it answers</span>
       </div>
       <Bar
-        label="Suspicion time left"
+        label="Time until declared dead"
         fraction={left / Math.max(1, until - from)}
         fill="bg-suspect-fill"
         className="mt-2"
@@ -86,7 +86,7 @@ function ProcessNote({ member }: { readonly member: LabMember }): ReactElement |
   // Faults that were set through the lab are already shown by the badge.
   if (member.reason === null || member.byFault) return null;
   return (
-    <Section title="Why its process isn't running">
+    <Section title="Why this member isn't running">
       <p className="font-mono text-xs break-words text-ink-2">{member.reason}</p>
     </Section>
   );
@@ -117,7 +117,7 @@ function WhySection({ facts }: { readonly facts: MemberFacts }): ReactElement | 
 
 function dutyOf({ handlers }: TopicOwners, rank: number): string {
   if (handlers === 0) return 'no handlers';
-  return rank === 0 ? 'handles at once' : 'stands by';
+  return rank === 0 ? 'handles first' : 'on standby';
 }
 
 function OwnerSection({ name }: { readonly name: string }): ReactElement | null {
@@ -132,7 +132,7 @@ function OwnerSection({ name }: { readonly name: string }): ReactElement | null 
   return (
     <Section title="Owner of">
       {owned.length === 0 ? (
-        <p className="text-xs text-ink-3">No topics. It sends its alerts to each topic’s owners.</p>
+        <p className="text-xs text-ink-3">No topics. This member sends its alerts to each topic’s owners.</p>
       ) : (
         <ul className="flex flex-col gap-1.5">
           {owned.map(({ topic, rank, duty }) => {
@@ -219,7 +219,7 @@ function Foot({ facts }: { readonly facts: MemberFacts }): ReactElement | null {
     <div className="sticky bottom-0 mt-auto flex items-center gap-1.5 border-t border-line-1 bg-raised py-2.5 pr-2 pl-4">
       {isDown && (
         <Button look="primary" icon={Play} onClick={() => actions.process('start', facts.name)}>
-          Start again
+          Restart
         </Button>
       )}
       {facts.process === 'frozen' && (

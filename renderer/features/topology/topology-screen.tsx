@@ -121,7 +121,7 @@ function StartAll(): ReactElement {
         await Promise.all(names.split('\n').map((name) => healMember(name)));
       }}
     >
-      {count === 1 ? 'Start it again' : count === 2 ? 'Start both' : `Start all ${inWords(count)}`}
+      {count === 1 ? 'Start member' : count === 2 ? 'Start both' : `Start all ${inWords(count)}`}
     </Button>
   );
 }

@@ -54,7 +54,7 @@ export function ReportDialog({ onClose }: { readonly onClose: () => void }): Rea
         </>
       }
     >
-      {error !== null && <ErrorPanel title="Could not write the report." original={error.message} />}
+      {error !== null && <ErrorPanel title="Could not create the report." original={error.message} />}
       {text === null && error === null && <LoadingPanel what="Collecting information and removing secrets" />}
       {text !== null && (
         <pre

@@ -49,7 +49,7 @@ export default function TroubleshootingScreen(): ReactElement {
               <CopyButton label="Copy folder path" text={dir} />
             </span>
             <Button look="primary" icon={FileText} onClick={() => setReporting(true)}>
-              Write report
+              Create report
             </Button>
           </>
         }
@@ -223,13 +223,13 @@ const withTenths = (at: number): string => clock(at, 1);
 
 function Events({ events }: Pick<TroubleFacts, 'events'>): ReactElement {
   return (
-    <Part title="Last errors and exits" note="original text, newest first">
+    <Part title="Recent errors and exits" note="exact messages, newest first">
       {events.length === 0 ? (
         <p className="flex items-center gap-2 px-5 text-xs text-ink-2">
           <Icon of={Info} size={14} /> Nothing has failed.
         </p>
       ) : (
-        <ol className="max-h-72 overflow-y-auto" tabIndex={0} aria-label="Last errors and exits">
+        <ol className="max-h-72 overflow-y-auto" tabIndex={0} aria-label="Recent errors and exits">
           {events.map(({ at, name, kind, text }, index) => {
             const [icon, ink] = eventIcons[kind];
             return (

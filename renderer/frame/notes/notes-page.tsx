@@ -39,8 +39,8 @@ function Content(): ReactElement {
   if (run !== null) return <StepNotes run={run} />;
   return (
     <div className="m-auto flex max-w-[420px] flex-col items-center gap-4 p-8 text-center">
-      <h1 className="text-lg font-semibold">No lesson is running</h1>
-      <p className="text-ink-2">Your notes appear here as soon as one starts. This window follows each step.</p>
+      <h1 className="text-lg font-semibold">No scenario is running</h1>
+      <p className="text-ink-2">Your notes appear here when a scenario starts. This window follows each step.</p>
       <RunScenario />
     </div>
   );

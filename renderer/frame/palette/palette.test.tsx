@@ -21,7 +21,7 @@ test('an entry without a command line shows the keys instead', async () => {
   const { user } = await renderLab('topology');
   await user.keyboard('{Control>}k{/Control}');
   await user.keyboard('settings');
-  expect(palette().textContent).toMatch(/Up Down choose Enter runs it Esc closes$/);
+  expect(palette().textContent).toMatch(/Up Down to select Enter to run Esc to close$/);
 });
 
 test('while a scenario runs, offers what its player can do', async () => {

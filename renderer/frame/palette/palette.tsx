@@ -76,7 +76,7 @@ function PaletteBody(): ReactElement {
           value={query}
           onValueChange={setQuery}
           autoFocus
-          placeholder="Go to or run"
+          placeholder="Search or run"
           className="min-w-0 flex-1 bg-transparent text-[16px] outline-none placeholder:text-ink-3"
         />
         <span className="num text-xs text-ink-3">
@@ -119,13 +119,13 @@ function PaletteBody(): ReactElement {
       <div className="flex h-10 items-center gap-2 border-t border-line-2 px-[18px] text-xs text-ink-3">
         {entry?.command === undefined ? (
           <span className="flex items-center gap-[5px]">
-            <Kbd>Up</Kbd> <Kbd>Down</Kbd> choose <Kbd>Enter</Kbd> runs it <Kbd>Esc</Kbd> closes
+            <Kbd>Up</Kbd> <Kbd>Down</Kbd> to select <Kbd>Enter</Kbd> to run <Kbd>Esc</Kbd> to close
           </span>
         ) : (
           <>
             <span className="mono overflow-hidden text-ellipsis whitespace-nowrap">{entry.command}</span>
             <span className="ml-auto flex shrink-0 items-center gap-[5px]">
-              <Kbd>{keyText('Ctrl')}</Kbd> <Kbd>C</Kbd> copies the command
+              <Kbd>{keyText('Ctrl')}</Kbd> <Kbd>C</Kbd> to copy command
             </span>
           </>
         )}

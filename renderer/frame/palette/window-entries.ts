@@ -11,11 +11,11 @@ import type { PaletteEntry, Sources } from './palette-entries.ts';
 export function windowEntries(): readonly PaletteEntry[] {
   const entry = (part: Omit<PaletteEntry, 'group'>): PaletteEntry => ({ group: 'Screens', ...part });
   return [
-    entry({ id: 'dock', icon: PanelBottom, title: 'Open or close the dock', keys: 'Ctrl J', run: toggleDock }),
+    entry({ id: 'dock', icon: PanelBottom, title: 'Toggle dock', keys: 'Ctrl J', run: toggleDock }),
     entry({
       id: 'inspector',
       icon: PanelRight,
-      title: 'Open or close the inspector',
+      title: 'Toggle inspector',
       keys: 'Ctrl I',
       run: toggleInspector,
     }),

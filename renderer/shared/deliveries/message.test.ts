@@ -17,7 +17,7 @@ test('names each delivery by where it goes and who reads it', () => {
     ['Slack, #ops', 'What #ops sees'],
     ['Mail to lead@example.com', 'What lead@example.com sees'],
     ['PagerDuty incident', 'What the person on call sees'],
-    ['POST to /pager', 'What a program reads'],
+    ['POST to /pager', 'What a program receives'],
   ]);
   expect(titleOf(of('tcp', { to: 'h:5000', body: 'x' }))).toBe('TCP, h:5000');
 });

@@ -130,7 +130,7 @@ export function readerOf(delivery: InboxDelivery): string {
     case 'incident':
       return 'What the person on call sees';
     case 'event':
-      return 'What a program reads';
+      return 'What a program receives';
   }
 }
 

@@ -27,7 +27,7 @@ export function NotesButton({
       icon={NotebookText}
       iconSize={isLarge ? 19 : 14}
       aria-label="Open speaker's notes"
-      title="Speaker's notes, in a window for your own screen"
+      title="Open speaker's notes in a separate window"
       {...(className === undefined ? {} : { className })}
       onClick={showNotes}
     />

@@ -123,10 +123,10 @@ function stepWord(state: ScenarioRun['steps'][number]['state']): string {
     case 'failed':
       return 'failed';
     case 'ahead':
-      return 'to come';
+      return 'upcoming';
     case 'acting':
     case 'waiting':
-      return 'under way';
+      return 'in progress';
   }
 }
 
@@ -167,7 +167,7 @@ export function WaitLine({
     );
   }
   const waited = Math.max(0, now - run.waitingSince);
-  const words = `${span(waited)} of at most ${span(run.limitMs).replace('.0', '')}`;
+  const words = `${span(waited)} of up to ${span(run.limitMs).replace('.0', '')}`;
   return isLarge ? (
     <>
       <StatusGlyph of="starting" size={18} />

@@ -211,8 +211,8 @@ function MemberRow({ member, outcome, isChosen, onChoose }: MemberRowProps): Rea
               <span className="block text-xs text-ink-2">
                 {name} {process === 'crashed' || process === 'failed' ? 'has' : 'is'} {process}.{' '}
                 {process === 'starting'
-                  ? 'Repeat once it is running.'
-                  : `${process === 'frozen' ? 'Thaw' : 'Start'} it, then repeat.`}
+                  ? 'Try again once it is running.'
+                  : `${process === 'frozen' ? 'Thaw' : 'Start'} it, then try again.`}
               </span>
             )}
           </span>

@@ -73,7 +73,7 @@ test.each([
     `${cpu}        .where(lambda: 'cpu' == 'cpu-total')\n${alert}`,
     undefined,
     undefined,
-    /^from1: .* 'cpu' in single quotes is a string\. For the field or tag, write "cpu"/,
+    /^from1: .* 'cpu' in single quotes is a string\. To refer to a field or tag, write "cpu"/,
   ],
   [
     'a number is compared with a text',

@@ -85,7 +85,7 @@ class Reasons {
   private source(): string {
     const { writes, dbrps } = this.task;
     if (writes.length === 0)
-      return 'gets no data: nothing has been written lately. Start the generator, or look at the subscriptions.';
+      return 'gets no data: nothing has been written recently. Start the generator, or look at the subscriptions.';
     const isRead = writes.some(({ db, rp }) => dbrps.some((each) => each.db === db && each.rp === rp));
     const [written] = writes;
     if (!isRead && written !== undefined)
@@ -171,7 +171,7 @@ class Reasons {
       part.kind === 'string' && columns.includes(part.value) ? [part.value] : [],
     );
     const [text] = quoted;
-    const remedy = `For the field or tag, write "${text ?? ''}".`;
+    const remedy = `To refer to a field or tag, write "${text ?? ''}".`;
     if (text !== undefined && names.length === 0)
       return `${this.node.kind === 'alert' ? 'never fires' : 'lets nothing through'}: '${text}' in single quotes is a string. ${remedy}`;
     const seen = [...new Set(names)].flatMap((name) => this.seen(name) ?? []);

@@ -37,7 +37,9 @@ export async function saveTest(
   const files = newTestFiles({ ...test, alerts: alerts.value });
   const length = files.reduce((sum, { text }) => sum + text.length, 0);
   if (length > longestTest)
-    return err(`the data is too long for a test: ${length} characters, at most ${longestTest}; record a shorter time`);
+    return err(
+      `too much data for a test: ${length} characters, but the limit is ${longestTest}; make a shorter recording`,
+    );
   const saved = await bridge.request('tests.save', { files: [...files] });
   return saved.ok ? ok({ folder: saved.value.folder, alerts: alerts.value.length }) : err(saved.error.message);
 }

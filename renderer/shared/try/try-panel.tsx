@@ -80,7 +80,7 @@ export function TryPanel(props: TryPanelProps): ReactElement {
   const shown = source === null || isUnreadable || isEmpty || isUnfit || isBlank ? null : tried;
   return (
     <section
-      aria-label="Try before define"
+      aria-label="Trial run"
       className={classes(
         '@container flex shrink-0 flex-col border-t border-line-2',
         choice.view !== 'chart' && 'h-[min(50%,340px)]',
@@ -164,8 +164,7 @@ function Result({
   if (chart === null)
     return (
       <Note>
-        There is nothing to draw, because no number reached an alert's condition. Open Points to see what each node
-        passes on.
+        Nothing to plot: no numeric value reached an alert's condition. Open Points to see what each node passes on.
       </Note>
     );
   return (

@@ -40,8 +40,8 @@ class Dots extends WidgetType {
     button.tabIndex = -1;
     button.className = 'cm-hidden';
     button.textContent = dots;
-    button.title = 'Show the secret';
-    button.setAttribute('aria-label', 'Show the secret');
+    button.title = 'Show secret';
+    button.setAttribute('aria-label', 'Show secret');
     button.addEventListener('click', () => {
       const from = view.posAtDOM(button);
       view.dispatch({ effects: show.of(from), selection: { anchor: from } });

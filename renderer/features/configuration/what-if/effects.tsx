@@ -29,9 +29,9 @@ interface EffectRow {
 }
 
 const rows: readonly EffectRow[] = [
-  { key: 'deadAfterMs', name: 'A dead member is detected after', text: duration },
-  { key: 'secondDeliversAfterMs', name: 'The second owner delivers after', text: duration },
-  { key: 'newsWithinMs', name: 'Updates reach every member within', text: duration, isLimit: true },
+  { key: 'deadAfterMs', name: 'Time to detect a dead member', text: duration },
+  { key: 'secondDeliversAfterMs', name: 'Time until the second owner delivers', text: duration },
+  { key: 'newsWithinMs', name: 'Time for updates to reach all members', text: duration, isLimit: true },
   { key: 'packetsPerSecond', name: 'Packets sent per member', text: (value) => `${value.toFixed(1)} /s` },
   { key: 'bytesPerSecond', name: 'Gossip bytes sent per member', text: (value) => `${value.toFixed(0)} /s` },
 ];
@@ -43,10 +43,10 @@ export function Figures({
   members,
 }: Pick<EffectsProps, 'running' | 'settings' | 'members'>): ReactElement {
   const [now, then] = [predict(running, members), predict(settings, members)];
-  const late = (ms: number | null): string => (ms === null ? 'never' : duration(ms));
+  const late = (ms: number | null): string => (ms === null ? 'no limit' : duration(ms));
   const cards = [
-    ['A dead member is detected after', duration(then.deadAfterMs), duration(now.deadAfterMs)],
-    ['If owners crash, an alert arrives within', late(then.latestDeliveryMs), late(now.latestDeliveryMs)],
+    ['Time to detect a dead member', duration(then.deadAfterMs), duration(now.deadAfterMs)],
+    ['Longest alert delay if owners crash', late(then.latestDeliveryMs), late(now.latestDeliveryMs)],
     [
       'Gossip traffic per member',
       `${then.bytesPerSecond.toFixed(0)} bytes/s`,

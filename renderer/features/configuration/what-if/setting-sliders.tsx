@@ -9,7 +9,7 @@ const hints: Readonly<Record<SettingName, string>> = {
   redundancy: 'How many members own a topic and can deliver its alerts.',
   delayMs: 'How long each owner waits for the one before it.',
   gossipIntervalMs: 'How often each member gossips its updates.',
-  gossipMembers: 'How many members it sends them to each time.',
+  gossipMembers: 'How many members receive each round of gossip.',
   syncIntervalMs: 'How often two members sync their full state.',
 };
 

@@ -91,8 +91,8 @@ function WhatIf({ running, members, onPut }: WhatIfProps): ReactElement {
         }
         actions={
           <>
-            <CheckField label="Keep the settings after measuring" isOn={isKept} onChange={setKept}>
-              <span className="text-xs text-ink-2">Keep the settings</span>
+            <CheckField label="Keep settings after measuring" isOn={isKept} onChange={setKept}>
+              <span className="text-xs text-ink-2">Keep settings</span>
             </CheckField>
             <Button look="ghost" isOff={changes.length === 0} onClick={() => setWanted({})}>
               Reset
@@ -112,7 +112,7 @@ function WhatIf({ running, members, onPut }: WhatIfProps): ReactElement {
               isOff={measuring.isRunning || members < 2 || !canChange}
               onClick={() => measuring.run(changes, isKept)}
             >
-              Measure in the lab
+              Measure in lab
             </Button>
           </>
         }
