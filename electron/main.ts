@@ -29,7 +29,7 @@ async function start(): Promise<void> {
   const onTrouble = (message: string): void => void process.stderr.write(`${message}\n`);
   servePage(programs.renderer);
   const film = filmAsked(process.argv);
-  if (!film.ok) dialog.showErrorBox('The saved session cannot be opened', film.error);
+  if (!film.ok) dialog.showErrorBox('The saved film cannot be opened', film.error);
   const settings = await DesktopSettings.open(join(labHome(), 'desktop.json'), onTrouble);
   const opened = await PageHost.open({
     kind: 'electron',
@@ -76,7 +76,7 @@ if (app.requestSingleInstanceLock()) {
   }
   app.on('second-instance', (_event, words, folder) => {
     const film = filmAsked(words, { INIT_CWD: folder });
-    if (!film.ok) dialog.showErrorBox('The saved session cannot be opened', film.error);
+    if (!film.ok) dialog.showErrorBox('The saved film cannot be opened', film.error);
     else if (film.value !== null) running?.host.showFilm(film.value);
     show(linkAsked(words));
   });

@@ -29,7 +29,7 @@ export class Alerts {
   }
 
   picture(event: string): Locator {
-    return this.detail.getByRole('img', { name: `Timeline of alert ${event}` });
+    return this.detail.getByRole('img', { name: `Life of the alert ${event}` });
   }
 
   /** Returns the cells of each table row: time since the event, member, role, action, and outcome. */

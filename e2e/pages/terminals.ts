@@ -73,7 +73,7 @@ export class Terminals {
 
   /** Types one command into all shells. Expects no output, and waits for each shell to return to its prompt. */
   async typeToAll(line: string, members: readonly string[]): Promise<void> {
-    const toAll = this.page.getByRole('button', { name: 'Type in all' });
+    const toAll = this.page.getByRole('button', { name: 'Type to all' });
     await toAll.click();
     await expect(toAll).toHaveAttribute('aria-pressed', 'true');
     const mark = await this.send(members[0] ?? '', line);

@@ -85,7 +85,7 @@ test('tasks, recordings, differences and configuration', async ({ lab }) => {
   await page.getByRole('tab', { name: 'File' }).click();
   await lab.goTo('Tasks');
   await page.getByRole('tab', { name: /^Recordings/ }).click();
-  await page.getByRole('button', { name: 'Record stream' }).click();
+  await page.getByRole('button', { name: 'Record the stream' }).click();
   await expect(page.getByRole('dialog', { name: 'Record data' })).toBeVisible();
   await expectNoViolation(page, 'a new recording');
   await page.keyboard.press('Escape');
@@ -146,7 +146,7 @@ test('data with each of its sources, and troubleshooting with its report', async
   await lab.goTo('Troubleshooting');
   await expect(page.getByRole('region', { name: 'Checks' })).toBeVisible();
   await expectNoViolation(page, 'troubleshooting');
-  await page.getByRole('button', { name: 'Create report' }).click();
+  await page.getByRole('button', { name: 'Write report' }).click();
   await expect(page.getByRole('region', { name: 'Report text' })).toBeVisible();
   await expectNoViolation(page, 'report');
   await page.keyboard.press('Escape');

@@ -11,7 +11,7 @@ import { expect, test } from '../fixtures/window-test.ts';
 import type { LabWindow } from '../pages/lab-window.ts';
 
 const editorOf = ({ page }: LabWindow, member: string): Locator =>
-  page.getByRole('textbox', { name: `kapacitor.conf for ${member}` });
+  page.getByRole('textbox', { name: `kapacitor.conf of ${member}` });
 
 async function member(lab: LabWindow, name: string): Promise<ReadyMember> {
   const found = (await runningMembers(lab.home)).find((one) => one.name === name);

@@ -17,7 +17,7 @@ test('freeze and thaw from the menu change the badge, story line, countdown and 
   await expect(topology.member('kapacitor-2')).toHaveAccessibleName(/^kapacitor-2, suspect, dead in \d/, {
     timeout: 20_000,
   });
-  await expect(topology.inspector.getByRole('progressbar', { name: 'Time until declared dead' })).toBeVisible();
+  await expect(topology.inspector.getByRole('progressbar', { name: 'Suspicion time left' })).toBeVisible();
   await expect(topology.member('kapacitor-2')).toHaveAccessibleName('kapacitor-2, dead', { timeout: 20_000 });
   await topology.expectBelief('kapacitor-1', ['self', 'dead', 'alive']);
   await topology.expectBelief('kapacitor-3', ['alive', 'dead', 'self']);

@@ -59,7 +59,7 @@ test('if the process that runs the lab is killed, the window says so, and shows 
   const another = await upDetached();
   await expect(window.story).toContainText('All three members agree.');
   process.kill(another, 'SIGKILL');
-  await app.page.getByRole('button', { name: 'Restart lab' }).click();
+  await app.page.getByRole('button', { name: 'Start the lab again' }).click();
   await expect(window.story).toContainText('All three members agree.', { timeout: 30_000 });
   await app.close();
 });
@@ -76,7 +76,7 @@ test('a page in the browser reconnects after its host was killed and restarted',
     process.kill(pid, 'SIGKILL');
     await expect(window.story).toContainText('Connection to the lab lost.');
     again = await startHost('browser', home);
-    await page.getByRole('button', { name: 'Restart lab' }).click();
+    await page.getByRole('button', { name: 'Start the lab again' }).click();
     await expect(window.story).toContainText('All three members agree.', { timeout: 30_000 });
   } finally {
     await again?.close();

@@ -51,7 +51,7 @@ test('a handler is created, tested, deleted and restored', async ({ lab }) => {
   await keys.write(page.getByRole('textbox', { name: 'Channel' }), '#ops');
   await keys.activate(page.getByRole('button', { name: 'Create handler' }));
   await keys.activate(page.getByRole('button', { name: 'Send test alert' }));
-  await expect(page.getByRole('status', { name: 'Test result' })).toContainText('The inbox responded in');
+  await expect(page.getByRole('status', { name: 'Outcome of the test' })).toContainText('The inbox responded in');
   const remove = page.getByRole('button', { name: 'Delete by-keys' });
   await keys.activate(remove);
   await expect(remove).toBeHidden();
@@ -67,7 +67,7 @@ test('a setting of one member is changed', async ({ lab }) => {
   await open(page, keys, 6, 'File');
   const member = page.getByRole('tab', { name: 'kapacitor-2' });
   await keys.choose(page.getByRole('tablist').filter({ has: member }), member);
-  const editor = page.getByRole('textbox', { name: 'kapacitor.conf for kapacitor-2' });
+  const editor = page.getByRole('textbox', { name: 'kapacitor.conf of kapacitor-2' });
   await keys.reach(editor);
   await keys.press('ControlOrMeta+Home');
   const line = editor.locator('.cm-activeLine');
@@ -88,7 +88,7 @@ test('sample data is shaped, own lines are sent, and data is recorded', async ({
   const shapes = page.getByRole('radiogroup', { name: 'Shape of web-04' });
   await keys.choose(shapes, shapes.getByRole('radio', { name: 'gap' }));
   await expect(page.getByRole('row', { name: /^web-04, silent for/ })).toBeVisible();
-  await keys.activate(page.getByRole('button', { name: 'Reset all hosts' }));
+  await keys.activate(page.getByRole('button', { name: 'Calm all hosts' }));
 
   await open(page, keys, 5, 'Own lines');
   const editor = page.getByRole('textbox', { name: 'Line protocol' });
@@ -97,7 +97,7 @@ test('sample data is shaped, own lines are sent, and data is recorded', async ({
   await expect(page.getByRole('status', { name: 'Outcome' })).toHaveText('1 line sent to 3 members.');
 
   await keys.runFromPalette('recordings', 'Recordings');
-  await keys.activate(page.getByRole('button', { name: 'Record stream' }));
+  await keys.activate(page.getByRole('button', { name: 'Record the stream' }));
   const dialog = page.getByRole('dialog', { name: 'Record data' });
   await keys.write(dialog.getByRole('textbox', { name: 'Name' }), 'by keys');
   await keys.activate(dialog.getByRole('button', { name: 'Record', exact: true }));

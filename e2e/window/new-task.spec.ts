@@ -14,7 +14,7 @@ test.afterEach(async ({ lab }) => {
 
 test('a threshold rule is written as TICKscript, fires, and opens as a form again', async ({ lab }) => {
   const { page } = lab;
-  const words = page.getByRole('status', { name: 'Rule summary' });
+  const words = page.getByRole('status', { name: 'The rule in words' });
   const critical = page.getByRole('spinbutton', { name: 'critical threshold' });
   await lab.goTo('Tasks');
   await page.getByRole('button', { name: 'New task' }).click();
@@ -22,7 +22,7 @@ test('a threshold rule is written as TICKscript, fires, and opens as a form agai
   await page.getByRole('textbox', { name: 'Task name' }).fill(id);
   await critical.fill('15');
   await expect(words).toContainText('Critical when');
-  const script = page.getByRole('region', { name: 'TICKscript for this rule' });
+  const script = page.getByRole('region', { name: 'TICKscript of the rule' });
   await expect(script).toContainText('var crit = 15.0');
   await expect(script).toContainText('from the form');
   await expect(page.getByRole('region', { name: 'When this rule would have fired' })).toContainText(/\d+ events?/);

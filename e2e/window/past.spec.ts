@@ -90,7 +90,7 @@ test('the last hour is saved as one small film without secrets, which opens with
   await lab.beCalm();
 
   const started = lab.page.waitForEvent('download');
-  await lab.page.getByRole('button', { name: 'Save session' }).click();
+  await lab.page.getByRole('button', { name: 'Save film' }).click();
   const file = join(lab.home, 'saved.kapfilm');
   await (await started).saveAs(file);
   const film = readFileSync(file);
@@ -115,7 +115,7 @@ test('the last hour is saved as one small film without secrets, which opens with
   // A film that was saved to share a specific moment opens with the same screen, time and selection (D12 in
   // acceptance.md).
   await elsewhere.page.getByRole('tab', { name: 'All labs and connections' }).click();
-  await elsewhere.page.getByLabel('Session file to open').setInputFiles(shared);
+  await elsewhere.page.getByLabel('Film to open').setInputFiles(shared);
   await expect(elsewhere.page.getByRole('main', { name: 'Alerts, past' })).toBeVisible();
   await shown.sidebar.getByRole('link', { name: 'Topology', exact: true }).click();
   expect(await past.at()).toBe(marked);
@@ -126,7 +126,7 @@ test('the last hour is saved as one small film without secrets, which opens with
   const long = join(lab.home, 'long.kapfilm');
   writeFileSync(long, gzipSync(text.slice(0, first) + manyLines(at) + text.slice(first)));
   await elsewhere.page.getByRole('tab', { name: 'All labs and connections' }).click();
-  await elsewhere.page.getByLabel('Session file to open').setInputFiles(long);
+  await elsewhere.page.getByLabel('Film to open').setInputFiles(long);
   await expect(elsewhere.page.getByRole('main', { name: 'Topology, past' })).toBeVisible();
   await shown.openDock('Logs');
   await elsewhere.page.getByRole('button', { name: 'Maximise dock' }).click();

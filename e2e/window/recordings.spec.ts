@@ -24,7 +24,7 @@ test('a stream is recorded, replayed at once and in real time, and the command l
   const [member] = await runningMembers(lab.home);
   await lab.goTo('Tasks');
   await page.getByRole('tab', { name: /^Recordings/ }).click();
-  await page.getByRole('button', { name: 'Record stream' }).click();
+  await page.getByRole('button', { name: 'Record the stream' }).click();
   const dialog = page.getByRole('dialog', { name: 'Record data' });
   await dialog.getByRole('textbox', { name: 'Name' }).fill('web-06 runs hot');
   await dialog.getByRole('combobox', { name: 'Points received by' }).selectOption('cpu_high');

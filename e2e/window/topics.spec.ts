@@ -57,7 +57,7 @@ test('M14: a handler that is created, edited, tested and deleted in the window i
   await everywhere(lab, 'slack-ops', { channel: '#night' });
 
   await page.getByRole('button', { name: 'Send test alert' }).click();
-  await expect(page.getByRole('status', { name: 'Test result' })).toHaveText(
+  await expect(page.getByRole('status', { name: 'Outcome of the test' })).toHaveText(
     /^Delivered by kapacitor-\d, the first owner\. The inbox responded in /,
   );
   await expect(page.getByRole('group', { name: 'Slack, #night' })).toContainText(

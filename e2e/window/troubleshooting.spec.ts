@@ -44,7 +44,7 @@ test('shows processes, ports, queues, errors and versions, and saves a report wi
     });
   }).toPass({ timeout: 20_000 });
 
-  await page.getByRole('button', { name: 'Create report' }).click();
+  await page.getByRole('button', { name: 'Write report' }).click();
   const dialog = page.getByRole('dialog', { name: 'Report' });
   const shown = dialog.getByRole('region', { name: 'Report text' });
   await expect(shown).toContainText('Kapacitor Lab report');

@@ -154,7 +154,7 @@ export const commands = {
   },
   mark: {
     words: 'NAME [TIME]',
-    text: 'Name a moment on the timeline. Saved sessions keep their marks.',
+    text: 'Name a moment on the timeline. Saved films keep their marks.',
     options: ['lab', 'dir', 'json'],
     more: ['TIME is written as in 2026-11-25T14:36:04Z. Without it, the current moment is marked.'],
   },

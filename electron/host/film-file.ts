@@ -16,7 +16,7 @@ export function filmAsked(words: readonly string[], environment = process.env): 
   const word = words.find((each) => each.endsWith('.kapfilm') && !each.startsWith(linkScheme));
   if (word === undefined) return ok(null);
   const file = resolve(environment['INIT_CWD'] ?? '.', word);
-  return existsSync(file) ? ok(file) : err(`there is no session file ${file}`);
+  return existsSync(file) ? ok(file) : err(`there is no film ${file}`);
 }
 
 /** Sends the film's text, then an empty string to mark its end. */

@@ -23,7 +23,7 @@ function openPlace(tabs: ClusterTabs, { cluster, at, screen, alert, member }: Pl
   if (name === null) {
     showNote({
       title: `There is no lab or connection named ${cluster} here.`,
-      text: 'If the lab is someone else’s, ask them to save the session and send you the file.',
+      text: 'If the lab is someone else’s, ask them to save a film and send you the file.',
       icon: Link2Off,
       tone: 'bad',
     });
@@ -49,7 +49,7 @@ function showMoment(replay: Replay, cluster: string, at: number): void {
     if (!replay.isFilm) replay.leave();
     showNote({
       title: `${cluster} has no record of that moment.`,
-      text: 'A lab keeps only the last hour. For anything earlier, open a saved session.',
+      text: 'A lab keeps only the last hour. For anything earlier, open a saved film.',
       icon: Link2Off,
       tone: 'bad',
     });

@@ -69,7 +69,7 @@ function PastFacts(): ReactElement {
     <>
       <span className="flex items-center gap-[5px] text-focus">
         <Icon of={History} size={12} />{' '}
-        {replay.isFilm ? `Saved session, ${behind} before the end` : `History, ${behind} behind live`}
+        {replay.isFilm ? `Film, ${behind} before the end` : `History, ${behind} behind live`}
       </span>
       {!replay.isFilm && (
         <>

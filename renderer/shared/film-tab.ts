@@ -8,7 +8,7 @@ export const filmBridge: LabBridge = {
     ok: false,
     error: {
       code: 'wrong-state',
-      message: 'This data was not recorded, so it is not available in a saved session.',
+      message: 'This data was not recorded, so it is not available in a saved film.',
       details: null,
     },
   }),

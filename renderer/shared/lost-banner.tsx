@@ -45,7 +45,7 @@ export function StartAgain(): ReactElement | null {
   if (!isOver) return null;
   return (
     <Button look="primary" icon={Play} className="ml-auto" onClick={() => void actions.startLab()}>
-      Restart lab
+      Start the lab again
     </Button>
   );
 }

@@ -15,8 +15,8 @@ export function OpenFilm(button: Pick<ButtonProps, 'look' | 'className'>): React
     else noteFilmRefused(file.name, opened.error);
   };
   return (
-    <FileButton {...button} icon={Film} label="Session file to open" accept=".kapfilm" onFile={open}>
-      Open session
+    <FileButton {...button} icon={Film} label="Film to open" accept=".kapfilm" onFile={open}>
+      Open film
     </FileButton>
   );
 }

@@ -17,7 +17,7 @@ export function useFilmSaver(): (isMomentShared?: boolean) => Promise<void> {
     const moment = isMomentShared ? momentNow(feed.replay.moment.getState().at ?? wallNow()) : null;
     const saved = await savedFilm({ kind: 'film', format: 1, name, moment }, await wholeFilm(bridge));
     if (!saved.ok) {
-      showNote({ title: 'Could not save the session.', text: saved.error, icon: FilmIcon, tone: 'bad' });
+      showNote({ title: 'Could not save the film.', text: saved.error, icon: FilmIcon, tone: 'bad' });
       return;
     }
     const { file, without } = saved.value;

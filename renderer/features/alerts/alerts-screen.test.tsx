@@ -38,7 +38,7 @@ describe('given ten events within a quarter of an hour', () => {
     expect(screen.getByRole('status', { name: 'What happened to this alert' }).textContent).toBe(
       'Delivered once, by kapacitor-2, 38 ms after the event. ',
     );
-    expect(screen.getByRole('img', { name: 'Timeline of alert cpu_high:web-03' })).toBeTruthy();
+    expect(screen.getByRole('img', { name: 'Life of the alert cpu_high:web-03' })).toBeTruthy();
     expect(table()).toEqual([
       ['12 ms', 'kapacitor-1', '–', 'Published the event', 'published'],
       ['14 ms', 'kapacitor-3', 'rank 1', 'Published the event and began a 2 s wait', 'held'],

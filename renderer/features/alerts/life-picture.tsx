@@ -37,7 +37,7 @@ function Drawn({ alert, width }: { readonly alert: AlertRecord; readonly width: 
       width={picture.width}
       height={picture.height}
       role="img"
-      aria-label={`Timeline of alert ${alert.event}`}
+      aria-label={`Life of the alert ${alert.event}`}
       className="block font-sans text-2xs"
     >
       <PictureDefs id="life" />

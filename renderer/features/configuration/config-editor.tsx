@@ -84,7 +84,7 @@ export function ConfigEditor(props: ConfigEditorProps): ReactElement {
       <div className="flex min-w-0 flex-1 flex-col">
         <CodeEditor
           ref={setView}
-          label={`kapacitor.conf for ${name}`}
+          label={`kapacitor.conf of ${name}`}
           value={text}
           onChange={onChange}
           onCursor={(cursor) => setLine(cursor.line)}

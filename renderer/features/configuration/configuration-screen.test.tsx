@@ -13,7 +13,7 @@ async function configuration(): Promise<RenderedLab> {
 }
 
 const editor = (): EditorView =>
-  present(EditorView.findFromDOM(screen.getByRole('textbox', { name: /^kapacitor.conf for/ })), 'no editor');
+  present(EditorView.findFromDOM(screen.getByRole('textbox', { name: /^kapacitor.conf of/ })), 'no editor');
 
 async function write(lab: RenderedLab, before: string, now: string): Promise<void> {
   const from = editor().state.doc.toString().indexOf(before);

@@ -126,10 +126,10 @@ function Generator(): ReactElement {
                 <Button
                   icon={Wind}
                   bare={isNarrow}
-                  aria-label="Reset all hosts"
+                  aria-label="Calm all hosts"
                   onClick={() => actions.shape('all', 'steady')}
                 >
-                  {isNarrow ? null : 'Reset all hosts'}
+                  {isNarrow ? null : 'Calm all hosts'}
                 </Button>
                 <Button icon={isPaused ? Play : Pause} onClick={() => actions.pauseData(!isPaused)}>
                   {isPaused ? 'Resume' : 'Pause'}

@@ -72,7 +72,7 @@ function DetailHead({ delivery, host }: Pick<DetailProps, 'delivery' | 'host'>):
           )}
           {alert !== null && (
             <Button icon={Bell} onClick={() => openAlert(alert.key)}>
-              Show alert
+              Show the alert
             </Button>
           )}
         </span>

@@ -19,8 +19,8 @@ async function newTask(): Promise<RenderedLab> {
 const type = (role: string, name: string, value: string): void => {
   fireEvent.change(screen.getByRole(role, { name }), { target: { value } });
 };
-const words = (): string | null => screen.getByRole('status', { name: 'Rule summary' }).textContent;
-const script = (): string | null => screen.getByRole('region', { name: 'TICKscript for this rule' }).textContent;
+const words = (): string | null => screen.getByRole('status', { name: 'The rule in words' }).textContent;
+const script = (): string | null => screen.getByRole('region', { name: 'TICKscript of the rule' }).textContent;
 
 test('begins with the data that there is, and shows at once where the rule would have fired', async () => {
   const lab = await newTask();

@@ -55,7 +55,7 @@ export function RuleKinds({
     group.current?.querySelectorAll('button')[next]?.focus();
   };
   return (
-    <div ref={group} role="radiogroup" aria-label="Rule type" onKeyDown={move} className="grid grid-cols-3 gap-2">
+    <div ref={group} role="radiogroup" aria-label="Kind of rule" onKeyDown={move} className="grid grid-cols-3 gap-2">
       {kinds.map(({ kind, name, text, picture }) => (
         <button
           key={kind}

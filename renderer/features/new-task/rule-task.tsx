@@ -94,7 +94,7 @@ function RuleStory({ draft }: { readonly draft: RuleDraft }): ReactElement {
   return (
     <div className="flex min-h-11 shrink-0 items-center gap-3 border-b border-line-1 py-1.5 pr-3.5 pl-5">
       <Icon of={isForm ? Bell : TriangleAlert} size={16} className={isForm ? 'text-ink-2' : 'text-suspect'} />
-      <span role="status" aria-label="Rule summary" className="min-w-0 text-md tracking-[-.006em]">
+      <span role="status" aria-label="The rule in words" className="min-w-0 text-md tracking-[-.006em]">
         {isForm ? (
           <Sentence parts={ruleSentence(rule)} />
         ) : (
@@ -145,7 +145,7 @@ function RuleScript({ draft, name, problem, isFixed, editor }: RuleScriptProps):
           Edit as script
         </Button>
       </div>
-      <section aria-label="TICKscript for this rule" className="flex min-h-[180px] flex-1 flex-col">
+      <section aria-label="TICKscript of the rule" className="flex min-h-[180px] flex-1 flex-col">
         <TickEditor
           ref={editor}
           label={`TICKscript of ${name}`}

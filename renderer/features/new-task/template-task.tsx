@@ -114,7 +114,7 @@ function TemplateBody({ task, template, templates }: TemplateBodyProps): ReactEl
               Edit template
             </Button>
           </div>
-          <section aria-label="Template script" className="flex min-h-[180px] flex-1 flex-col">
+          <section aria-label="TICKscript of the template" className="flex min-h-[180px] flex-1 flex-col">
             <TickEditor
               label={`TICKscript of ${template.id}`}
               value={template.script}

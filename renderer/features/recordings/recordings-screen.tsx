@@ -39,14 +39,14 @@ export default function RecordingsScreen(): ReactElement {
                 <Button
                   icon={Database}
                   bare={isNarrow}
-                  aria-label="Record query"
-                  {...(isNarrow ? { title: 'Record query' } : {})}
+                  aria-label="Record a query"
+                  {...(isNarrow ? { title: 'Record a query' } : {})}
                   onClick={() => setKind('query')}
                 >
-                  {isNarrow ? null : 'Record query'}
+                  {isNarrow ? null : 'Record a query'}
                 </Button>
                 <Button icon={CircleDot} className="[&_svg]:text-dead!" onClick={() => setKind('stream')}>
-                  Record stream
+                  Record the stream
                 </Button>
               </>
             )}

@@ -58,12 +58,12 @@ export function TerminalsTools(): ReactElement {
         look={isTypingToAll ? 'fault' : 'ghost'}
         icon={Keyboard}
         bare={isNarrow}
-        aria-label="Type in all"
+        aria-label="Type to all"
         aria-pressed={isTypingToAll}
         className="h-[26px]"
         onClick={() => terminals.set({ isTypingToAll: !isTypingToAll })}
       >
-        {isNarrow ? null : 'Type in all'}
+        {isNarrow ? null : 'Type to all'}
       </Button>
     </>
   );

@@ -42,7 +42,7 @@ export function Overview({ width }: { readonly width: number }): ReactElement {
     >
       <PictureDefs id="ov" />
       <text x="20" y="31" fontSize="12" fill="var(--kl-ink-2)">
-        {replay.isFilm ? 'Session' : 'Last hour'}
+        {replay.isFilm ? 'Film' : 'Last hour'}
       </text>
       {Array.from({ length: filmMs / tickMs + 1 }, (_, index) => {
         const ago = filmMs - index * tickMs;

@@ -79,10 +79,10 @@ export function TimelineTools(): ReactElement {
           icon={Film}
           iconSize={14}
           bare={isNarrow}
-          aria-label="Save session"
+          aria-label="Save film"
           onClick={() => saveFilm()}
         >
-          {isNarrow ? null : 'Save session'}
+          {isNarrow ? null : 'Save film'}
         </Button>
       )}
     </>

@@ -58,7 +58,7 @@ export function TestAlert({ handler, save }: TestAlertProps): ReactElement {
       <div className="flex flex-wrap items-center gap-2">
         <h3 className="font-[550]">Test</h3>
         <Segmented
-          label="Test alert level"
+          label="Level of the test alert"
           isTight
           value={level}
           onChange={setLevel}
@@ -143,7 +143,7 @@ function OutcomeLine({ outcome, handler }: { readonly outcome: Outcome; readonly
   const who = `${member}, ${ranks[rank] ?? 'an owner'}`;
   return (
     <>
-      <div role="status" aria-label="Test result" className="flex items-start gap-2 text-xs">
+      <div role="status" aria-label="Outcome of the test" className="flex items-start gap-2 text-xs">
         <Icon of={error === null ? Check : CircleX} size={15} className={error === null ? 'text-alive' : 'text-dead'} />
         {error === null ? (
           <span>

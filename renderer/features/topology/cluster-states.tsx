@@ -81,7 +81,7 @@ export function SplitFoot(): ReactElement | null {
     <div className={foot}>
       {hasCut && (
         <Button icon={Undo2} onClick={heal}>
-          Heal partition
+          Heal the cut
         </Button>
       )}
       {doubled !== null && (

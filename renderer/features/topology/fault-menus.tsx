@@ -133,7 +133,7 @@ function memberItems(
         run: () => void actions.process(back, name),
       },
       {
-        name: 'Heal member',
+        name: 'Heal this',
         icon: Undo2,
         key: 'h',
         isOff: facts.badge === null && !hasLinkFault,
@@ -249,7 +249,7 @@ function linkItems(link: LinkFacts, actions: Actions): readonly (readonly MenuIt
     ],
     [
       {
-        name: 'Heal link',
+        name: 'Heal this',
         icon: Undo2,
         key: 'h',
         isOff: !link.hasFault,

@@ -83,7 +83,7 @@ function BreakSection({
           Cut both ways
         </Button>
         <Button icon={Undo2} isOff={!hasFault} onClick={() => actions.healLink(a, b)}>
-          Heal link
+          Heal this
         </Button>
       </div>
       <div className="flex items-end gap-1.5">

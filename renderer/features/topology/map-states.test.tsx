@@ -49,7 +49,7 @@ describe('when kapacitor-2 is cut off from the other two', () => {
     expect(inspector().textContent).toContain(
       'kapacitor-3 has heard nothing from 2, so it delivers the alert as well.',
     );
-    await user.click(screen.getByRole('button', { name: 'Heal partition' }));
+    await user.click(screen.getByRole('button', { name: 'Heal the cut' }));
     await pass(300);
     expect(host.cluster.state.links).toEqual([]);
   });

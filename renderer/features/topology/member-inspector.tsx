@@ -72,7 +72,7 @@ function Countdown({ from, until }: { readonly from: number; readonly until: num
         <span className="text-ink-2">until it is declared dead, unless it answers</span>
       </div>
       <Bar
-        label="Time until declared dead"
+        label="Suspicion time left"
         fraction={left / Math.max(1, until - from)}
         fill="bg-suspect-fill"
         className="mt-2"
@@ -222,7 +222,7 @@ function Foot({ facts }: { readonly facts: MemberFacts }): ReactElement | null {
     <div className="sticky bottom-0 mt-auto flex items-center gap-1.5 border-t border-line-1 bg-raised py-2.5 pr-2 pl-4">
       {isDown && (
         <Button look="primary" icon={Play} onClick={() => actions.process('start', facts.name)}>
-          Restart
+          Start again
         </Button>
       )}
       {facts.process === 'frozen' && (

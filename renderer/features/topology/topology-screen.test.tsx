@@ -42,7 +42,7 @@ describe('given three members that agree', () => {
       ['Stop', null],
       ['Isolate', null],
       ['Start', 'true'],
-      ['Heal member', 'true'],
+      ['Heal this', 'true'],
       ['Remove from cluster', null],
       ['Copy command', null],
     ]);
@@ -73,7 +73,7 @@ describe('when the user crashes the first owner by its shortcut letter', () => {
     );
     await user.click(ring(/^kapacitor-2, suspect, dead in \d\.\d s$/));
     const inspector = screen.getByRole('complementary', { name: 'Inspector' });
-    expect(within(inspector).getByRole('progressbar', { name: 'Time until declared dead' })).toBeTruthy();
+    expect(within(inspector).getByRole('progressbar', { name: 'Suspicion time left' })).toBeTruthy();
     expect(within(inspector).getByRole('list', { name: 'Why suspect' }).textContent).toContain('suspects it');
     await pass(4_500);
     expect(story()).toMatch(/^kapacitor-2 has been dead for \d s\. The other two carry on\.$/);
@@ -84,7 +84,7 @@ describe('when the user crashes the first owner by its shortcut letter', () => {
     const { pass, user } = await crashed();
     await pass(8_000);
     await user.click(ring('kapacitor-2, dead'));
-    await user.click(screen.getByRole('button', { name: 'Restart' }));
+    await user.click(screen.getByRole('button', { name: 'Start again' }));
     await pass(2_000);
     expect(ring('kapacitor-2, alive')).toBeTruthy();
     expect(screen.queryByRole('button', { name: 'Heal all faults' })).toBeNull();

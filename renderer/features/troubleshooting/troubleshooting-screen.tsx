@@ -49,7 +49,7 @@ export default function TroubleshootingScreen(): ReactElement {
               <CopyButton label="Copy folder path" text={dir} />
             </span>
             <Button look="primary" icon={FileText} onClick={() => setReporting(true)}>
-              Create report
+              Write report
             </Button>
           </>
         }

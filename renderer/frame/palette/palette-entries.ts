@@ -286,7 +286,7 @@ function dataEntries({ data }: HostState, actions: Actions): readonly PaletteEnt
       id: 'calm',
       group: 'Lab',
       icon: Wind,
-      title: 'Reset all hosts',
+      title: 'Calm all hosts',
       command: 'kapacitor-lab data all steady',
       run: () => void actions.shape('all', 'steady'),
     },

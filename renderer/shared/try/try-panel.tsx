@@ -80,7 +80,7 @@ export function TryPanel(props: TryPanelProps): ReactElement {
   const shown = source === null || isUnreadable || isEmpty || isUnfit || isBlank ? null : tried;
   return (
     <section
-      aria-label="Trial run"
+      aria-label="Try before define"
       className={classes(
         '@container flex shrink-0 flex-col border-t border-line-2',
         choice.view !== 'chart' && 'h-[min(50%,340px)]',
