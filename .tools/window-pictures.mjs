@@ -49,6 +49,7 @@ const shots = {
   'topology-split-5': ['scene=split-5&still'],
   'topology-split-7': ['scene=split-7&still'],
   'topology-split-all': ['scene=split-all&still'],
+  'topology-crashed-and-isolated': ['scene=crashed-and-isolated&still'],
   'topology-takeover-waiting': ['scene=takeover-waiting&still&member=kapacitor-2'],
   'topology-takeover': ['scene=takeover&still&member=kapacitor-2'],
   'topology-takeover-presenter': ['scene=takeover&still&present'],

@@ -18,11 +18,18 @@ test('a crash is undone from its note: the member restarts with the same identit
   expect((await clusterView(before.api)).state).toBe('initialized');
 });
 
-test('a note covers no button of a screen or of the dock', async ({ lab }) => {
+test('a note covers no fact in the status bar, and no button of a screen or of the dock', async ({ lab }) => {
   await lab.topology.act('kapacitor-3', 'Freeze');
   // Notes appear in the same place on every screen.
   const place = await lab.note('You froze kapacitor-3.').boundingBox();
   if (place === null) throw new Error('there is no note');
+  const status = lab.page.getByRole('contentinfo');
+  const [left, right] = [
+    await status.getByRole('button', { name: /^Inbox/ }).boundingBox(),
+    await status.getByText('Live').boundingBox(),
+  ];
+  expect(place.x).toBeGreaterThan((left?.x ?? Infinity) + (left?.width ?? 0));
+  expect(place.x + place.width).toBeLessThan(right?.x ?? 0);
   for (const screen of ['Topology', 'Alerts', 'Topics and handlers', 'Configuration'] as const) {
     await lab.goTo(screen);
     const covered = await lab.page
@@ -43,6 +50,14 @@ test('a note covers no button of a screen or of the dock', async ({ lab }) => {
     expect(covered, screen).toEqual([]);
   }
   await lab.page.keyboard.press('Control+Shift+H');
+});
+
+test("a member's menu stays inside a low window", async ({ lab }) => {
+  const before = lab.page.viewportSize() ?? { width: 1_440, height: 900 };
+  await lab.page.setViewportSize({ width: 1_024, height: 480 });
+  await expect(await lab.topology.openMenu('kapacitor-2')).toBeInViewport({ ratio: 1 });
+  await lab.page.keyboard.press('Escape');
+  await lab.page.setViewportSize(before);
 });
 
 test('one undo reconnects an isolated member', async ({ lab }) => {

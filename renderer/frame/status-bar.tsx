@@ -4,6 +4,7 @@ import { useShallow } from 'zustand/react/shallow';
 import { clusterIdOf, type HostState } from '../../electron/contract/state.ts';
 import { allMembers, carriesOn } from '../state/members.ts';
 import { shortId } from '../state/names.ts';
+import { isDisconnected } from '../state/remote-story.ts';
 import { answers, clusterSides } from '../state/sides.ts';
 import { clock, counted, figure, listed, span, zone } from '../state/words.ts';
 import { StatusGlyph, type StatusShape } from '../ui/glyphs.tsx';
@@ -48,7 +49,7 @@ export function StatusBar({ isLabOpen }: { readonly isLabOpen: boolean }): React
       ) : (
         <LabFacts />
       )}
-      <span className="ml-auto" />
+      <span className="flex-1 [anchor-name:--status-gap]" />
       {isLabOpen && !isPast && <EditingFacts />}
       {isLabOpen && !isPast && <Liveness />}
       {isPast && <PastClock />}
@@ -178,6 +179,9 @@ function clusterFact(host: HostState | null, isShort: boolean): readonly [string
     members.find((member) => member.status !== 'alive');
   const state = host.members.find((member) => member.clusterState !== null)?.clusterState;
   const well = members.filter((member) => carriesOn(member) && member.badge === null).length;
+  // When the last two members suspect each other, no ring is green, but both still run.
+  if (members.every((member) => member.process !== 'running' || member.status === 'suspect'))
+    return [`${sides.flat().length} of ${members.length} answer, all suspect`, 'suspect'];
   const isUnlisted = host.connection?.lacks.includes('members') === true;
   const alive = `${well} of ${members.length} ${isUnlisted ? 'answer' : 'alive'}`;
   return [
@@ -215,12 +219,7 @@ function StartFacts(): ReactElement | null {
 }
 
 function Liveness(): ReactElement {
-  const isLost = useWorld((world) => world.connection === 'lost');
-  const isSilent = useWorld(
-    ({ host }) =>
-      host !== null && host.connection !== null && host.members.every(({ process }) => process !== 'running'),
-  );
-  return isLost || isSilent ? (
+  return useWorld(isDisconnected) ? (
     <span className="flex items-center gap-[5px] text-dead">
       <Icon of={Unplug} size={12} /> Not connected
     </span>

@@ -36,6 +36,30 @@ export function faultGroups(faults: readonly FaultSpan[], members: readonly stri
   });
 }
 
+/**
+ * Arranges faults in up to two rows, so that none overlap. More rows would push the timeline's other lanes out of
+ * sight. If both rows are taken, the fault joins the bar in the second row, which then names both.
+ */
+export function inRows(faults: readonly FaultGroup[]): readonly (readonly FaultGroup[])[] {
+  const [upper, lower]: [FaultGroup[], FaultGroup[]] = [[], []];
+  let joined: readonly string[] = [];
+  for (const fault of faults.toSorted((a, b) => a.from - b.from)) {
+    const isInTheWay = (other?: FaultGroup): boolean => other !== undefined && (other.to ?? Infinity) >= fault.from;
+    const last = lower.at(-1);
+    if (!isInTheWay(upper.at(-1))) upper.push(fault);
+    else if (last === undefined || !isInTheWay(last)) {
+      lower.push(fault);
+      joined = [fault.words];
+    } else {
+      joined = [...joined, fault.words];
+      const to = last.to === null || fault.to === null ? null : Math.max(last.to, fault.to);
+      const words = joined.length > 2 ? `${joined[0]}, then ${joined.length - 1} more` : joined.join(', then ');
+      lower.splice(-1, 1, { ...last, to, words });
+    }
+  }
+  return [upper, lower].filter((row) => row.length > 0);
+}
+
 /** Two faults on the same member are never combined: it may have been crashed, restarted and crashed again. */
 function areTogether(a: FaultSpan, b: FaultSpan): boolean {
   if (a.members.join() === b.members.join()) return false;

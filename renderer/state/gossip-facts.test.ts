@@ -90,3 +90,15 @@ test('ignores fields of the wrong type', () => {
   expect(facts.lanes[laneKey(one, two)]?.roundTripMs).toBeNull();
   expect(observe(emptyFacts, [{ member: one, at: 1, observation: { kind: 7 } }], members, 1)).toBe(emptyFacts);
 });
+
+test('does not mention other members if there was none to ask', () => {
+  const facts = after(
+    emptyFacts,
+    notice(three, 100, 'probe-indirect', 2, { relays: [] }),
+    notice(three, 600, 'probe-failed', 2),
+  );
+  expect(facts.why[two]?.map((line) => line.text)).toEqual([
+    `${three} probed it, got no reply, and had no other member to ask`,
+    `${three} still had no reply when the probe timed out`,
+  ]);
+});

@@ -96,7 +96,7 @@ function take(
       );
     case 'probe-failed':
       draft.lanes[laneKey(observer, target)] = { ...laneOf(draft, observer, target), failedAt: at };
-      return tellProbe(`${observer} got no reply through other members either`);
+      return tellProbe(failedText(observer, draft.why[target] ?? []));
     case 'suspected':
       return tell(suspectedText(observer, nameOf(members, readText(observation, 'from') ?? observer)), true);
     case 'suspicion-confirmed':
@@ -180,6 +180,13 @@ function indirectText(observer: string, relays: readonly string[]): string {
   return relays.length === 0
     ? `${observer} probed it, got no reply, and had no other member to ask`
     : `${observer} probed it, got no reply, and asked ${relays.join(' and ')}`;
+}
+
+function failedText(observer: string, lines: readonly WhyLine[]): string {
+  const probe = lines.findLast(({ text }) => text.startsWith(`${observer} probed it`));
+  return probe?.text === indirectText(observer, [])
+    ? `${observer} still had no reply when the probe timed out`
+    : `${observer} got no reply through other members either`;
 }
 
 function suspectedText(observer: string, from: string): string {

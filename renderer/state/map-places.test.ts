@@ -251,12 +251,33 @@ describe.each(splits)('a split into %s', (_, groups) => {
   });
 });
 
-test('a member that does not answer is drawn with the largest side, whose view its ring shows', () => {
+test('a member that does not answer is drawn with the largest side if no link is cut', () => {
   const members = [1, 2, 3].map((number) => ({ name: memberName(number) }));
   expect(mapGroups(members, [[memberName(3)], [memberName(1)]], {})).toEqual([
-    { side: [memberName(3)], members: [memberName(3), memberName(2)] },
+    { side: [memberName(3)], members: [memberName(2), memberName(3)] },
     { side: [memberName(1)], members: [memberName(1)] },
   ]);
+});
+
+describe('kapacitor-1 has crashed, and the other two have lost each other', () => {
+  const [one, two, three] = [memberName(1), memberName(2), memberName(3)];
+  const groupsWithout = (isolated: string): readonly Group[] =>
+    mapGroups(
+      [one, two, three].map((name) => ({ name })),
+      [[three], [two]],
+      { [one]: 0, [three]: 1 },
+      (a, b) => [a, b].includes(isolated),
+    );
+
+  test('it is not drawn with the isolated member', () => {
+    expect(groupsWithout(three).map(({ members }) => members)).toEqual([[one, two], [three]]);
+  });
+
+  test.each([two, three])('the remaining owner has a line to the inbox when %s is isolated', (isolated) => {
+    const owner = { name: three, rank: 1, role: 'delivers', wait: null, tookOver: null } as const;
+    const places = placeMap(groupsWithout(isolated), { width: 887, height: 525 });
+    expect(deliveryRoutes(places, [owner], 2_000).map(({ key }) => key)).toEqual([three]);
+  });
 });
 
 test("members stay clear of a scenario's card", () => {

@@ -1,6 +1,8 @@
 /** The opening sentence about a connection: which members are responding, and what is known about the others. */
 import type { HostState } from '../../electron/contract/state.ts';
+import { answers } from './sides.ts';
 import { age, clock, counted, listed } from './words.ts';
+import type { World } from './world.ts';
 
 export interface RemoteStory {
   readonly text: string;
@@ -39,4 +41,9 @@ export function remoteStory(host: HostState, now: number): RemoteStory {
   const verb = away.length === 1 ? 'has' : 'have';
   const gossip = isAlive ? ` The others still see ${away.length === 1 ? 'it' : 'them'} alive, so alerts continue.` : '';
   return { text: `The API on ${names} ${verb} not responded since ${since}.${gossip}`, isWrong: true };
+}
+
+/** True if no news can arrive: the host is gone, or no member of a remote cluster responds. */
+export function isDisconnected({ connection, host }: World): boolean {
+  return connection === 'lost' || (host !== null && host.connection !== null && !host.members.some(answers));
 }

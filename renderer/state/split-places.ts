@@ -8,27 +8,33 @@ import type { Area, Frame, Layout, Point, Spot } from './map-geometry.ts';
 export interface Group {
   /** The members on this side. They are responding and can see each other. */
   readonly side: readonly string[];
-  /** The members drawn in this area: those on this side plus, in the first area, any that have no side. */
+  /** The members drawn in this area: those on this side plus unresponsive ones that belong with them. */
   readonly members: readonly string[];
 }
 
 /**
- * Groups the members that are drawn together. Unresponsive members have no side. They are drawn with the largest side,
- * and their rings show that side's view.
+ * Groups the members that are drawn together, largest group first. An unresponsive member has no side. It is drawn with
+ * the first side that `isCut` does not separate it from, or else with the largest side.
  */
 export function mapGroups(
   members: readonly { readonly name: string }[],
   sides: readonly (readonly string[])[],
   ranks: Readonly<Record<string, number>>,
+  isCut: (a: string, b: string) => boolean = () => false,
 ): readonly Group[] {
   const names = members.map((member) => member.name);
   if (sides.length < 2) return [{ side: names, members: names }];
   const rest = names.filter((name) => !sides.some((side) => side.includes(name)));
-  const groups = sides.map((side, index) => ({ side, members: index === 0 ? [...side, ...rest] : side }));
-  if (names.length > 3) return groups;
-  // With three members, the owner on the larger side goes at the bottom, where its line to the inbox is unobstructed.
+  const homeOf = (name: string) => sides.find((side) => side.some((other) => !isCut(name, other))) ?? sides[0];
   const rankOf = (name: string): number => -(ranks[name] ?? names.length);
-  return groups.map((group) => ({ ...group, members: group.members.toSorted((a, b) => rankOf(a) - rankOf(b)) }));
+  return sides
+    .map((side) => {
+      const down = rest.filter((name) => homeOf(name) === side);
+      if (names.length > 3) return { side, members: [...side, ...down] };
+      // With three members, the first owner that responds goes at the bottom, where its line to the inbox is unobstructed.
+      return { side, members: [...down, ...side.toSorted((a, b) => rankOf(a) - rankOf(b))] };
+    })
+    .toSorted((a, b) => b.members.length - a.members.length);
 }
 
 const above: Point = { x: 0, y: -1 };

@@ -113,14 +113,14 @@ function apart(...groups: readonly (readonly number[])[]): LabMember[] {
 describe('a split', () => {
   test('with an owner on both sides, alerts may arrive twice', () => {
     expect(told({ members: apart([1, 3], [2]) })).toBe(
-      'The cluster has split: 1 and 3 on one side, 2 on the other. Both carry on, so alerts may arrive twice.',
+      'The cluster has split: members 1 and 3 on one side, member 2 on the other. Both carry on, so alerts may arrive twice.',
     );
   });
 
   test('with all owners on one side', () => {
     expect(told({ members: apart([2, 3], [1]) })).toBe(
-      'The cluster has split: 2 and 3 on one side, 1 on the other. ' +
-        'Both carry on. Only 2 and 3 can deliver alerts from cpu-alerts; 1 holds its alerts until the cut is healed.',
+      'The cluster has split: members 2 and 3 on one side, member 1 on the other. ' +
+        'Both carry on. Only members 2 and 3 can deliver alerts from cpu-alerts; member 1 holds its alerts until the cut is healed.',
     );
   });
 
@@ -133,7 +133,7 @@ describe('a split', () => {
 
   test('into three sides', () => {
     expect(told({ members: apart([1], [2], [3]) })).toBe(
-      'The cluster has split into three: 1, 2 and 3. All carry on, so alerts may arrive twice.',
+      'The cluster has split into three: member 1, member 2 and member 3. All carry on, so alerts may arrive twice.',
     );
   });
 });

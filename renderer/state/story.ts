@@ -176,7 +176,9 @@ function shownAlert(scene: Scene): Story | null {
   return takenOver(scene) ?? { tone: 'calm', glyph: 'alive', parts };
 }
 
-const numbers = (names: readonly string[]): string => listed(names.map(numberOf));
+/** A bare number would read as a count, so it follows the word "member". */
+const numbers = (names: readonly string[]): string =>
+  `${names.length === 1 ? 'member' : 'members'} ${listed(names.map(numberOf))}`;
 
 function split({ host, topic, isShort }: Scene): Story | null {
   const { sides } = clusterSides(host);

@@ -77,6 +77,22 @@ test('overlapping faults are drawn below each other, and hidden ones are not dra
   ]);
 });
 
+test('a third fault at the same time joins the bar in the second row instead of covering it', () => {
+  const third = {
+    id: 'c',
+    kind: 'freeze' as const,
+    members: [memberName(3)],
+    from: anchor - 3_000,
+    to: anchor - 2_000,
+  };
+  const scene = timelineScene(aHost(), { ...history, faults: [...history.faults, third] }, null, frame, anchor);
+  const bars = scene.past.flatMap((mark) => (mark.kind === 'span' && mark.look === 'fault' ? [mark] : []));
+  expect(bars.map(({ label, x1, seenTo }) => [label, x1, seenTo])).toEqual([
+    ['cut 1–3', -500, 0],
+    ['crash kapacitor-2, then freeze kapacitor-3', -400, 0],
+  ]);
+});
+
 test('if labels of alerts are too close, the later one wins', () => {
   const alerts = [anchor - 1_000, anchor - 1_100, anchor - 6_000].map((at) => aHandledAlert(at));
   const marks = timelineScene(aHost({ alerts }), history, 'cpu-alerts', frame, anchor).past.flatMap((mark) =>

@@ -5,7 +5,7 @@
  */
 import type { AlertStep, HostState } from '../../electron/contract/state.ts';
 import { startOf } from '../../electron/contract/alert-times.ts';
-import { faultGroups, type FaultGroup } from './fault-groups.ts';
+import { faultGroups, inRows, type FaultGroup } from './fault-groups.ts';
 import type { History, StatusSpan } from './history.ts';
 import { allMembers } from './members.ts';
 import { statusWord } from './member-words.ts';
@@ -72,8 +72,7 @@ export interface TimelineFrame {
 }
 
 const axisPx = 26;
-/** With two rows of faults, the bars are thinner. More rows would push the other lanes out of sight. */
-const faultRows = 2;
+/** With two rows of faults, the bars are thinner. */
 const faultLooks = { 1: { height: 17, pitch: 0 }, 2: { height: 13, pitch: 15 } } as const;
 /** The dock pane's initial height. Lanes are sized so that as many as possible fit without scrolling. */
 const panePx = 176;
@@ -94,14 +93,14 @@ export function timelineScene(
   const x = (at: number): number => (at - frame.anchor) * frame.pxPerMs;
   const [from, to] = [frame.anchor + frame.fromMs, frame.anchor + frame.toMs];
   const isSeen = (a: number, b: number): boolean => b >= from && a <= to;
-  const faults = faultGroups(
+  const groups = faultGroups(
     history.faults.map((fault) => ({ ...fault, members: fault.members.map((name) => nameOf(host.members, name)) })),
     host.members.map((member) => member.name),
   );
-  const slots = faultSlots(faults, from);
+  const rows = inRows(groups.filter((fault) => (fault.to ?? Infinity) >= from));
   const shown = membersWithNews(host, history, topic, from);
   const named = (host.marks ?? []).filter(({ at }) => isSeen(at, at));
-  const lanes = layLanes(host, shown, topic, { rows: Math.max(1, ...slots.values(), 0), hasMarks: named.length > 0 });
+  const lanes = layLanes(host, shown, topic, { rows: Math.max(1, rows.length), hasMarks: named.length > 0 });
   const laneY = (key: string): number => {
     const lane = lanes.find((each) => each.key === key) ?? lanes.find((each) => each.key === 'others');
     return lane === undefined ? 0 : lane.top + lane.height / 2;
@@ -109,7 +108,7 @@ export function timelineScene(
   const draw: Draw = { host, history, shown, x, from, isSeen, now, frame, laneY };
   const past = [
     ...named.map(({ at, name }): TimelineMark => ({ kind: 'named', x: x(at), y: laneY('marks'), label: name })),
-    ...faultMarks(draw, faults, slots, laneY('faults')),
+    ...rows.flatMap((row, index) => faultMarks(draw, row, index, rows.length)),
     ...memberMarks(draw),
     ...sideMarks(draw),
     ...waitMarks(draw),
@@ -214,38 +213,20 @@ function layLanes(
   });
 }
 
-/** The row of each fault. Faults that overlap get different rows. */
-function faultSlots(faults: readonly FaultGroup[], from: number): ReadonlyMap<string, number> {
-  const slots = new Map<string, number>();
-  const ends: number[] = [];
-  for (const fault of faults) {
-    const end = fault.to ?? farMs + fault.from;
-    if (end < from) continue;
-    const free = ends.findIndex((until) => until < fault.from);
-    const slot = free < 0 ? Math.min(ends.length, faultRows - 1) : free;
-    ends[slot] = end;
-    slots.set(fault.key, slot + 1);
-  }
-  return slots;
-}
-
 function faultMarks(
-  { x, isSeen, frame, now }: Draw,
-  faults: readonly FaultGroup[],
-  slots: ReadonlyMap<string, number>,
-  middle: number,
+  { x, isSeen, frame, now, laneY }: Draw,
+  inRow: readonly FaultGroup[],
+  row: number,
+  rows: number,
 ): readonly TimelineMark[] {
-  const { height, pitch } = faultLooks[Math.max(1, ...slots.values()) === 1 ? 1 : 2];
-  return faults.flatMap((fault): TimelineMark[] => {
+  const { height, pitch } = faultLooks[rows === 1 ? 1 : 2];
+  const y = laneY('faults') + (row - 0.5) * pitch;
+  return inRow.flatMap((fault, place): TimelineMark[] => {
     const end = fault.to ?? frame.anchor + farMs;
     if (!isSeen(fault.from, end)) return [];
     const label = fault.words;
-    const slot = slots.get(fault.key) ?? 1;
-    const y = middle + (slot - 1.5) * pitch;
     const open = fault.to === null ? { seenTo: x(now) } : {};
     // A label uses the free part of its row: it ends before the next bar, and never covers a fault that has not ended.
-    const inRow = faults.filter((other) => slots.get(other.key) === slot);
-    const place = inRow.indexOf(fault);
     const [before, next] = [inRow[place - 1], inRow[place + 1]];
     const words = label.length * 6.3 + 12;
     const length = x(fault.to ?? now) - x(fault.from);
@@ -261,22 +242,21 @@ function faultMarks(
   });
 }
 
-/** In a split, marks the smaller sides to show which members are alone and which are together. */
+/** In a split, shows which members are alone and which are together. A side that is larger than all others has no mark. */
 function sideMarks({ host, shown, x, frame, now, laneY }: Draw): readonly TimelineMark[] {
   const since = splitSince(host);
   if (since === null) return [];
-  return clusterSides(host)
-    .sides.slice(1)
-    .flatMap((side) =>
-      side
-        .filter((name) => shown.includes(name))
-        .map((name): TimelineMark => {
-          const others = side.filter((other) => other !== name);
-          const label = others.length === 0 ? 'alone' : `with ${listed(others.map(numberOf))}`;
-          const [x1, x2, seenTo] = [x(since), x(frame.anchor + farMs), x(now)];
-          return { kind: 'span', look: 'apart', x1, x2, y: laneY(`member:${name}`), label, seenTo };
-        }),
-    );
+  const { sides } = clusterSides(host);
+  return sides.slice(sides[0]?.length === sides[1]?.length ? 0 : 1).flatMap((side) =>
+    side
+      .filter((name) => shown.includes(name))
+      .map((name): TimelineMark => {
+        const others = side.filter((other) => other !== name);
+        const label = others.length === 0 ? 'alone' : `with ${listed(others.map(numberOf))}`;
+        const [x1, x2, seenTo] = [x(since), x(frame.anchor + farMs), x(now)];
+        return { kind: 'span', look: 'apart', x1, x2, y: laneY(`member:${name}`), label, seenTo };
+      }),
+  );
 }
 
 /** These statuses mean that a member has not run yet. */

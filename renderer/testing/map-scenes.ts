@@ -54,6 +54,37 @@ export const split =
     };
   };
 
+/** The first owner has crashed, and then kapacitor-3 was isolated. `status` is what 2 and 3 believe about each other. */
+export const crashedAndIsolated =
+  (status: 'suspect' | 'dead', owners: readonly [number, number] = [1, 3]): Part =>
+  (now) => {
+    const [one, two, three] = [memberName(1), memberName(2), memberName(3)];
+    const cuts = [one, two].map((name) => [name, three] as const);
+    return {
+      ...withOwners(3, owners),
+      members: members(3, now).map((member) => ({
+        ...member,
+        ...(member.name === one ? { process: 'crashed', byFault: true, pid: null, processSince: now - 46_000 } : {}),
+        views: member.views.map((view) =>
+          view.member === one
+            ? aView(one, 'dead', { since: now - 40_000 })
+            : aView(view.member, status, { since: now - 20_000 }),
+        ),
+      })),
+      links: cuts
+        .flatMap(([a, b]) => [
+          { from: a, to: b },
+          { from: b, to: a },
+        ])
+        .map((ends) => ({ ...ends, ...healthyLink, cut: true })),
+      faults: [
+        { id: 'crash', kind: 'crash', members: [one], since: now - 46_000 },
+        ...cuts.map((pair) => ({ id: pair.join(), kind: 'cut' as const, members: [...pair], since: now - 26_000 })),
+      ],
+      alerts: [],
+    };
+  };
+
 function deliveredTwice(at: number, [first, second]: readonly [number, number]): AlertRecord {
   return anAlert({
     key: 'twice',

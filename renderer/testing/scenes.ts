@@ -27,7 +27,7 @@ import {
   memberName,
 } from '../../electron/contract/testing/states.ts';
 
-import { down, many, split, takeover, withDead, type Part } from './map-scenes.ts';
+import { crashedAndIsolated, down, many, split, takeover, withDead, type Part } from './map-scenes.ts';
 import { remote, remoteMany, rolledBack, rollingOut } from './remote-scenes.ts';
 import { healthyLink } from '../../member/api/link-settings.ts';
 
@@ -253,6 +253,8 @@ const scenes: Readonly<Record<string, Scene>> = {
     ),
   ),
   'split-all': showing('Everybody is alone', split([[1], [2], [3]], [2, 3])),
+  'crashed-and-isolated': showing('One member has crashed, another is isolated', crashedAndIsolated('dead')),
+  'last-two-suspect': showing('The last two members suspect each other', crashedAndIsolated('suspect')),
   'takeover-waiting': showing('The second owner waits', takeover('waiting')),
   takeover: showing('The second owner has taken over', takeover('done')),
   'many-4': showing('Four members', many(4, [3, 1])),

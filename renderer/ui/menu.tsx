@@ -43,7 +43,9 @@ interface MenuProps {
   readonly returnFocus?: HTMLElement | SVGElement | null;
 }
 
-const panel = 'rezoomed appear z-50 rounded-md bg-overlay p-[5px] text-sm shadow-menu outline-none';
+const panel = 'rezoomed appear z-50 overflow-y-auto rounded-md bg-overlay p-[5px] text-sm shadow-menu outline-none';
+/** Radix measures the free height in window pixels, but the menu is zoomed with the text size. */
+const room = 'calc(var(--radix-dropdown-menu-content-available-height) / var(--zoom, 1))';
 
 /** A context menu at a given point on the page. The F key also opens it. */
 export function PointMenu({
@@ -60,7 +62,8 @@ export function PointMenu({
           style={{ left: at?.x ?? 0, top: at?.y ?? 0 }}
         />
       </DropdownMenu.Trigger>
-      <MenuContent {...menu} onClose={onClose} />
+      {/* Beside the point, the menu can move up or down as far as it needs to. */}
+      <MenuContent {...menu} side="right" onClose={onClose} />
     </DropdownMenu.Root>
   );
 }
@@ -92,8 +95,9 @@ function MenuContent({
   width = 216,
   isLong = false,
   returnFocus,
+  side = 'bottom',
   onClose,
-}: MenuProps & { readonly onClose: () => void }): ReactElement {
+}: MenuProps & { readonly side?: 'bottom' | 'right'; readonly onClose: () => void }): ReactElement {
   const byKey = (event: KeyboardEvent): void => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     const item = groups.flat().find((candidate) => candidate.key?.toLowerCase() === event.key.toLowerCase());
@@ -114,14 +118,15 @@ function MenuContent({
       <DropdownMenu.Content
         aria-label={label}
         aria-labelledby={undefined}
+        side={side}
         align="start"
         sideOffset={4}
         collisionPadding={8}
         loop
         onKeyDown={byKey}
         onCloseAutoFocus={giveBack}
-        className={classes(panel, isLong && 'max-h-80 overflow-y-auto')}
-        style={{ width }}
+        className={panel}
+        style={{ width, maxHeight: isLong ? `min(320px, ${room})` : room }}
       >
         {head !== undefined && (
           <>

@@ -49,13 +49,23 @@ export function clearNotes(): void {
   toast.dismiss();
 }
 
+/** If the gap is too narrow, a toast covers the last facts. A browser without CSS anchors uses the whole width. */
+const inStatusGap = {
+  left: 'min(anchor(--status-gap left), anchor(--status-gap right) - 340px)',
+  right: 'anchor(--status-gap right)',
+};
+
 /**
- * Toasts appear at the given edge of the surrounding element. In the main window they cover the status bar, because
- * nobody needs its buttons right after an action.
+ * Toasts appear at the given edge of the surrounding element. At the bottom they use the empty middle of the status
+ * bar, where they hide neither its facts nor a button of the screen. They stay at its right end, so that Undo doesn't
+ * move when the facts change.
  */
 export function Notes({ edge }: { readonly edge: 'top' | 'bottom' }): ReactElement {
   return (
-    <div className={classes('absolute inset-x-0 z-30 h-0', edge === 'top' ? 'top-0' : 'bottom-0')}>
+    <div
+      className={classes('absolute inset-x-0 z-30 h-0', edge === 'top' ? 'top-0' : 'bottom-0')}
+      style={edge === 'top' ? undefined : inStatusGap}
+    >
       <Toaster
         position={`${edge}-center`}
         visibleToasts={2}
@@ -71,11 +81,11 @@ export function Notes({ edge }: { readonly edge: 'top' | 'bottom' }): ReactEleme
             left: 0,
             right: 0,
             display: 'flex',
-            justifyContent: 'center',
+            justifyContent: edge === 'top' ? 'center' : 'end',
             pointerEvents: 'none',
           },
         }}
-        style={{ position: 'absolute', width: 'min(860px, 100% - 24px)' }}
+        style={{ position: 'absolute', width: edge === 'top' ? 'min(860px, 100% - 24px)' : '100%' }}
       />
     </div>
   );

@@ -5,6 +5,7 @@ import { useEffect, useMemo, useRef, useState, type ReactElement, type RefObject
 import { isMotionReduced } from '../../shared/appearance.ts';
 import { useIsPast, useLab, useWorld } from '../../shared/lab-context.tsx';
 import { useSession } from '../../shared/session.ts';
+import { isDisconnected } from '../../state/remote-story.ts';
 import { timelineScene, type TimelineFrame, type TimelineScene } from '../../state/timeline.ts';
 import { shownTopic } from '../../state/topics.ts';
 import { clock } from '../../state/words.ts';
@@ -188,7 +189,7 @@ function useDrift(
 }
 
 function NowLine({ x, height }: { readonly x: number; readonly height: number }): ReactElement {
-  const isLost = useWorld((world) => world.connection === 'lost');
+  const isLost = useWorld(isDisconnected);
   const ink = isLost ? 'var(--kl-ink-3)' : 'var(--kl-alive)';
   return (
     <g>

@@ -47,6 +47,9 @@ function densityOf(count: number): Density {
   return count <= 9 ? 'shapes' : 'small';
 }
 
+/** With more than twelve columns, two digits only fit sideways. */
+const turned = 'flex w-full rotate-180 items-center leading-none [writing-mode:vertical-rl]';
+
 /**
  * In a split, rows and columns are sorted by side with a line between them, so the views that agree form blocks on the
  * diagonal.
@@ -67,7 +70,9 @@ function MatrixTable({ matrix }: { readonly matrix: Matrix }): ReactElement {
           </th>
           {names.map((name) => (
             <th key={name} scope="col" className="!text-center text-2xs leading-[18px] text-ink-3">
-              <Spoken name={name}>{density === 'small' ? null : numberOf(name)}</Spoken>
+              <Spoken name={name}>
+                <span className={names.length > 12 ? turned : undefined}>{numberOf(name)}</span>
+              </Spoken>
             </th>
           ))}
         </tr>

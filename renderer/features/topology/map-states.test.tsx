@@ -103,3 +103,25 @@ test('M19: a connection with a single, silent member offers neither to add nor t
   expect(screen.getByText('Connection checks')).toBeTruthy();
   expect(screen.queryAllByText(/^(Add member|Start only)/)).toEqual([]);
 });
+
+const timeline = () => within(screen.getByRole('img', { name: /^Timeline/ }));
+
+test('the status bar does not say that nobody is alive while the last two members suspect each other', async () => {
+  await renderLab('last-two-suspect');
+  expect(screen.getByRole('contentinfo').textContent).toContain('2 of 3 answer, all suspect');
+});
+
+test('the timeline marks both members as alone if neither side is larger', async () => {
+  await renderLab('crashed-and-isolated');
+  expect(timeline().getAllByText('alone')).toHaveLength(2);
+});
+
+test('the timeline is not live while no member of a remote cluster responds', async () => {
+  await renderLab('remote-down');
+  expect(timeline().getByText(/^(Live|Now)$/).textContent).toBe('Now');
+});
+
+test('the matrix numbers its columns in a large cluster', async () => {
+  await renderLab('many-12');
+  expect(screen.getByRole('columnheader', { name: 'kapacitor-12' }).textContent).toBe('kapacitor-1212');
+});

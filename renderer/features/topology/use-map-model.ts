@@ -3,7 +3,7 @@ import { useWorld } from '../../shared/lab-context.tsx';
 import { useSession } from '../../shared/session.ts';
 import { deliveryRoutes, signPlace, topicLines, type DeliveryRoute } from '../../state/delivery-routes.ts';
 import type { Owner, TopicScene } from '../../state/deliveries.ts';
-import { allLinks, type LinkFacts } from '../../state/links.ts';
+import { allLinks, isCut, type LinkFacts } from '../../state/links.ts';
 import { midpoint, type Point, type Spot } from '../../state/map-geometry.ts';
 import { placeMap, type MapPlaces } from '../../state/map-places.ts';
 import { allMembers, type MemberFacts } from '../../state/members.ts';
@@ -55,7 +55,10 @@ export function useMapModel({ width, height }: Size): MapModel {
   const scene = useMemo(() => (isPast ? silenced(now) : now), [isPast, now]);
   const hasCard = useSession((state) => !state.isPresenting) && host !== null && host.scenario !== null;
   const places = usePlaces(
-    useMemo(() => (host === null ? [] : mapGroups(members, clusterSides(host).sides, ranks)), [host, members, ranks]),
+    useMemo(
+      () => (host === null ? [] : mapGroups(members, clusterSides(host).sides, ranks, (a, b) => isCut(host, a, b))),
+      [host, members, ranks],
+    ),
     { width, height, leftInset: hasCard ? cardInset : 0 },
   );
   const delayMs = host?.lab.plan.delayPerMemberMs ?? 0;
