@@ -63,6 +63,11 @@ describe("a member's views", () => {
     expect(withObservation(seen, noticed(2, { kind: 'forgotten', member: 'zz' }), nameOf).views).toEqual([]);
   });
 
+  test('a member of the cluster stays dead when gossip forgets it', () => {
+    const seen = withObservation(member, noticed(1, { kind: 'status', status: 'dead' }), nameOf);
+    expect(withObservation(seen, noticed(30_001, { kind: 'forgotten' }), nameOf).views).toEqual(seen.views);
+  });
+
   test('an observation about something else changes nothing', () => {
     expect(withObservation(member, noticed(1, { kind: 'probe-acked' }), nameOf)).toBe(member);
   });

@@ -57,7 +57,9 @@ export function withObservation(member: LabMember, observation: StampedObservati
       );
     }
     case 'forgotten':
-      return { ...member, views: member.views.filter((view) => view.member !== nameOf(observation.member)) };
+      // Gossip forgets a dead member after 30 s, but the cluster still lists it. So only strangers, whose views have
+      // their ID as the name, are dropped here. For all others, the next read of the list decides.
+      return { ...member, views: member.views.filter((view) => view.member !== observation.member) };
     case 'cluster-state':
       return { ...member, clusterState: observation.state, clusterId: observation.clusterId };
     default:
