@@ -63,6 +63,7 @@ const shots = {
   'topology-member': ['scene=topology&still&member=kapacitor-1'],
   labs: ['scene=topology&still&labs'],
   connections: ['scene=remote&still&labs'],
+  'connection-member': ['scene=remote&still&labs', (page) => page.getByRole('button', { name: 'kapacitor-3' }).click()],
   'connection-topology': ['scene=remote&still'],
   'copy-to-lab': [
     'scene=remote&still&labs',

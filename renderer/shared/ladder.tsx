@@ -5,6 +5,7 @@
 import { Check, Minus, X } from 'lucide-react';
 import type { ReactElement } from 'react';
 import type { ProbeReport, ProbeStep } from '../../electron/contract/connections.ts';
+import { duration } from '../state/words.ts';
 import { classes } from '../ui/class-names.ts';
 import { StatusGlyph } from '../ui/glyphs.tsx';
 import { Icon } from '../ui/icon.tsx';
@@ -44,6 +45,29 @@ export function Ladder({ report }: { readonly report: ProbeReport | null }): Rea
             {icon !== null && <Icon of={icon} size={12} className={colour} />}
             {stepNames[id]}
             <span className="sr-only"> {spoken}</span>
+          </li>
+        );
+      })}
+    </ol>
+  );
+}
+
+/** The steps that were tried, each with its result and its duration. */
+export function StepTable({ report }: { readonly report: ProbeReport }): ReactElement {
+  const steps = report.steps.filter(({ state }) => state === 'ok' || state === 'failed');
+  return (
+    <ol aria-label="Steps" className="grid gap-1.5">
+      {steps.map(({ id, state, detail, ms }) => {
+        const { icon, colour, text, spoken } = looks[state];
+        return (
+          <li key={id} className="flex gap-2">
+            {icon !== null && <Icon of={icon} size={13} className={classes('mt-0.5', colour)} />}
+            <span className="w-[70px] shrink-0">
+              {stepNames[id]}
+              <span className="sr-only"> {spoken} </span>
+            </span>
+            <span className={classes('min-w-0 flex-1 break-words', text)}>{detail}</span>
+            {ms !== null && <span className="num whitespace-nowrap text-ink-3">{duration(ms)}</span>}
           </li>
         );
       })}

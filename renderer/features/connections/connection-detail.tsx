@@ -24,6 +24,7 @@ import { ConnectionRates } from './connection-rates.tsx';
 import { ConnectionTopics } from './connection-topics.tsx';
 import { CopyDialog } from './copy-dialog.tsx';
 import { Guard } from './guard-step.tsx';
+import { ReachInspector } from './reach-inspector.tsx';
 import { Ladder, reportMs, stepNames } from '../../shared/ladder.tsx';
 
 interface DetailProps {
@@ -85,25 +86,32 @@ function Head({ settings }: DetailProps): ReactElement {
 function Body({ settings }: DetailProps): ReactElement {
   const host = useWorld((world) => world.host);
   const now = useNow(1000);
+  const [chosen, setChosen] = useState<string | null>(null);
   const connection = host?.connection ?? null;
   if (host === null || connection === null) return <LoadingPanel what="Connecting to its members" />;
   const story = remoteStory(host, now);
+  const inspected = connection.reach.find(({ member }) => member === chosen);
   return (
-    <div className="min-h-0 flex-1 overflow-y-auto">
-      <p
-        role="status"
-        className={classes(
-          'flex min-h-11 items-center gap-2.5 border-b border-line-1 px-5 text-md',
-          story.isWrong && 'bg-suspect-soft',
-        )}
-      >
-        {story.isWrong && <Icon of={TriangleAlert} size={16} className="text-suspect" />}
-        {story.text}
-      </p>
-      <Members host={host} reach={connection.reach} now={now} />
-      <ConnectionRates />
-      <Behaviour settings={settings} />
-      <ConnectionTopics host={host} />
+    <div className="relative flex min-h-0 flex-1">
+      <div className="min-w-0 flex-1 overflow-y-auto">
+        <p
+          role="status"
+          className={classes(
+            'flex min-h-11 items-center gap-2.5 border-b border-line-1 px-5 text-md',
+            story.isWrong && 'bg-suspect-soft',
+          )}
+        >
+          {story.isWrong && <Icon of={TriangleAlert} size={16} className="text-suspect" />}
+          {story.text}
+        </p>
+        <Members host={host} reach={connection.reach} now={now} chosen={chosen} onChoose={setChosen} />
+        <ConnectionRates />
+        <Behaviour settings={settings} />
+        <ConnectionTopics host={host} />
+      </div>
+      {inspected !== undefined && (
+        <ReachInspector host={host} reach={inspected} now={now} onClose={() => setChosen(null)} />
+      )}
     </div>
   );
 }
@@ -112,9 +120,11 @@ interface MembersProps {
   readonly host: HostState;
   readonly reach: ConnectionState['reach'];
   readonly now: number;
+  readonly chosen: string | null;
+  readonly onChoose: (member: string) => void;
 }
 
-function Members({ host, reach, now }: MembersProps): ReactElement {
+function Members({ host, reach, now, chosen, onChoose }: MembersProps): ReactElement {
   const head = 'h-8 px-2 text-2xs font-normal text-ink-3 first:pl-5 last:pr-5';
   return (
     <table aria-label={`Members of ${host.lab.plan.name}`} className="w-full text-start">
@@ -133,9 +143,18 @@ function Members({ host, reach, now }: MembersProps): ReactElement {
           return (
             <tr
               key={name}
-              className="border-b border-line-1 align-top [&>td]:px-2 [&>td]:py-3 [&>td:first-child]:pl-5 [&>td:last-child]:pr-5"
+              onClick={() => onChoose(name)}
+              className={classes(
+                'border-b border-line-1 align-top [&>td]:px-2 [&>td]:py-3 [&>td:first-child]:pl-5 [&>td:last-child]:pr-5',
+                name === chosen ? 'bg-focus-soft [--kl-ink-3:var(--kl-ink-2)]' : 'hover:bg-hover',
+              )}
             >
-              <td className="font-[550] text-ink-1">{name}</td>
+              <td className="font-[550] text-ink-1">
+                {/* The row handles the click. The button makes it work from the keyboard. */}
+                <button type="button" aria-expanded={name === chosen} className="text-start">
+                  {name}
+                </button>
+              </td>
               <td>{member !== undefined && <Belief host={host} member={member} />}</td>
               <td className="max-w-0 min-w-72">
                 <Ladder report={report} />

@@ -4,14 +4,15 @@
 import { BellOff, Check, KeyRound, Minus } from 'lucide-react';
 import { useEffect, useState, type ReactElement } from 'react';
 import type { ClusterContents, CopyResult, CopyName } from '../../../electron/contract/connections.ts';
-import { useTabs, useTabsState } from '../../shared/cluster-tabs.ts';
+import { useTabs } from '../../shared/cluster-tabs.ts';
 import { counted, duration } from '../../state/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
-import { CheckField, SelectField } from '../../ui/fields.tsx';
+import { CheckField } from '../../ui/fields.tsx';
 import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { ErrorPanel, LoadingPanel } from '../../ui/panels.tsx';
+import { CopyCards } from './copy-cards.tsx';
 
 type Item = ClusterContents['items'][number];
 
@@ -50,9 +51,10 @@ export function CopyDialog({ from, onClose }: { readonly from: string; readonly 
         </span>
       }
     >
-      <div className="grid min-h-0 grid-cols-[1fr_280px] gap-5 overflow-y-auto px-[22px] pb-[18px]">
+      <div className="grid min-h-0 grid-cols-[1fr_280px] gap-x-5 gap-y-3.5 overflow-y-auto px-[22px] pb-[18px]">
+        <p className="col-span-full text-ink-2">Copying changes nothing in {from}.</p>
+        <CopyCards from={from} into={copy.into} onInto={copy.setInto} />
         <div className="min-w-0">
-          <p className="mb-3 text-ink-2">Copying changes nothing in {from}.</p>
           {error !== null ? (
             <ErrorPanel title="Nothing was copied." original={error} />
           ) : contents === null ? (
@@ -72,7 +74,6 @@ export function CopyDialog({ from, onClose }: { readonly from: string; readonly 
           )}
         </div>
         <aside className="grid content-start gap-4 text-xs">
-          <SelectField label="Into" value={copy.into} options={copy.labs} onChange={copy.setInto} />
           <p className="flex gap-2.5 rounded-md bg-alive-soft px-3 py-2.5">
             <Icon of={BellOff} size={15} className="mt-0.5 shrink-0 text-alive" />
             <span>
@@ -88,8 +89,6 @@ export function CopyDialog({ from, onClose }: { readonly from: string; readonly 
 
 function useCopy(from: string) {
   const { window: link } = useTabs();
-  const list = useTabsState((state) => state.list);
-  const labs = list?.clusters.filter(({ connection }) => connection === null) ?? [];
   const [contents, setContents] = useState<ClusterContents | null>(null);
   const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set());
   const [into, setInto] = useState('');
@@ -114,7 +113,6 @@ function useCopy(from: string) {
     error,
     isBusy,
     done,
-    labs: [{ value: '', name: 'A new lab' }, ...labs.map(({ name }) => ({ value: name, name }))],
     choose: (items: readonly Item[], isOn: boolean): void => {
       const next = new Set(chosen);
       for (const item of items)

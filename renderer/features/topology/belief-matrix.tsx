@@ -6,7 +6,7 @@ import { classes } from '../../ui/class-names.ts';
 import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { Spoken } from '../../ui/spoken.tsx';
 import { useNow } from '../../ui/use-now.ts';
-import { Section } from './inspector-parts.tsx';
+import { Section } from '../../shared/inspector-parts.tsx';
 
 /**
  * Shows what each member believes about the others (feature S2): a row per observer, a column per member. Disagreements

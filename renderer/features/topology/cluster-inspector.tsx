@@ -15,7 +15,7 @@ import { Icon } from '../../ui/icon.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { BeliefSection } from './belief-matrix.tsx';
 import { DoubledSection, DownSections, HealSection, SplitFoot } from './cluster-states.tsx';
-import { InspectorHead, Section } from './inspector-parts.tsx';
+import { InspectorHead, Section } from '../../shared/inspector-parts.tsx';
 import { UnreachableSections } from './unreachable-sections.tsx';
 
 export function ClusterInspector(): ReactElement {

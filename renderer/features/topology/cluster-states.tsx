@@ -13,7 +13,7 @@ import { age, counted, figure, inWords, listed, numberOf } from '../../state/wor
 import { Button } from '../../ui/button.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { useNow } from '../../ui/use-now.ts';
-import { Section } from './inspector-parts.tsx';
+import { Section } from '../../shared/inspector-parts.tsx';
 
 /** The most recent alert that was delivered by more than one side, and why. */
 export function DoubledSection(): ReactElement | null {

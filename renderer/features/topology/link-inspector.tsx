@@ -11,7 +11,7 @@ import { Button } from '../../ui/button.tsx';
 import { Chip, type ChipTone } from '../../ui/chip.tsx';
 import { CommandLine } from '../../ui/copy-button.tsx';
 import { faultDefaults } from './fault-menus.tsx';
-import { InspectorHead, Section } from './inspector-parts.tsx';
+import { InspectorHead, Section } from '../../shared/inspector-parts.tsx';
 import { classes } from '../../ui/class-names.ts';
 
 const words: Readonly<Record<Exclude<LaneState, LinkFaultKind>, string>> = {

@@ -21,7 +21,7 @@ import type { MenuPoint } from '../../ui/menu.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { BeliefSection } from './belief-matrix.tsx';
 import { MemberFaultMenu } from './fault-menus.tsx';
-import { InspectorHead, Section } from './inspector-parts.tsx';
+import { InspectorHead, Section } from '../../shared/inspector-parts.tsx';
 import { OwnerSections, useHeldAlert } from './owner-sections.tsx';
 
 export function MemberInspector({ name }: { readonly name: string }): ReactElement | null {

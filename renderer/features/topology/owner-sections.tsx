@@ -10,7 +10,7 @@ import { countdown, measured, minuteClock, timesWord } from '../../state/words.t
 import { Bar } from '../../ui/bar.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { useNow } from '../../ui/use-now.ts';
-import { Section } from './inspector-parts.tsx';
+import { Section } from '../../shared/inspector-parts.tsx';
 
 /** The alert that an owner holds or has just taken over. */
 export function useHeldAlert(name: string): AlertRecord | null {

@@ -6,7 +6,7 @@ import { Ladder } from '../../shared/ladder.tsx';
 import { age } from '../../state/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { useNow } from '../../ui/use-now.ts';
-import { Section } from './inspector-parts.tsx';
+import { Section } from '../../shared/inspector-parts.tsx';
 
 export function UnreachableSections(): ReactElement {
   const { bridge } = useLab();

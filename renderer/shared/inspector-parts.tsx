@@ -1,10 +1,10 @@
 import { PanelRightClose } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
-import { useFrame } from '../../shared/frame-context.tsx';
-import { setInspector } from '../../shared/use-inspector.ts';
-import { Button } from '../../ui/button.tsx';
-import { classes } from '../../ui/class-names.ts';
-import { CopyButton } from '../../ui/copy-button.tsx';
+import { useFrame } from './frame-context.tsx';
+import { setInspector } from './use-inspector.ts';
+import { Button } from '../ui/button.tsx';
+import { classes } from '../ui/class-names.ts';
+import { CopyButton } from '../ui/copy-button.tsx';
 
 export function InspectorHead({
   title,

@@ -1,0 +1,34 @@
+import { screen, within } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import { renderLab, type RenderedLab } from '../../testing/render-lab.tsx';
+import { openScene } from '../../testing/scenes.ts';
+import { wallNow } from '../../ui/clock.ts';
+
+async function connections(): Promise<RenderedLab> {
+  const lab = await renderLab('remote');
+  lab.links.add('triangle-mon', openScene('topology', wallNow()));
+  await lab.user.click(screen.getByRole('tab', { name: 'All labs and connections' }));
+  await lab.pass(200);
+  return lab;
+}
+
+test('the inspector shows where the probe of a member failed, and probes again', async () => {
+  const { user, asked } = await connections();
+  await user.click(screen.getByRole('button', { name: 'kapacitor-3' }));
+  const inspector = within(screen.getByRole('complementary', { name: 'Inspector' }));
+  expect(inspector.getAllByRole('listitem').at(-1)?.textContent).toContain('port failed connect ECONNREFUSED');
+  expect(inspector.getByText('4 min 12 s old')).toBeTruthy();
+  await user.click(inspector.getByRole('button', { name: 'Try now' }));
+  expect(asked()).toContain('connection.probe');
+});
+
+test('the copy dialog shows the source and the chosen target', async () => {
+  const { user, pass } = await connections();
+  await user.click(screen.getByRole('button', { name: 'Copy into a lab' }));
+  await pass(100);
+  const cards = within(screen.getByRole('group', { name: 'Source and target' }));
+  expect(cards.getByText('3 members, Kapacitor 1.5.4')).toBeTruthy();
+  await user.selectOptions(cards.getByRole('combobox', { name: 'Into' }), 'triangle-mon');
+  expect(cards.getByText('Existing lab, 3 members')).toBeTruthy();
+  expect(screen.getByRole('button', { name: 'Copy into triangle-mon' })).toBeTruthy();
+});

@@ -1,0 +1,92 @@
+/** Shows how one member of a connection was last probed, and what is known about it. */
+import { PanelRightClose, RefreshCw } from 'lucide-react';
+import type { ReactElement } from 'react';
+import type { ProbeReport } from '../../../electron/contract/connections.ts';
+import type { ConnectionState, HostState } from '../../../electron/contract/state.ts';
+import { useFrame } from '../../shared/frame-context.tsx';
+import { Section } from '../../shared/inspector-parts.tsx';
+import { useLab } from '../../shared/lab-context.tsx';
+import { stepNames, StepTable } from '../../shared/ladder.tsx';
+import { memberOf } from '../../state/names.ts';
+import { ranksOf } from '../../state/topics.ts';
+import { age, clock, counted } from '../../state/words.ts';
+import { Button } from '../../ui/button.tsx';
+import { classes } from '../../ui/class-names.ts';
+import { CopyButton } from '../../ui/copy-button.tsx';
+
+interface ReachInspectorProps {
+  readonly host: HostState;
+  readonly reach: ConnectionState['reach'][number];
+  readonly now: number;
+  readonly onClose: () => void;
+}
+
+export function ReachInspector({ host, reach, now, onClose }: ReachInspectorProps): ReactElement {
+  const { member: name, url, report, nextTryAt } = reach;
+  const { bridge } = useLab();
+  const { isNarrow } = useFrame();
+  const member = memberOf(host.members, name);
+  const seenAt = member?.seenAt ?? null;
+  const isUp = member?.process === 'running';
+  const firstOwnerOf = host.topics.filter((topic) => ranksOf(host, topic)[name] === 0).length;
+  return (
+    <aside
+      data-region="inspector"
+      aria-label="Inspector"
+      className={classes(
+        'w-(--kl-w-inspector) shrink-0 overflow-y-auto bg-raised text-xs',
+        isNarrow ? 'appear absolute inset-y-0 right-0 z-20 shadow-menu' : 'border-l border-line-1',
+      )}
+    >
+      <Section>
+        <div className="flex items-center justify-between gap-2">
+          <h2 className="truncate text-md font-semibold">{name}</h2>
+          <Button
+            look="ghost"
+            bare
+            icon={PanelRightClose}
+            iconSize={16}
+            aria-label="Close inspector"
+            onClick={onClose}
+          />
+        </div>
+        <p className="mono break-all text-ink-3">{url}</p>
+      </Section>
+      {report !== null && (
+        <Section title="What was tried" note={<CopyButton label="Copy report" text={reportText(report)} />}>
+          <StepTable report={report} />
+          {report.cause !== null && <p className="mt-2 text-ink-2">{report.cause}</p>}
+        </Section>
+      )}
+      {nextTryAt !== null && (
+        <Section title="Next attempt" note={nextTryAt > now ? `in ${age(nextTryAt - now)}` : 'now'}>
+          <Button icon={RefreshCw} onClick={async () => void (await bridge.request('connection.probe', null))}>
+            Try now
+          </Button>
+        </Section>
+      )}
+      <Section
+        title={isUp ? 'Details' : 'Last known details'}
+        note={isUp || seenAt === null ? undefined : <span className="text-suspect">{age(now - seenAt)} old</span>}
+      >
+        <dl className="grid grid-cols-[92px_1fr] gap-y-[5px] [&_dt]:text-ink-3">
+          <dt>Member ID</dt>
+          <dd className="mono break-all">{member?.id ?? 'unknown'}</dd>
+          <dt>Version</dt>
+          <dd>{report?.version ?? 'unknown'}</dd>
+          {host.topics.some(({ owners }) => owners.length > 0) && (
+            <>
+              <dt>First owner of</dt>
+              <dd>{counted(firstOwnerOf, 'topic')}</dd>
+            </>
+          )}
+        </dl>
+      </Section>
+    </aside>
+  );
+}
+
+function reportText({ url, at, steps, cause }: ProbeReport): string {
+  const lines = steps.map(({ id, state, detail }) => `${stepNames[id]}: ${state} ${detail}`.trim());
+  return [`${url} at ${clock(at)}`, ...lines, ...(cause === null ? [] : [cause])].join('\n');
+}
