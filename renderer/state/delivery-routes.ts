@@ -5,7 +5,7 @@
 import type { Owner, OwnerRole } from './deliveries.ts';
 import type { Point, Spot } from './map-geometry.ts';
 import type { MapPlaces } from './map-places.ts';
-import { duration, numberOf } from './words.ts';
+import { numberOf } from './words.ts';
 
 export interface DeliveryRoute {
   readonly key: string;
@@ -30,20 +30,20 @@ function outside(owner: Owner, radius: number): number {
 
 const bend = 12;
 
-export function deliveryRoutes(places: MapPlaces, owners: readonly Owner[], delayMs: number): readonly DeliveryRoute[] {
+export function deliveryRoutes(places: MapPlaces, owners: readonly Owner[]): readonly DeliveryRoute[] {
   switch (places.kind) {
     case 'triangle':
       return owners.flatMap((owner) =>
         fromRing(places, owner, owner.role === 'idle' || owners.some(isUp) ? restingWord(owner) : null),
       );
     case 'column':
-      return fromPair(places, owners, delayMs);
+      return fromPair(places, owners);
     case 'circle':
       return throughTopic(places, owners);
     case 'row':
       return overHeads(places, owners);
     case 'blocks':
-      return fromAreas(places, owners, delayMs);
+      return fromAreas(places, owners);
     case 'rows':
       return [];
   }
@@ -92,20 +92,16 @@ function fromRing(
   return [route(owner, d, word)];
 }
 
-/** Says when an owner in a split sends the alert: `at once`, or `2 s later, as it hears nothing from 1`. */
-function splitWord(owner: Owner, owners: readonly Owner[], delayMs: number): string | null {
-  const first = owners.find((other) => other.rank < owner.rank);
-  if (first === undefined) return 'at once';
-  return `${duration(owner.rank * delayMs)} later, as it hears nothing from ${numberOf(first.name)}`;
-}
+/** The sides of a split believe each other dead, and nobody waits for a dead owner (rule D18). */
+const splitWord = ({ role }: Owner): string | null => (role === 'delivers' ? 'at once' : null);
 
 const isUp = ({ role }: Owner): boolean => role !== 'silent';
 const sends = ({ role }: Owner): boolean => role === 'delivers' || role === 'waits';
 
-function fromPair(places: MapPlaces, owners: readonly Owner[], delayMs: number): readonly DeliveryRoute[] {
+function fromPair(places: MapPlaces, owners: readonly Owner[]): readonly DeliveryRoute[] {
   return owners
     .filter((owner) => sends(owner) && (places.spots.get(owner.name)?.y ?? 0) >= places.inbox.y)
-    .flatMap((owner) => fromRing(places, owner, splitWord(owner, owners, delayMs)));
+    .flatMap((owner) => fromRing(places, owner, splitWord(owner)));
 }
 
 /** The topic is in the middle: each owner has a line to it, and one line goes from there to the inbox. */
@@ -141,11 +137,7 @@ function overHeads({ spots, radius, inbox, card }: MapPlaces, owners: readonly O
   return [route(sender, overhead({ x: at.x, y: at.y - outside(sender, radius) + 4 }, rail, into))];
 }
 
-function fromAreas(
-  { areas, inbox, card }: MapPlaces,
-  owners: readonly Owner[],
-  delayMs: number,
-): readonly DeliveryRoute[] {
+function fromAreas({ areas, inbox, card }: MapPlaces, owners: readonly Owner[]): readonly DeliveryRoute[] {
   const top = Math.min(...areas.map((area) => area.y));
   return areas.flatMap((area, index) => {
     const owner = owners.find((each) => sends(each) && area.side.includes(each.name));
@@ -154,7 +146,7 @@ function fromAreas(
     const rail = Math.max(4, top - 26 - 14 * (areas.length - 2 - index));
     const into = { x: inbox.x + card.width / 2 + 14 * (areas.length - 2 - index), y: inbox.y - card.height / 2 - 9 };
     const from = { x: area.x + area.width / 2, y: area.y - 5 };
-    const text = `${numberOf(owner.name)} delivers ${splitWord(owner, owners, delayMs) ?? ''}`;
+    const text = `${numberOf(owner.name)} delivers ${splitWord(owner) ?? ''}`;
     const hasRoom = index === 0 && rail > 26;
     return [
       route(

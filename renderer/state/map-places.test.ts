@@ -173,7 +173,7 @@ describe.each(rooms)('deliveries on a canvas of %s', (_, room) => {
     for (const sender of names(count)) {
       const standby = names(count).filter((name) => name !== sender)[0];
       const owners = [owner(sender, 0, 'delivers'), ...(standby === undefined ? [] : [owner(standby, 1, 'standby')])];
-      const routes = deliveryRoutes(places, owners, 2_000);
+      const routes = deliveryRoutes(places, owners);
       expect(routes.flatMap(({ d }) => touched(d, places))).toEqual([]);
       expect(routes.filter((route) => route.hasHead)).toHaveLength(places.kind === 'rows' ? 0 : 1);
     }
@@ -276,7 +276,7 @@ describe('kapacitor-1 has crashed, and the other two have lost each other', () =
   test.each([two, three])('the remaining owner has a line to the inbox when %s is isolated', (isolated) => {
     const owner = { name: three, rank: 1, role: 'delivers', wait: null, tookOver: null } as const;
     const places = placeMap(groupsWithout(isolated), { width: 887, height: 525 });
-    expect(deliveryRoutes(places, [owner], 2_000).map(({ key }) => key)).toEqual([three]);
+    expect(deliveryRoutes(places, [owner]).map(({ key, word }) => [key, word?.text])).toEqual([[three, 'at once']]);
   });
 });
 

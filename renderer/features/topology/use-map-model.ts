@@ -61,8 +61,7 @@ export function useMapModel({ width, height }: Size): MapModel {
     ),
     { width, height, leftInset: hasCard ? cardInset : 0 },
   );
-  const delayMs = host?.lab.plan.delayPerMemberMs ?? 0;
-  const routes = useMemo(() => deliveryRoutes(places, scene.owners, delayMs), [places, scene, delayMs]);
+  const routes = useMemo(() => deliveryRoutes(places, scene.owners), [places, scene]);
   return useMemo(() => {
     const { spots, center } = places;
     const ownerOf = (name: string): Owner | undefined => scene.owners.find((owner) => owner.name === name);

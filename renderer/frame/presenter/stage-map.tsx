@@ -47,7 +47,7 @@ function Drawn({ size, isSmall }: { readonly size: Size; readonly isSmall: boole
   const [hovered, setHovered] = useState<string | null>(null);
   const drag = useBreaking(model, (x, y) => toMap(layer.current, size, x, y));
   const { menu, openAt } = useMapMenu(model);
-  const { members, links, places, scene, delayMs } = model;
+  const { members, links, places, scene } = model;
   const isFew = members.length <= 3;
   const dragged = drag.drag?.kind === 'member' ? drag.drag : null;
   return (
@@ -76,7 +76,7 @@ function Drawn({ size, isSmall }: { readonly size: Size; readonly isSmall: boole
           onChoose={(link, event) => openAt('link', link.key, event)}
           isLarge
         />
-        <DeliveryLines routes={deliveryRoutes(places, scene.owners, delayMs)} patternId="stage" isLarge={isFew} />
+        <DeliveryLines routes={deliveryRoutes(places, scene.owners)} patternId="stage" isLarge={isFew} />
         {members.map((member) => (
           <StageRing
             key={member.name}
@@ -141,7 +141,6 @@ function useStageModel(size: Size, isSmall: boolean) {
     topic: topic?.topic ?? null,
     ranks: ranksOf(host, topic),
     sides: clusterSides(host).sides,
-    delayMs: host.lab.plan.delayPerMemberMs,
     middleOf: ({ a, b }: LinkFacts): Point =>
       midpoint(places.spots.get(a) ?? places.center, places.spots.get(b) ?? places.center),
   };
