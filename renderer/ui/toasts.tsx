@@ -49,9 +49,12 @@ export function clearNotes(): void {
   toast.dismiss();
 }
 
-/** If the gap is too narrow, a toast covers the last facts. A browser without CSS anchors uses the whole width. */
+/**
+ * If the gap is too narrow, a toast covers the last facts. If it wrapped instead, it would cover the dock's tabs.
+ * A browser without CSS anchors uses the whole width.
+ */
 const inStatusGap = {
-  left: 'min(anchor(--status-gap left), anchor(--status-gap right) - 340px)',
+  left: 'min(anchor(--status-gap left), anchor(--status-gap right) - 510px)',
   right: 'anchor(--status-gap right)',
 };
 

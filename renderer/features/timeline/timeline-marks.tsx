@@ -75,10 +75,12 @@ function SpanWords({ mark }: { readonly mark: Extract<TimelineMark, { kind: 'spa
     const isLasting = mark.seenTo !== undefined;
     return <Words x={isLasting ? mark.x1 - 6 : mark.x2 + 6} y={mark.y} text={mark.label} isBefore={isLasting} />;
   }
+  // In a thin fault bar, a taller background would cover the bar's outline and reach into the next row.
+  const height = Math.min(14, (mark.height ?? Infinity) - 2);
   const left = mark.look === 'fault' ? mark.x1 + 6 : (mark.x1 + end - words) / 2;
   return (
     <>
-      <rect x={left} y={mark.y - 7} width={words} height="14" rx="3" fill="var(--kl-canvas)" />
+      <rect x={left} y={mark.y - height / 2} width={words} height={height} rx="3" fill="var(--kl-canvas)" />
       <text x={left + 6} y={mark.y + 4} fontWeight="550" fill="var(--kl-ink-1)">
         {mark.label}
       </text>
