@@ -188,6 +188,11 @@ export const rolloutState = z.object({
   log: z.array(z.object({ at: z.number(), text: z.string() })),
   /** Why the changes were rolled back, or what could not be restored. Null if all is well. */
   reason: z.string().nullable(),
+  /**
+   * What a failed rollback should have restored, without secrets. `member` is null for a handler that all members share.
+   * `text` is null if the definition did not exist before the rollout.
+   */
+  oldFiles: z.array(definitionName.extend({ member: z.string().nullable(), text: z.string().nullable() })),
 });
 
 export type RolloutCheck = z.infer<typeof rolloutCheck>;

@@ -48,6 +48,7 @@ export const rollingOut: Part = (now) => {
     ],
     log: [at(84_000, 'kapacitor-1 has the changes.'), at(22_000, 'kapacitor-2 has the changes.')],
     reason: null,
+    oldFiles: [],
   };
   return { ...state, ...(state.connection ? { connection: { ...state.connection, rollout } } : {}) };
 };
@@ -79,7 +80,20 @@ export const rolledBack =
       const shown = { before, now: hasError ? { ...changed, failingTasks: 1 } : changed };
       return { ...member, state: states[index] ?? 'waiting', healthyAt: null, figures: shown };
     });
-    const ended = { status, log, members, reason: isStuck ? `${reason} Still changed: kapacitor-2.` : reason };
+    const file = { kind: 'task', topic: null, member: memberName(2) } as const;
+    const oldFiles = isStuck
+      ? [
+          { ...file, id: 'cpu_high', text: 'stream|from()' },
+          { ...file, id: 'queue_depth', text: null },
+        ]
+      : [];
+    const ended = {
+      status,
+      log,
+      members,
+      oldFiles,
+      reason: isStuck ? `${reason} Still changed: kapacitor-2.` : reason,
+    };
     return { ...state, connection: { ...state.connection, rollout: { ...rollout, ...ended } } };
   };
 

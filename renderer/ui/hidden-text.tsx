@@ -1,5 +1,7 @@
 /** Text in which secrets are shown as dots until the user clicks on them. */
-import { useState, type ReactElement } from 'react';
+import type { Language } from '@codemirror/language';
+import { Fragment, useState, type ReactElement } from 'react';
+import { coloursIn, type ColouredSpan } from './editor/code-colours.ts';
 
 /** A range of text, given by its offsets. */
 export interface Span {
@@ -12,22 +14,22 @@ export type FindSecrets = (text: string) => readonly Span[];
 
 export const dots = '••••••••';
 
-export function HiddenText({
-  text,
-  secrets,
-}: {
+interface Line {
   readonly text: string;
   readonly secrets: readonly Span[];
-}): ReactElement {
+  readonly colours: readonly ColouredSpan[];
+}
+
+export function HiddenText({ text, secrets, colours }: Line): ReactElement {
   return (
     <>
       {secrets.map(({ from, to }, index) => (
         <span key={from}>
-          {text.slice(secrets[index - 1]?.to ?? 0, from)}
+          <Coloured text={text} colours={colours} from={secrets[index - 1]?.to ?? 0} to={from} />
           <Secret text={text.slice(from, to)} />
         </span>
       ))}
-      {text.slice(secrets.at(-1)?.to ?? 0)}
+      <Coloured text={text} colours={colours} from={secrets.at(-1)?.to ?? 0} to={text.length} />
     </>
   );
 }
@@ -47,19 +49,35 @@ function Secret({ text }: { readonly text: string }): ReactElement {
   );
 }
 
-/** Splits text into lines, each with its own secrets. */
-export function hiddenLines(
-  text: string,
-  find: FindSecrets,
-): readonly { readonly text: string; readonly secrets: readonly Span[] }[] {
-  const found = find(text);
+function Coloured({ text, colours, from, to }: Pick<Line, 'text' | 'colours'> & Span): ReactElement {
+  const [part, spans] = [text.slice(from, to), within(colours, { from, to })];
+  return (
+    <>
+      {spans.map((span, index) => (
+        <Fragment key={span.from}>
+          {part.slice(spans[index - 1]?.to ?? 0, span.from)}
+          <span className={span.className}>{part.slice(span.from, span.to)}</span>
+        </Fragment>
+      ))}
+      {part.slice(spans.at(-1)?.to ?? 0)}
+    </>
+  );
+}
+
+/** The parts of the spans that lie in a range, with offsets from the start of that range. */
+function within<S extends Span>(spans: readonly S[], { from, to }: Span): readonly S[] {
+  return spans
+    .filter((span) => span.from < to && span.to > from)
+    .map((span) => ({ ...span, from: Math.max(span.from, from) - from, to: Math.min(span.to, to) - from }));
+}
+
+/** Splits text into lines, each with its own secrets and syntax colours. */
+export function hiddenLines(text: string, find: FindSecrets, language: Language | null = null): readonly Line[] {
+  const [secrets, colours] = [find(text), language === null ? [] : coloursIn(text, language)];
   let start = 0;
   return text.split('\n').map((line) => {
-    const [from, to] = [start, start + line.length];
-    start = to + 1;
-    const secrets = found
-      .filter((span) => span.from < to && span.to > from)
-      .map((span) => ({ from: Math.max(0, span.from - from), to: Math.min(line.length, span.to - from) }));
-    return { text: line, secrets };
+    const range = { from: start, to: start + line.length };
+    start = range.to + 1;
+    return { text: line, secrets: within(secrets, range), colours: within(colours, range) };
   });
 }

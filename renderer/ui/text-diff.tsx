@@ -1,4 +1,5 @@
 /** The lines that differ between two texts, with a few unchanged lines of context. */
+import type { Language } from '@codemirror/language';
 import { structuredPatch } from 'diff';
 import { Fragment, useMemo, type ReactElement } from 'react';
 import { classes } from './class-names.ts';
@@ -51,23 +52,25 @@ export function TextDiffView({
   before,
   after,
   secrets = nothing,
+  language = null,
   className,
 }: {
   readonly before: string;
   readonly after: string;
   readonly secrets?: FindSecrets;
+  readonly language?: Language | null;
   readonly className?: string;
 }): ReactElement {
   const { parts } = useMemo(() => textDiff(before, after), [before, after]);
   const [old, now] = useMemo(
-    () => [hiddenLines(before, secrets), hiddenLines(after, secrets)] as const,
-    [before, after, secrets],
+    () => [hiddenLines(before, secrets, language), hiddenLines(after, secrets, language)] as const,
+    [before, after, secrets, language],
   );
   return (
     <div
       className={classes(
         'overflow-auto font-mono text-[length:var(--kl-text-code)] leading-(--kl-lead-code)',
-        '[font-feature-settings:normal] [font-variant-ligatures:none]',
+        '[font-feature-settings:normal] [font-variant-ligatures:none] [--kl-code-com:var(--kl-ink-2)]',
         className,
       )}
     >
@@ -93,7 +96,7 @@ export function TextDiffView({
               </span>
               <span className="min-w-0 break-words">
                 <span className="sr-only">{words[kind]}</span>
-                <HiddenText text={text} secrets={(kind === 'removed' ? old : now)[number - 1]?.secrets ?? []} />
+                <HiddenText secrets={[]} colours={[]} {...(kind === 'removed' ? old : now)[number - 1]} text={text} />
               </span>
             </div>
           ))}

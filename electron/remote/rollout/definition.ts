@@ -63,3 +63,13 @@ export function textOf(definition: Definition | null): string {
   }
   return [...(isTask(one) ? taskFacts(one) : []), one.script].join('\n');
 }
+
+/** A file from which the `kapacitor` command can define it again. It has no secrets. A task's other settings are comments. */
+export function fileOf(definition: Definition): string {
+  const one = cleaned(definition);
+  if (isHandler(one)) {
+    const { id, topic, kind, match, options } = one;
+    return JSON.stringify({ id, topic, kind, match, options }, null, 2);
+  }
+  return [...(isTask(one) ? taskFacts(one) : []).map((fact) => fact && `// ${fact}`), one.script].join('\n');
+}

@@ -120,6 +120,9 @@ describe('a rollout', () => {
     expect(state.reason).toContain('Still changed: kapacitor-2');
     expect(state.members.map((member) => member.state)).toEqual(['restored', 'failed', 'waiting']);
     expect([scripts()[0], scripts()[2]]).toEqual([script, script]);
+    expect(state.oldFiles).toEqual([
+      { kind: 'task', id: 'cpu', topic: null, member: 'kapacitor-2', text: expect.stringContaining(script) },
+    ]);
   });
 
   it('keeps each member’s own variables, and does not add an edited task where it is missing', async () => {
@@ -157,6 +160,7 @@ describe('a rollout', () => {
     for (const member of cluster) member.onRequest = (method) => (method === 'DELETE' ? 'not allowed' : null);
     const state = await rolledOut((_, rollout) => rollout.rollBack(), 5_000, addMem);
     expect(state).toMatchObject({ status: 'stuck', reason: expect.stringContaining('Still changed: kapacitor-1') });
+    expect(state.oldFiles).toMatchObject([{ id: 'mem', text: null }]);
   });
 
   it('does not overwrite what somebody changes on a member that is still waiting', async () => {

@@ -7,6 +7,7 @@ import { err, type Result } from '../../../member/base/result.ts';
 import type { RolloutState } from '../../contract/connections.ts';
 import type { Definitions } from '../../lab/import/definitions.ts';
 import type { KapacitorApi } from '../../lab/import/kapacitor-api.ts';
+import { fileOf, nameOf } from './definition.ts';
 import { figuresBetween, type MemberCounts } from './figures.ts';
 import type { Health } from './health.ts';
 import type { Change, Step } from './merge.ts';
@@ -72,6 +73,7 @@ export class Rollout {
       })),
       log: [],
       reason: null,
+      oldFiles: [],
     };
   }
 
@@ -178,17 +180,22 @@ export class Rollout {
     this.show({ status: 'rolling-back', reason });
     this.tell(reason);
     const stuck: string[] = [];
+    const oldFiles: RolloutState['oldFiles'] = [];
     const [first] = this.options.members;
-    if (hasHandlers && first !== undefined && !(await undoSteps(first.api, this.sharedSteps())).ok)
+    if (hasHandlers && first !== undefined && !(await undoSteps(first.api, this.sharedSteps())).ok) {
       stuck.push('the handlers');
+      oldFiles.push(...oldFilesOf(null, this.sharedSteps()));
+    }
     for (const member of done.toReversed()) {
       const restored = await undoSteps(member.api, this.stepsOf(member));
       this.mark(member.name, restored.ok ? 'restored' : 'failed');
       this.tell(restored.ok ? `${member.name} is as it was.` : `${member.name} was not restored: ${restored.error}`);
-      if (!restored.ok) stuck.push(member.name);
+      if (restored.ok) continue;
+      stuck.push(member.name);
+      oldFiles.push(...oldFilesOf(member.name, this.stepsOf(member)));
     }
     if (stuck.length === 0) this.show({ status: 'rolled-back' });
-    else this.show({ status: 'stuck', reason: `${reason} Still changed: ${stuck.join(', ')}.` });
+    else this.show({ status: 'stuck', reason: `${reason} Still changed: ${stuck.join(', ')}.`, oldFiles });
   }
 
   private stepsOf({ name }: RolloutMember): readonly Step[] {
@@ -226,4 +233,11 @@ export class Rollout {
     this.state = { ...this.state, ...part };
     this.options.onState(this.state);
   }
+}
+
+function oldFilesOf(member: string | null, steps: readonly Step[]): RolloutState['oldFiles'] {
+  return steps.flatMap(({ had, wanted }) => {
+    const definition = had ?? wanted;
+    return definition === null ? [] : [{ ...nameOf(definition), member, text: had && fileOf(had) }];
+  });
 }

@@ -1,6 +1,9 @@
+import type { Language } from '@codemirror/language';
 import { ArrowRight, Ellipsis } from 'lucide-react';
 import { structuredPatch } from 'diff';
 import { useCallback, useMemo, useState, type ReactElement } from 'react';
+import { languageOf } from '../../shared/definition-language.ts';
+import { useFrame } from '../../shared/frame-context.tsx';
 import { optionSecrets, secretsIn } from '../../shared/secrets.ts';
 import { useCanChange } from '../../shared/lab-context.tsx';
 import { numberOf } from '../../state/words.ts';
@@ -12,7 +15,7 @@ import { Icon } from '../../ui/icon.tsx';
 import { ButtonMenu } from '../../ui/menu.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
 import { textDiff, TextDiffView } from '../../ui/text-diff.tsx';
-import { isDifference, type Row } from './rows.ts';
+import { differenceText, isDifference, type Row } from './rows.ts';
 
 /** Shows how one member's version differs from the others'. */
 export function DifferenceDetail({
@@ -35,12 +38,13 @@ export function DifferenceDetail({
     [kind, id],
   );
   const { added, removed } = textDiff(before, after);
+  const { isSlim } = useFrame();
   const canChange = useCanChange();
   const [view, setView] = useState<'one' | 'two'>('one');
   return (
     <section
       aria-label={`Difference in ${item.id}`}
-      className="flex max-h-3/5 shrink-0 flex-col border-b border-line-1"
+      className={classes('flex shrink-0 flex-col border-b border-line-1', !isSlim && 'max-h-3/5')}
     >
       <div className="flex h-11 shrink-0 items-center gap-2 pr-3.5 pl-5">
         <h2 className="min-w-0 overflow-hidden text-md font-semibold text-ellipsis whitespace-nowrap">{item.id}</h2>
@@ -74,10 +78,17 @@ export function DifferenceDetail({
           ]}
         />
       </div>
+      <p className="shrink-0 px-5 pb-2.5 text-ink-2">{differenceText(item, odd, others[0])}</p>
       {view === 'one' ? (
-        <TextDiffView before={before} after={after} secrets={secrets} className="min-h-0 bg-sunken py-2" />
+        <TextDiffView
+          before={before}
+          after={after}
+          secrets={secrets}
+          language={languageOf[kind]}
+          className="min-h-0 bg-sunken py-2"
+        />
       ) : (
-        <SideBySide before={before} after={after} secrets={secrets} />
+        <SideBySide before={before} after={after} secrets={secrets} language={languageOf[kind]} />
       )}
     </section>
   );
@@ -94,15 +105,20 @@ function SideBySide({
   before,
   after,
   secrets,
+  language,
 }: {
   readonly before: string;
   readonly after: string;
   readonly secrets: FindSecrets;
+  readonly language: Language | null;
 }): ReactElement {
   const pairs = useMemo(() => pairsOf(before, after), [before, after]);
-  const texts = useMemo(() => [hiddenLines(before, secrets), hiddenLines(after, secrets)], [before, after, secrets]);
+  const texts = useMemo(
+    () => [before, after].map((text) => hiddenLines(text, secrets, language)),
+    [before, after, secrets, language],
+  );
   return (
-    <div className="grid min-h-0 grid-cols-2 overflow-auto bg-sunken py-2 font-mono text-[length:var(--kl-text-code)] leading-(--kl-lead-code)">
+    <div className="grid min-h-0 grid-cols-2 overflow-auto bg-sunken py-2 font-mono text-[length:var(--kl-text-code)] leading-(--kl-lead-code) [--kl-code-com:var(--kl-ink-2)]">
       {pairs.map(({ old, now, isSame }, index) =>
         [old === null ? undefined : texts[0]?.[old], now === null ? undefined : texts[1]?.[now]].map((line, side) => (
           <div

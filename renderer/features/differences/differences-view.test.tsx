@@ -69,3 +69,14 @@ test('does not call all members equal if one could not be read', async () => {
   await lab.pass(200);
   expect(screen.getByText('Some members could not be compared')).toBeTruthy();
 });
+
+test('says who has which lines, and colours the script in both views', async () => {
+  const { user } = await differences();
+  const detail = within(screen.getByRole('region', { name: 'Difference in deadman_hosts' }));
+  expect(
+    detail.getByText(/^kapacitor-3 has the lines marked −, and kapacitor-1 and kapacitor-2 have the lines marked \+/),
+  ).toBeTruthy();
+  expect(detail.getByText('10s').className).toBe('text-(--kl-code-num)');
+  await user.click(detail.getByRole('radio', { name: 'Side by side' }));
+  expect(detail.getByText("'host'").className).toBe('text-(--kl-code-str)');
+});

@@ -4,6 +4,7 @@ import type { ComparedItem, Comparison } from '../../../electron/contract/config
 import type { LabMember } from '../../../electron/contract/state.ts';
 import { defineCommand } from '../../shared/api/define-command.ts';
 import { optionSecrets } from '../../shared/secrets.ts';
+import { listed } from '../../state/words.ts';
 
 export interface Row {
   readonly item: ComparedItem;
@@ -26,6 +27,18 @@ export function rowsOf({ items }: Comparison): readonly Row[] {
 
 export function isDifference(cell: Cell | undefined): boolean {
   return cell === 'differs' || cell === 'missing';
+}
+
+/** Says who has which version. `odd` has the removed lines of the diff, and `like` has the added ones. */
+export function differenceText({ kind, texts }: ComparedItem, odd: string, like: string | undefined): string {
+  if (like === undefined) return `Only some members have this ${kind}.`;
+  const alike = Object.keys(texts).filter((member) => texts[member] === texts[like]);
+  const others = alike.length > 3 ? `${like} and ${alike.length - 1} others` : listed(alike);
+  const have = alike.length === 1 ? 'has' : 'have';
+  const effect = kind === 'task' ? ' The same data may raise different alerts.' : '';
+  return texts[odd] === null
+    ? `This ${kind} is missing on ${odd}. ${others} ${have} it as shown below.`
+    : `${odd} has the lines marked −, and ${others} ${have} the lines marked +.${effect}`;
 }
 
 export interface Choice {

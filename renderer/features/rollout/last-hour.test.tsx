@@ -30,4 +30,7 @@ test('plays the last hour through both versions, and counts their alerts', async
   const counts = part.getAllByText(/ alerts?$/).map(({ textContent }) => Number(/\d+/.exec(textContent)?.[0]));
   expect(counts[0]).toBeGreaterThan(10);
   expect(counts[1]).toBe(0);
+  expect(part.getByRole('status').textContent).toMatch(
+    /^With this change, prod-eu would have raised .*0 alerts instead of .*\d alerts\.$/,
+  );
 });

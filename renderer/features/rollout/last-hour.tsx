@@ -6,6 +6,7 @@ import { History } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import type { RolloutChange } from '../../../electron/contract/connections.ts';
 import { useHost, useLab } from '../../shared/lab-context.tsx';
+import { Sentence } from '../../shared/sentence.tsx';
 import { readTryData, type TryData } from '../../shared/try/try-data.ts';
 import { tryScript } from '../../shared/try/try-script.ts';
 import { counted } from '../../state/words.ts';
@@ -69,6 +70,7 @@ export function LastHour({ versions }: { readonly versions: NonNullable<RolloutC
           The data could not be read: {played}.
         </p>
       )}
+      {played !== null && typeof played === 'object' && <Outcome name={name} played={played} />}
       {played !== null && typeof played === 'object' && (
         <dl className="mt-2 grid grid-cols-[auto_1fr_auto] items-center gap-x-4 gap-y-1.5">
           <AlertRow title={`In ${name}`} of={played.before} until={played.at} />
@@ -76,6 +78,23 @@ export function LastHour({ versions }: { readonly versions: NonNullable<RolloutC
         </dl>
       )}
     </section>
+  );
+}
+
+function Outcome({
+  name,
+  played: { before, after },
+}: {
+  readonly name: string;
+  readonly played: Played;
+}): ReactElement | null {
+  if (typeof before === 'string' || typeof after === 'string') return null;
+  const isSame = before.isWhole && after.isWhole && before.times.length === after.times.length;
+  const strong = `${countText(after)}${isSame ? ', as many as now' : ` instead of ${countText(before)}`}.`;
+  return (
+    <p role="status" className="mt-2">
+      <Sentence parts={[`With this change, ${name} would have raised `, { strong }]} />
+    </p>
   );
 }
 

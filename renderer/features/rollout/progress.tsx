@@ -12,6 +12,7 @@ import { classes } from '../../ui/class-names.ts';
 import { Icon } from '../../ui/icon.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { MemberProgress } from './member-progress.tsx';
+import { NextSteps } from './next-steps.tsx';
 import { RolledOut } from './rolled-out.tsx';
 import { WhenRolledBack } from './what-happens.tsx';
 
@@ -98,6 +99,7 @@ export function Progress({
             isSlim ? 'border-t' : 'w-[300px] overflow-y-auto border-l',
           )}
         >
+          {state.status === 'stuck' && <NextSteps oldFiles={state.oldFiles} />}
           <section>
             <h2 className="mb-2 text-ink-3">{isRunning ? 'So far' : 'What happened'}</h2>
             <ol className="grid gap-1.5">

@@ -45,3 +45,11 @@ test.each([1_440, 1_024, 800])('shows the checks before a rollout in a window th
   await lab.pass(500);
   expect(screen.getByText('The database for queue_depth may not exist')).toBeTruthy();
 });
+
+test('a stuck rollout offers the old files, and names what must be deleted', async () => {
+  const lab = await renderLab('rollout-stuck', { screen: 'tasks', views: { tasks: 'rollout' } });
+  await lab.pass(100);
+  const next = within(screen.getByRole('region', { name: 'What to do next' }));
+  expect(next.getByRole('button', { name: 'Save kapacitor-2-cpu_high.tick' })).toBeTruthy();
+  expect(next.getAllByRole('listitem').at(-1)?.textContent).toBe('queue_depth taskis new, so delete it');
+});

@@ -3,6 +3,7 @@ import { GitCompare, RefreshCw } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import { canRollOut, type RolloutChange, type RolloutState } from '../../../electron/contract/connections.ts';
 import { useTabsState } from '../../shared/cluster-tabs.ts';
+import { languageOf } from '../../shared/definition-language.ts';
 import { useFrame } from '../../shared/frame-context.tsx';
 import { useCanChange, useHost } from '../../shared/lab-context.tsx';
 import { LoadingColumns } from '../../shared/loading-columns.tsx';
@@ -147,14 +148,14 @@ function Changes({ lab, rollout }: { readonly lab: string; readonly rollout: Rol
   );
 }
 
-function Diffs({ of: { diffs } }: { readonly of: RolloutChange }): ReactElement {
+function Diffs({ of: { kind, diffs } }: { readonly of: RolloutChange }): ReactElement {
   const count = useHost((host) => host.members.length);
   return (
     <div className="min-h-0 flex-1 overflow-y-auto bg-sunken">
       {diffs.map(({ members, before, after }) => (
         <div key={members[0]} className="py-3">
           {members.length < count && <h3 className="px-5 pb-2 text-xs font-[550]">On {members.join(', ')}</h3>}
-          <TextDiffView before={before} after={after} />
+          <TextDiffView before={before} after={after} language={languageOf[kind]} />
         </div>
       ))}
     </div>

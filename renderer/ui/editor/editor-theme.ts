@@ -1,8 +1,8 @@
 /** The editor's styling. Its colours come from tokens.css, so that it follows the theme. */
-import { HighlightStyle, syntaxHighlighting } from '@codemirror/language';
+import { syntaxHighlighting } from '@codemirror/language';
 import type { Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
-import { tags } from '@lezer/highlight';
+import { codeColours } from './code-colours.ts';
 
 const look = EditorView.theme({
   '&': { height: '100%', color: 'var(--kl-ink-1)', backgroundColor: 'transparent' },
@@ -78,13 +78,4 @@ const look = EditorView.theme({
   '.cm-line-note-bad': { color: 'var(--kl-dead)' },
 });
 
-const colours = HighlightStyle.define([
-  { tag: [tags.keyword, tags.heading], color: 'var(--kl-code-key)' },
-  { tag: [tags.function(tags.name), tags.propertyName, tags.attributeName], color: 'var(--kl-code-fn)' },
-  { tag: [tags.string, tags.regexp], color: 'var(--kl-code-str)' },
-  { tag: [tags.number, tags.bool, tags.atom, tags.literal], color: 'var(--kl-code-num)' },
-  { tag: tags.comment, color: 'var(--kl-code-com)' },
-  { tag: [tags.operator, tags.punctuation], color: 'var(--kl-code-op)' },
-]);
-
-export const editorTheme: Extension = [look, syntaxHighlighting(colours)];
+export const editorTheme: Extension = [look, syntaxHighlighting(codeColours)];

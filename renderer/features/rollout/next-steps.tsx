@@ -1,0 +1,58 @@
+/** What the user can do after a rollback has failed. */
+import { Download, GitCompare } from 'lucide-react';
+import type { ReactElement } from 'react';
+import type { RolloutState } from '../../../electron/contract/connections.ts';
+import { download } from '../../shared/download.ts';
+import { goTo } from '../../shared/session.ts';
+import { Button } from '../../ui/button.tsx';
+
+export function NextSteps({ oldFiles }: Pick<RolloutState, 'oldFiles'>): ReactElement {
+  const places = [...new Set(oldFiles.map(({ member }) => member))];
+  return (
+    <section aria-label="What to do next" className="grid justify-items-start gap-2">
+      <h2 className="text-ink-3">What to do next</h2>
+      <p>
+        Save the old versions now, because the app does not keep them. Then fix the error below and define them again.
+        Secrets are not in these files.
+      </p>
+      {places.map((place) => (
+        <div key={place} className="w-full">
+          <h3 className="font-[550]">{place === null ? 'On any member' : `On ${place}`}</h3>
+          <ul>
+            {oldFiles
+              .filter(({ member }) => member === place)
+              .map((file) => (
+                <OldFile key={`${file.kind} ${file.topic} ${file.id}`} {...file} />
+              ))}
+          </ul>
+        </div>
+      ))}
+      <Button icon={GitCompare} onClick={() => goTo('tasks', 'differences')}>
+        Compare the members
+      </Button>
+    </section>
+  );
+}
+
+function OldFile({ member, kind, id, topic, text }: RolloutState['oldFiles'][number]): ReactElement {
+  const name = `${[member, topic, id].filter((part) => part !== null).join('-')}.${kind === 'handler' ? 'json' : 'tick'}`;
+  return (
+    <li className="flex min-h-7 items-center justify-between gap-2">
+      <span className="min-w-0 break-words">
+        {id} <span className="text-ink-3">{kind}</span>
+      </span>
+      {text === null ? (
+        <span className="shrink-0 text-ink-2">is new, so delete it</span>
+      ) : (
+        <Button
+          icon={Download}
+          className="h-6 text-xs"
+          spokenName={`Save ${name}`}
+          onClick={() => download(name, text)}
+        >
+          Save
+        </Button>
+      )}
+    </li>
+  );
+}
