@@ -10,6 +10,7 @@ import { CommandFoot } from '../../ui/command-foot.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { TextDiffView, textDiff } from '../../ui/text-diff.tsx';
+import { tomlLanguage } from './config-language.ts';
 import type { Apply } from './use-apply.ts';
 
 /** Shown below the editor: what would change if the text were applied now. Hidden while there is nothing to apply. */
@@ -63,7 +64,13 @@ export function ConfigChanges({
           )}
         </span>
       </div>
-      <TextDiffView before={running} after={text} secrets={configSecrets} className="min-h-0 flex-1 pb-2" />
+      <TextDiffView
+        before={running}
+        after={text}
+        secrets={configSecrets}
+        language={tomlLanguage}
+        className="min-h-0 flex-1 pb-2"
+      />
       {problem === null && changes.length > 0 && (
         <CommandFoot line={configCommand(name, changes, (path) => optionAt(path)?.field.secret === true)} />
       )}

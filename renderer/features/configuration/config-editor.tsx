@@ -39,8 +39,9 @@ export function ConfigEditor(props: ConfigEditorProps): ReactElement {
   const [view, setView] = useState<EditorView | null>(null);
   const [line, setLine] = useState(1);
   const entries = useMemo(() => tomlEntries(text), [text]);
-  const notes = useMemo(() => sourceNotes(text, config), [text, config]);
   const problem = check?.problem ?? null;
+  const wrongLine = problem?.line ?? null;
+  const notes = useMemo(() => sourceNotes(text, config, wrongLine), [text, config, wrongLine]);
   const current = entryAt(entries, text, line);
   const wrong = entries.find((entry) => entry.line === problem?.line);
   const [place] = useState(() => document.createElement('div'));
@@ -73,13 +74,7 @@ export function ConfigEditor(props: ConfigEditorProps): ReactElement {
   return (
     <div className="relative flex min-h-0 flex-1 overflow-hidden" data-region="canvas" onKeyDown={keys}>
       {!isNarrow && (
-        <SectionList
-          entries={entries}
-          notes={notes}
-          wrongLine={problem?.line ?? null}
-          current={current}
-          onChoose={goTo}
-        />
+        <SectionList entries={entries} notes={notes} wrongLine={wrongLine} current={current} onChoose={goTo} />
       )}
       <div className="flex min-w-0 flex-1 flex-col">
         <CodeEditor

@@ -15,7 +15,7 @@ import { hideSecrets } from '../../ui/editor/hidden-parts.ts';
 import { lineProblem } from '../../ui/editor/line-problem.ts';
 import { defaultText } from './option-words.ts';
 
-const language = StreamLanguage.define<unknown>({
+export const tomlLanguage = StreamLanguage.define<unknown>({
   ...toml,
   token(stream, state) {
     // CodeMirror's TOML mode gives section headers the same style as `true`, so give them their own.
@@ -97,8 +97,8 @@ function withCode(text: string): readonly Node[] {
 }
 
 export const configLanguage: Extension = [
-  language,
-  language.data.of({ autocomplete: completeConfig }),
+  tomlLanguage,
+  tomlLanguage.data.of({ autocomplete: completeConfig }),
   help,
   lineProblem,
   hideSecrets(configSecrets),

@@ -102,3 +102,26 @@ test('says that a stopped member takes the new file when it starts', async () =>
   await lab.pass(300);
   expect(screen.getByText('kapacitor-1 will start with the new settings.')).toBeTruthy();
 });
+
+test("marks an invalid line and its member's tab, also while another member is shown", async () => {
+  const lab = await configuration();
+  await write(lab, '"2s"', '"5"');
+  expect(document.querySelector('.cm-line-wrong .cm-line-note-bad')?.textContent).toBe('invalid');
+  await lab.user.click(screen.getByRole('tab', { name: 'kapacitor-2' }));
+  await lab.pass(300);
+  await lab.user.click(screen.getByRole('tab', { name: 'kapacitor-1, has an error' }));
+  await lab.user.click(screen.getByRole('button', { name: 'Discard' }));
+  expect(screen.getByRole('tab', { name: 'kapacitor-1' })).toBeTruthy();
+});
+
+test('shows how long an alert waits with the running, the edited and the default delay', async () => {
+  const lab = await configuration();
+  await write(lab, '"2s"', '"500ms"');
+  const bars = within(screen.getByRole('list', { name: 'Time until the second owner delivers' }));
+  expect(bars.getAllByRole('listitem').map((bar) => bar.textContent)).toEqual([
+    '"2s"2 s',
+    '"500ms"500 ms',
+    '"10s"5.9 s',
+  ]);
+  await lab.user.click(screen.getByRole('button', { name: 'Discard' }));
+});

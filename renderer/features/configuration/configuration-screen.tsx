@@ -28,7 +28,7 @@ export default function ConfigurationScreen(): ReactElement {
   const configs = useConfigs(members);
   const config = configs.get(member);
   const { isNarrow } = useFrame();
-  const choice = <MemberChoice members={members} chosen={member} onChoose={setWanted} />;
+  const choice = <MemberChoice members={members} configs={configs} chosen={member} onChoose={setWanted} />;
   if (config?.value !== null && config?.value !== undefined)
     return <MemberConfig key={member} name={member} config={config.value} configs={configs} choice={choice} />;
   return (

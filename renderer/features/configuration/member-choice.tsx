@@ -1,26 +1,31 @@
-import { ChevronDown } from 'lucide-react';
+import { ChevronDown, CircleX } from 'lucide-react';
 import type { ReactElement } from 'react';
+import { configFile, type Configs } from '../../shared/api/use-configs.ts';
+import { useDraft } from '../../shared/drafts.ts';
 import { useFrame } from '../../shared/frame-context.tsx';
 import { useHost, useWorld } from '../../shared/lab-context.tsx';
 import { numberOf } from '../../state/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { StatusGlyph } from '../../ui/glyphs.tsx';
+import { Icon } from '../../ui/icon.tsx';
 import { ButtonMenu } from '../../ui/menu.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
+import { Spoken } from '../../ui/spoken.tsx';
+import { useCheck } from './use-check.ts';
 
 /** The member selector: tabs for up to four members, otherwise a menu. */
 export function MemberChoice({
   members,
+  configs,
   chosen,
   onChoose,
 }: {
   readonly members: readonly string[];
+  readonly configs: Configs;
   readonly chosen: string;
   readonly onChoose: (member: string) => void;
 }): ReactElement {
   const { isNarrow } = useFrame();
-  const isLost = useWorld((world) => world.connection === 'lost');
-  const processes = useHost((host) => host.members.map(({ process }) => process).join(' ')).split(' ');
   if (members.length > 4)
     return (
       <ButtonMenu
@@ -40,16 +45,26 @@ export function MemberChoice({
       isTight={isNarrow}
       value={chosen}
       onChange={onChoose}
-      segments={members.map((name, index) => ({
+      segments={members.map((name) => ({
         value: name,
-        name,
-        label: (
-          <>
-            <StatusGlyph of={isLost ? 'unknown' : processes[index] === 'running' ? 'alive' : 'stopped'} size={9} />
-            {isNarrow ? numberOf(name) : name}
-          </>
-        ),
+        label: <MemberTab name={name} file={configs.get(name)?.value?.file ?? ''} />,
       }))}
     />
+  );
+}
+
+/** A draft is kept while another member is shown, so each tab checks its own draft. */
+function MemberTab({ name, file }: { readonly name: string; readonly file: string }): ReactElement {
+  const { isNarrow } = useFrame();
+  const isLost = useWorld((world) => world.connection === 'lost');
+  const isRunning = useHost((host) => host.members.some((one) => one.name === name && one.process === 'running'));
+  const { text } = useDraft(configFile(name), file);
+  const isWrong = (useCheck(name, text === file ? null : text)?.problem ?? null) !== null;
+  return (
+    <Spoken name={isWrong ? `${name}, has an error` : name}>
+      <StatusGlyph of={isLost ? 'unknown' : isRunning ? 'alive' : 'stopped'} size={9} />
+      {isNarrow ? numberOf(name) : name}
+      {isWrong && <Icon of={CircleX} size={13} className="text-dead" />}
+    </Spoken>
   );
 }

@@ -19,6 +19,7 @@ import { classes } from '../../ui/class-names.ts';
 import { CopyButton } from '../../ui/copy-button.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { allowedText, defaultText, shownValue, tradeOffTitle } from './option-words.ts';
+import { OwnerDown } from './owner-down.tsx';
 import { settingPaths } from './what-if/predictions.ts';
 import { overridesIn, useTakeBack, type ShownOverride } from './overrides.ts';
 
@@ -96,6 +97,7 @@ function Option({
   const { section, key, field } = option;
   const written = valueText(text, entry);
   const change = { path, value: written };
+  const [standard, isDelay] = [defaultText(field), path === settingPaths.delayMs];
   const sources = {
     default: 'default',
     file: 'from the file',
@@ -127,7 +129,7 @@ function Option({
             </>
           )}
           <dt>Default</dt>
-          <dd className="mono">{defaultText(field)}</dd>
+          <dd className="mono">{standard}</dd>
           <dt>Allowed</dt>
           <dd>{config.locked.includes(path) ? 'The lab sets this itself.' : allowedText(field)}</dd>
           <Others name={name} path={path} configs={configs} />
@@ -157,7 +159,14 @@ function Option({
         </Part>
       )}
       {Object.values(settingPaths).includes(path) && (
-        <Part title="Not sure?">
+        <Part title={isDelay ? 'With the first owner down' : 'Not sure?'}>
+          {isDelay && (
+            <OwnerDown
+              values={config.values}
+              delays={[value?.text ?? standard, isWrong ? standard : written, standard]}
+              members={configs.size}
+            />
+          )}
           <Button icon={SlidersHorizontal} onClick={() => goTo('configuration', 'what-if')}>
             Open what-if
           </Button>

@@ -59,7 +59,11 @@ export function shownValue(path: string, { text }: Pick<ConfigValue, 'text'>): s
 }
 
 /** Where the value on each line comes from, by line number. */
-export function sourceNotes(text: string, config: MemberConfigFile): ReadonlyMap<number, LineNote> {
+export function sourceNotes(
+  text: string,
+  config: MemberConfigFile,
+  wrongLine: number | null = null,
+): ReadonlyMap<number, LineNote> {
   const running = tomlEntries(config.running);
   const notes = new Map<number, LineNote>();
   for (const entry of tomlEntries(text)) {
@@ -69,6 +73,7 @@ export function sourceNotes(text: string, config: MemberConfigFile): ReadonlyMap
     const note = isEdited ? ({ text: 'edited', tone: 'changed' } as const) : noteFor(entry.path, config);
     if (note !== null) notes.set(entry.line, note);
   }
+  if (wrongLine !== null) notes.set(wrongLine, { text: 'invalid', tone: 'bad' });
   return notes;
 }
 

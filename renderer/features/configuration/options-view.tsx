@@ -26,12 +26,13 @@ export default function OptionsView(): ReactElement {
   const [wanted, setWanted] = useState<string | null>(null);
   const [filter, setFilter] = useState('');
   const member = members.find((name) => name === wanted) ?? members[0] ?? '';
-  const config = useConfigs(members).get(member);
+  const configs = useConfigs(members);
+  const config = configs.get(member);
   return (
     <>
       <ScreenHeader
         title="Configuration"
-        facts={<MemberChoice members={members} chosen={member} onChoose={setWanted} />}
+        facts={<MemberChoice members={members} configs={configs} chosen={member} onChoose={setWanted} />}
         actions={<SearchField label="Filter options" value={filter} onChange={setFilter} className="w-44" />}
       />
       {config?.value !== null && config?.value !== undefined ? (
