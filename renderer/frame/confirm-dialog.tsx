@@ -8,13 +8,13 @@ import { CommandLine } from '../ui/copy-button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
 import { TextField } from '../ui/fields.tsx';
 
-/** A production cluster is changed only after the user has typed its name. */
+/** A production cluster is changed only after the user has typed its name. Elsewhere, one click confirms. */
 export function ConfirmDialog(): ReactElement | null {
   const asked = useStore(askedChanges);
   const [typed, setTyped] = useState('');
   if (asked === null) return null;
-  const { cluster, changes } = asked;
-  const isRight = typed === cluster;
+  const { cluster, isProduction, changes } = asked;
+  const isRight = !isProduction || typed === cluster;
   const answer = (isConfirmed: boolean): void => {
     setTyped('');
     answerChanges(isConfirmed);
@@ -26,7 +26,7 @@ export function ConfirmDialog(): ReactElement | null {
   const members = [...new Set(changes.map(({ member }) => member))];
   return (
     <Dialog
-      label="Confirm a change in production"
+      label={isProduction ? 'Confirm a change in production' : 'Confirm this change'}
       role="alertdialog"
       isOpen
       onClose={() => answer(false)}
@@ -44,14 +44,17 @@ export function ConfirmDialog(): ReactElement | null {
     >
       <form onSubmit={submit} className="flex min-h-0 flex-col gap-3.5 px-[22px] pb-[18px]">
         <p className="text-ink-2">
-          <Chip tone="line">production</Chip> This changes <b className="text-ink-1">{listed(members)}</b> in {cluster}.
+          {isProduction && <Chip tone="line">production</Chip>} This changes{' '}
+          <b className="text-ink-1">{listed(members)}</b> in {cluster}.
         </p>
         <div className="grid min-h-0 grid-cols-1 gap-1.5 overflow-y-auto">
           {[...new Set(changes.map(({ command }) => command))].map((command) => (
             <CommandLine key={command} line={command} />
           ))}
         </div>
-        <TextField label={`Type ${cluster} to continue`} autoFocus value={typed} onChange={setTyped} />
+        {isProduction && (
+          <TextField label={`Type ${cluster} to continue`} autoFocus value={typed} onChange={setTyped} />
+        )}
       </form>
     </Dialog>
   );

@@ -51,6 +51,7 @@ export function readKept(stored: Readonly<Record<string, unknown>>): Partial<Ses
     density: oneOf(densities, 'density', freshSession.density),
     clockZone: oneOf(zones, 'clockZone', freshSession.clockZone),
     timeStyle: oneOf(timeStyles, 'timeStyle', freshSession.timeStyle),
+    prefersUndo: stored['prefersUndo'] !== false,
   };
 }
 

@@ -60,6 +60,8 @@ export interface Session {
   readonly clockZone: ClockZone;
   /** The time format used in lists. Holding Alt shows the other format. */
   readonly timeStyle: TimeStyle;
+  /** If false, the window asks before it disables or deletes a task, template or handler. */
+  readonly prefersUndo: boolean;
   readonly isAltHeld: boolean;
   readonly isPresenting: boolean;
   readonly isPaletteOpen: boolean;
@@ -107,6 +109,7 @@ export const freshSession: Session = {
   density: 'comfortable',
   clockZone: 'local',
   timeStyle: 'absolute',
+  prefersUndo: true,
   isAltHeld: false,
   isPresenting: false,
   isPaletteOpen: false,
@@ -238,6 +241,7 @@ const keptKeys = [
   'density',
   'clockZone',
   'timeStyle',
+  'prefersUndo',
 ] as const;
 
 export function keptPart(state: Session): Readonly<Record<string, unknown>> {

@@ -1,9 +1,25 @@
-import { Clock, Keyboard, LifeBuoy, Monitor, Moon, Palette, Sun, type LucideIcon } from 'lucide-react';
+import {
+  Clock,
+  FlaskConical,
+  Keyboard,
+  LifeBuoy,
+  Monitor,
+  Moon,
+  Palette,
+  Plug,
+  Plus,
+  Sun,
+  Undo2,
+  type LucideIcon,
+} from 'lucide-react';
 import { createContext, useContext, useRef, useState, type ReactElement, type ReactNode } from 'react';
+import { useTabs, useTabsState } from '../../shared/cluster-tabs.ts';
 import { useFrame } from '../../shared/frame-context.tsx';
+import { GuardChips } from '../../shared/guard-chips.tsx';
 import { useHost, useIsLab } from '../../shared/lab-context.tsx';
 import { Fact, ScreenHeader } from '../../shared/screen-header.tsx';
 import {
+  connectTo,
   goTo,
   session,
   useSession,
@@ -14,7 +30,7 @@ import {
   type ThemeChoice,
   type TimeStyle,
 } from '../../shared/session.ts';
-import { localZone } from '../../state/words.ts';
+import { counted, localZone } from '../../state/words.ts';
 import { Button, SwitchButton } from '../../ui/button.tsx';
 import { StatusGlyph, type StatusShape } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
@@ -47,6 +63,9 @@ export function SettingsScreen(): ReactElement {
           <nav aria-label="Settings" className="flex w-42 shrink-0 flex-col gap-0.5 border-r border-line-1 p-2">
             <PartLink icon={Palette} name="Appearance" onClick={() => show('Appearance')} />
             <PartLink icon={Clock} name="Time" onClick={() => show('Time')} />
+            <PartLink icon={Undo2} name="Asking first" onClick={() => show('Asking first')} />
+            <PartLink icon={FlaskConical} name="Labs" onClick={() => show('Labs')} />
+            <PartLink icon={Plug} name="Connections" onClick={() => show('Connections')} />
             <PartLink icon={Keyboard} name="Keyboard" onClick={() => show('Keyboard')} />
             {isLab && <PartLink icon={LifeBuoy} name="Troubleshooting" onClick={() => goTo('troubleshooting')} />}
           </nav>
@@ -56,6 +75,8 @@ export function SettingsScreen(): ReactElement {
             <SearchContext value={search.trim().toLowerCase()}>
               <Appearance />
               <Times />
+              <AskingFirst />
+              <Clusters />
               <Part name="Keyboard">
                 <Line title="Keyboard shortcuts" text="Everything can be done without a mouse.">
                   <Button icon={Keyboard} onClick={() => session.setState({ isKeyTableOpen: true })}>
@@ -202,6 +223,66 @@ function Times(): ReactElement {
         />
       </Line>
     </Part>
+  );
+}
+
+function AskingFirst(): ReactElement {
+  const prefersUndo = useSession((state) => state.prefersUndo);
+  return (
+    <Part name="Asking first">
+      <Line
+        title="Undo instead of asking"
+        text="Disables or deletes tasks, templates and handlers at once, and offers Undo for 10 s. Production always asks."
+      >
+        <SwitchButton
+          label="Undo instead of asking"
+          on={prefersUndo}
+          onChange={(on) => session.setState({ prefersUndo: on })}
+        />
+      </Line>
+    </Part>
+  );
+}
+
+/** Each lab and connection has its own settings, so these lines lead to the list of them. */
+function Clusters(): ReactElement | null {
+  const tabs = useTabs();
+  const list = useTabsState((state) => state.list);
+  if (list === null) return null;
+  const labs = list.clusters.filter(({ connection }) => connection === null);
+  const running = labs.filter(({ status }) => status === 'running').length;
+  const connections = list.clusters.flatMap(({ connection }) => connection ?? []);
+  const showAll = (): void => session.setState({ isListShown: true });
+  return (
+    <>
+      <Part name="Labs">
+        <Line title="Labs on this computer" text={`${counted(labs.length, 'lab')}, ${running} running.`}>
+          <span className="flex gap-2">
+            <Button onClick={showAll}>Show all labs</Button>
+            <Button icon={Plus} onClick={() => void tabs.create()}>
+              Create a lab
+            </Button>
+          </span>
+        </Line>
+      </Part>
+      <Part name="Connections">
+        {connections.map((settings) => (
+          <Line key={settings.name} title={settings.name} text={settings.urls.join(', ')}>
+            <span className="flex items-center gap-2">
+              <GuardChips settings={settings} />
+              <Button spokenName={`Edit ${settings.name}`} onClick={() => connectTo(settings)}>
+                Edit
+              </Button>
+            </span>
+          </Line>
+        ))}
+        <Line title="New connection" text="Watch a cluster on other computers.">
+          <Button icon={Plug} onClick={() => connectTo('new')}>
+            Connect to a cluster
+          </Button>
+        </Line>
+      </Part>
+    </>
   );
 }
 

@@ -1,6 +1,6 @@
 /**
- * Asks for confirmation before a production cluster is changed. If one action changes several members, the user
- * confirms only once.
+ * Asks for confirmation before a production cluster is changed, or wherever the user wants to be asked. If one action
+ * changes several members, the user confirms only once.
  */
 import { createStore } from 'zustand/vanilla';
 import type { HostState } from '../../../electron/contract/state.ts';
@@ -13,6 +13,7 @@ export interface AskedChange {
 
 interface Asked {
   readonly cluster: string;
+  readonly isProduction: boolean;
   readonly changes: readonly AskedChange[];
 }
 
@@ -28,13 +29,17 @@ let waiting: ((isConfirmed: boolean) => void)[] = [];
 export async function confirmation(
   host: HostState | null,
   changes: readonly AskedChange[],
+  asksEverywhere = false,
 ): Promise<{ readonly confirmed?: string } | null> {
   const settings = host?.connection?.settings;
-  if (settings?.isProduction !== true || changes.length === 0) return {};
+  const isProduction = settings?.isProduction === true;
+  if (host === null || !(isProduction || asksEverywhere) || changes.length === 0) return {};
+  const cluster = settings?.name ?? host.lab.plan.name;
   const earlier = askedChanges.getState()?.changes ?? [];
-  askedChanges.setState({ cluster: settings.name, changes: [...earlier, ...changes] }, true);
+  askedChanges.setState({ cluster, isProduction, changes: [...earlier, ...changes] }, true);
   const isConfirmed = await new Promise<boolean>((resolve) => waiting.push(resolve));
-  return isConfirmed ? { confirmed: settings.name } : null;
+  if (!isConfirmed) return null;
+  return isProduction ? { confirmed: cluster } : {};
 }
 
 export function answerChanges(isConfirmed: boolean): void {

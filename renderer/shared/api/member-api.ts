@@ -8,7 +8,9 @@ import type { LabBridge } from '../../../electron/contract/bridge.ts';
 import type { ApiAnswer, HostError, RequestInput } from '../../../electron/contract/requests.ts';
 import type { HostState } from '../../../electron/contract/state.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
+import { isObject } from '../../../member/base/shape.ts';
 import { useLab } from '../lab-context.tsx';
+import { session } from '../session.ts';
 import { confirmation } from './confirm-change.ts';
 import { readAgain } from './read-again.ts';
 
@@ -43,7 +45,7 @@ export function memberApi(bridge: Pick<LabBridge, 'request'>, hostOf: () => Host
     },
     async change(member, ...changes) {
       const asked = changes.map(({ command }) => ({ member, command }));
-      const confirmed = await confirmation(hostOf(), asked);
+      const confirmed = await confirmation(hostOf(), asked, !session.getState().prefersUndo && isDestructive(changes));
       if (confirmed === null) return err(notConfirmed);
       let last: Result<unknown, HostError> = ok(null);
       for (const { json, ...change } of changes) {
@@ -56,6 +58,15 @@ export function memberApi(bridge: Pick<LabBridge, 'request'>, hostOf: () => Host
       return last;
     },
   };
+}
+
+/** Whether the changes end by deleting or disabling a definition. A reload ends by enabling its task again. */
+function isDestructive(changes: readonly ApiChange[]): boolean {
+  const last = changes.at(-1);
+  if (last === undefined || last.path.startsWith('/recordings/')) return false;
+  return (
+    last.method === 'DELETE' || (last.method === 'PATCH' && isObject(last.json) && last.json['status'] === 'disabled')
+  );
 }
 
 export function checkedAnswer<T>(answer: ApiAnswer, path: string, schema: z.ZodType<T>): Result<T, HostError> {

@@ -1,0 +1,35 @@
+import { screen, within } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import { memberApi } from '../../shared/api/member-api.ts';
+import { renderLab } from '../../testing/render-lab.tsx';
+
+test('lists the saved connections, and opens one for editing', async () => {
+  const { user, pass } = await renderLab('remote', { screen: 'settings' });
+  expect(within(screen.getByRole('region', { name: 'Labs' })).getByText('0 labs, 0 running.')).toBeTruthy();
+  await user.click(screen.getByRole('button', { name: 'Edit prod-eu' }));
+  await pass(100);
+  expect(screen.getByRole('dialog').textContent).toContain('prod-eu');
+});
+
+test('without "Undo instead of asking", a lab asks before it disables a task, but not before a reload', async () => {
+  const { user, pass, host, tabs, asked } = await renderLab('topology', { screen: 'settings' });
+  const [tab] = tabs.store.getState().tabs;
+  if (tab === undefined) throw new Error('the window has no tab');
+  const api = memberApi(tab.handle.bridge, () => host.cluster.state);
+  const change = async (...statuses: readonly string[]): Promise<void> => {
+    const patch = { method: 'PATCH', path: '/tasks/cpu_high', command: 'kapacitor' } as const;
+    void api.change('kapacitor-1', ...statuses.map((status) => ({ ...patch, json: { status } })));
+    await pass(200);
+  };
+  const sent = (): number => asked().filter((name) => name === 'api.change').length;
+  await change('disabled');
+  await user.click(screen.getByRole('switch', { name: 'Undo instead of asking' }));
+  await change('disabled', 'enabled');
+  expect(sent()).toBe(3);
+  await change('disabled');
+  expect(sent()).toBe(3);
+  const dialog = within(screen.getByRole('alertdialog', { name: 'Confirm this change' }));
+  await user.click(dialog.getByRole('button', { name: 'Change 1 member' }));
+  await pass(200);
+  expect(sent()).toBe(4);
+});
