@@ -7,6 +7,7 @@ import { descendants, descendantsLike, isRunning } from '../fixtures/processes.t
 import { runningMembers } from '../fixtures/running-lab.ts';
 import { FirstStart } from '../pages/first-start.ts';
 import { LabWindow } from '../pages/lab-window.ts';
+import { Player } from '../pages/player.ts';
 
 const limitMs = 15_000;
 /** The lab's own processes. Browser processes are excluded, because they may start and exit at any time. */
@@ -64,4 +65,10 @@ test('a start can be cancelled and leaves nothing running', async ({ fresh }) =>
     10_000,
     () => `still running: ${left().join()}`,
   );
+});
+
+test('"Watch a scenario first" starts the lab and plays the first lesson', async ({ fresh }) => {
+  const { page } = await fresh();
+  await page.getByRole('button', { name: 'Watch a scenario first' }).click();
+  await expect(new Player(page).steps.first()).toBeVisible({ timeout: 60_000 });
 });

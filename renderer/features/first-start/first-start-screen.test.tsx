@@ -60,3 +60,21 @@ test('when a member does not start, shows the failed step, the cause, the last l
   expect(asked()).toContain('lab.plan');
   expect(screen.getByRole('button', { name: 'Start lab' })).toBeTruthy();
 });
+
+test('"Watch a scenario first" starts the lab, and then the first scenario', async () => {
+  const { user, pass, host } = await renderLab('plain');
+  await user.click(screen.getByRole('button', { name: 'Watch a scenario first' }));
+  await pass(4_500);
+  expect(host.cluster.state.scenario?.name).toBe(host.cluster.state.scenarios[0]?.name);
+});
+
+test('cancelling the start also cancels the scenario', async () => {
+  const { user, pass, asked } = await renderLab('plain');
+  await user.click(screen.getByRole('button', { name: 'Watch a scenario first' }));
+  await pass(500);
+  await user.click(screen.getByRole('button', { name: 'Cancel' }));
+  await pass(100);
+  await user.click(screen.getByRole('button', { name: 'Start lab' }));
+  await pass(4_500);
+  expect(asked()).not.toContain('scenario.start');
+});

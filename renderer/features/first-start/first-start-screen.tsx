@@ -21,6 +21,7 @@ import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { GhostMap } from './ghost-map.tsx';
 import { StepLog } from './step-log.tsx';
+import { WatchScenario } from './watch-scenario.tsx';
 import { Overlays } from '../../ui/overlays.tsx';
 
 export function FirstStartScreen(): ReactElement {
@@ -252,11 +253,12 @@ function Foot(): ReactElement {
   return (
     <div
       className={classes(
-        'mx-auto flex w-full max-w-[1560px] flex-wrap items-center gap-3 pt-6 pb-10 text-ink-2',
+        'mx-auto flex w-full max-w-[1560px] flex-wrap items-center gap-3 pt-6 pb-10 text-ink-2 [&>:first-child]:-ml-2.5',
         isNarrow ? 'px-14' : 'px-34',
       )}
     >
-      <OpenFilm look="ghost" className="-ml-2.5" />
+      <WatchScenario />
+      <OpenFilm look="ghost" />
       <OpenProfile look="ghost" />
       <Button look="ghost" icon={Keyboard} onClick={() => session.setState({ isKeyTableOpen: true })}>
         Keyboard shortcuts
