@@ -26,7 +26,7 @@ test('a note covers no fact in the status bar, and no button of a screen or of t
   const status = lab.page.getByRole('contentinfo');
   const [left, right] = [
     await status.getByRole('button', { name: /^Inbox/ }).boundingBox(),
-    await status.getByText('Live').boundingBox(),
+    await status.getByText('Live', { exact: true }).boundingBox(),
   ];
   expect(place.x).toBeGreaterThan((left?.x ?? Infinity) + (left?.width ?? 0));
   expect(place.x + place.width).toBeLessThan(right?.x ?? 0);
