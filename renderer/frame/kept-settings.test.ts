@@ -33,9 +33,11 @@ test('checks settings from the file: unknown words and wrong types become defaul
       isGossipShown: 'no',
       clockZone: 'mars',
       timeStyle: 4,
+      prefersUndo: 'no',
     }),
   ).toEqual({
     views: {},
+    prefersUndo: true,
     theme: 'system',
     textSize: 100,
     screen: 'topology',

@@ -118,7 +118,12 @@ function SideBySide({
     [before, after, secrets, language],
   );
   return (
-    <div className="grid min-h-0 grid-cols-2 overflow-auto bg-sunken py-2 font-mono text-[length:var(--kl-text-code)] leading-(--kl-lead-code) [--kl-code-com:var(--kl-ink-2)]">
+    <div
+      className={classes(
+        'grid min-h-0 grid-cols-2 overflow-auto bg-sunken py-2',
+        'font-mono text-[length:var(--kl-text-code)] leading-(--kl-lead-code) [--kl-code-com:var(--kl-ink-2)]',
+      )}
+    >
       {pairs.map(({ old, now, isSame }, index) =>
         [old === null ? undefined : texts[0]?.[old], now === null ? undefined : texts[1]?.[now]].map((line, side) => (
           <div
