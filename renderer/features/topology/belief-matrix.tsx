@@ -6,7 +6,7 @@ import { classes } from '../../ui/class-names.ts';
 import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { Spoken } from '../../ui/spoken.tsx';
 import { useNow } from '../../ui/use-now.ts';
-import { Section } from './inspector-parts.tsx';
+import { Section } from '../../shared/inspector-parts.tsx';
 
 /**
  * Shows each member's view of the other members (feature S2), with a row per observer and a column per member.
@@ -47,6 +47,9 @@ function densityOf(count: number): Density {
   return count <= 9 ? 'shapes' : 'small';
 }
 
+/** With more than twelve columns, two digits only fit sideways. */
+const turned = 'flex w-full rotate-180 items-center leading-none [writing-mode:vertical-rl]';
+
 /**
  * During a split, rows and columns are grouped by side, with a divider between the sides. Views that agree then form
  * blocks along the diagonal.
@@ -67,7 +70,9 @@ function MatrixTable({ matrix }: { readonly matrix: Matrix }): ReactElement {
           </th>
           {names.map((name) => (
             <th key={name} scope="col" className="!text-center text-2xs leading-[18px] text-ink-3">
-              <Spoken name={name}>{density === 'small' ? null : numberOf(name)}</Spoken>
+              <Spoken name={name}>
+                <span className={names.length > 12 ? turned : undefined}>{numberOf(name)}</span>
+              </Spoken>
             </th>
           ))}
         </tr>
