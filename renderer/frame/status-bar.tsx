@@ -183,7 +183,7 @@ function clusterFact(host: HostState | null, isShort: boolean): readonly [string
   const well = members.filter((member) => carriesOn(member) && member.badge === null).length;
   // When the last two members suspect each other, no ring is green, but both still run.
   if (members.every((member) => member.process !== 'running' || member.status === 'suspect'))
-    return [`${sides.flat().length} of ${members.length} answer, all suspect`, 'suspect'];
+    return [`${sides.flat().length} of ${members.length} respond, all suspect`, 'suspect'];
   const isUnlisted = host.connection?.lacks.includes('members') === true;
   const alive = `${well} of ${members.length} ${isUnlisted ? 'responding' : 'alive'}`;
   return [

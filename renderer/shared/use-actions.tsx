@@ -54,6 +54,8 @@ export interface Actions {
   readonly faultLink: (a: string, b: string, fault: LinkSettings, isOneWay?: boolean) => Promise<void>;
   readonly faultLinks: (pairs: readonly (readonly [string, string])[], fault: LinkSettings) => Promise<void>;
   readonly healLink: (a: string, b: string) => Promise<void>;
+  /** Restores every link that is cut. Slow and lossy links stay as they are. */
+  readonly healCuts: () => Promise<void>;
   readonly healMember: (name: string) => Promise<void>;
   readonly undo: () => Promise<void>;
   readonly healAll: () => Promise<void>;
@@ -322,7 +324,7 @@ function memberActions({ ask, faultNote, undo }: Tools): Pick<Actions, 'process'
   };
 }
 
-type LinkActions = Pick<Actions, 'isolate' | 'faultLink' | 'faultLinks' | 'healLink'>;
+type LinkActions = Pick<Actions, 'isolate' | 'faultLink' | 'faultLinks' | 'healLink' | 'healCuts'>;
 
 function linkActions({ host, ask, faultNote }: Tools): LinkActions {
   const setLinks = async (links: Directions, fault: LinkSettings | null, failure: string): Promise<boolean> =>
@@ -349,6 +351,11 @@ function linkActions({ host, ask, faultNote }: Tools): LinkActions {
       const title =
         pairs.length === 1 ? linkSentence(...first, fault, false) : `You cut ${counted(pairs.length, 'link')}.`;
       faultNote(title, faultIcons[kindOf(fault)]);
+    },
+    healCuts: async () => {
+      const cut = host().links.flatMap(({ from, to, cut: isCut }) => (isCut ? { from, to } : []));
+      if (await setLinks(cut, null, 'Could not heal the cut.'))
+        showNote({ title: 'The cut is healed.', icon: Undo2, durationMs: shortNoteMs });
     },
     healLink: async (a, b) => {
       if (!(await setLinks(bothWays(a, b), null, unchanged(a, b)))) return;

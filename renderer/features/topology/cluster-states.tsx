@@ -7,7 +7,6 @@ import { useTopicScene } from '../../shared/map/use-topic-scene.ts';
 import { openAlert, openLog } from '../../shared/session.ts';
 import { useActions } from '../../shared/use-actions.tsx';
 import { nameOf } from '../../state/names.ts';
-import { clusterSides } from '../../state/sides.ts';
 import { shortEvent } from '../../state/topics.ts';
 import { age, counted, figure, inWords, listed, numberOf } from '../../state/words.ts';
 import { Button } from '../../ui/button.tsx';
@@ -68,19 +67,14 @@ export function HealSection(): ReactElement {
 const foot = 'sticky bottom-0 mt-auto flex items-center gap-1.5 border-t border-line-1 bg-raised px-4 py-2.5';
 
 export function SplitFoot(): ReactElement | null {
-  const { healMember } = useActions();
+  const { healCuts } = useActions();
   const { doubled } = useTopicScene();
   const hasCut = useHost((host) => host.links.some((link) => link.cut));
-  const apart = useHost((host) => JSON.stringify(clusterSides(host).sides.slice(1).flat()));
   if (!hasCut && doubled === null) return null;
-  const heal = async (): Promise<void> => {
-    const names: readonly string[] = JSON.parse(apart);
-    for (const name of names) await healMember(name);
-  };
   return (
     <div className={foot}>
       {hasCut && (
-        <Button icon={Undo2} onClick={heal}>
+        <Button icon={Undo2} onClick={healCuts}>
           Heal the cut
         </Button>
       )}

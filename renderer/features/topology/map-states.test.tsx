@@ -1,5 +1,6 @@
 import { screen, within } from '@testing-library/react';
 import { describe, expect, test } from 'vitest';
+import { healthyLink } from '../../../member/api/link-settings.ts';
 import { renderLab } from '../../testing/render-lab.tsx';
 
 const map = () => screen.getByRole('application', { name: 'Cluster map' });
@@ -49,6 +50,10 @@ describe('when kapacitor-2 is cut off from the other two', () => {
     expect(inspector().textContent).toContain(
       'kapacitor-3 has heard nothing from 2, so it delivers the alert as well.',
     );
+    // This cut is inside the larger side, and must be healed too.
+    const inside = { links: [{ from: 'kapacitor-1', to: 'kapacitor-3' }], fault: { ...healthyLink, cut: true } };
+    await host.bridge.request('link.fault', inside);
+    await pass(300);
     await user.click(screen.getByRole('button', { name: 'Heal the cut' }));
     await pass(300);
     expect(host.cluster.state.links).toEqual([]);
@@ -108,7 +113,7 @@ const timeline = () => within(screen.getByRole('img', { name: /^Timeline/ }));
 
 test('the status bar does not say that nobody is alive while the last two members suspect each other', async () => {
   await renderLab('last-two-suspect');
-  expect(screen.getByRole('contentinfo').textContent).toContain('2 of 3 answer, all suspect');
+  expect(screen.getByRole('contentinfo').textContent).toContain('2 of 3 respond, all suspect');
 });
 
 test('the timeline marks both members as alone if neither side is larger', async () => {
