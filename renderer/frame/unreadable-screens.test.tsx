@@ -1,4 +1,4 @@
-import { screen } from '@testing-library/react';
+import { fireEvent, screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
 // These views are lazy-loaded. Importing them here makes them open immediately.
 import '../features/configuration/what-if/what-if-view.tsx';
@@ -14,11 +14,16 @@ test.each([
   ['tasks', 'recordings', 'The recordings could not be read.'],
   ['tasks', 'differences', 'The members could not be compared.'],
   ['topics', 'topics', 'The handlers could not be read.'],
-] as const)('%s, %s: says what could not be read, and why', async (place, view, title) => {
+] as const)('%s, %s: says what could not be read and why, and offers a retry', async (place, view, title) => {
   const lab = await renderLab('unreadable', { screen: place, views: { [place]: view } });
   await lab.pass(300);
   expect(screen.getByText(title)).toBeTruthy();
   expect(screen.getByText('connect ECONNREFUSED 127.0.0.1:19092')).toBeTruthy();
+  const before = lab.asked().length;
+  fireEvent.click(screen.getByText('Try again'));
+  expect(lab.asked().length).toBeGreaterThan(before);
+  await lab.pass(50);
+  expect(screen.getByText('Tried again at 14:36:04.')).toBeTruthy();
 });
 
 test('what has not been read is not counted as none', async () => {
@@ -26,4 +31,12 @@ test('what has not been read is not counted as none', async () => {
   await lab.pass(300);
   const row = screen.getAllByRole('row').find(({ textContent }) => textContent.startsWith('deploys'));
   expect(row?.textContent).toMatch(/^deploys–.*––1$/);
+});
+
+test('a slow read shows how long it has taken so far', async () => {
+  const lab = await renderLab('reading', { screen: 'alerts', views: { alerts: 'inbox' } });
+  await lab.pass(1_000);
+  expect(screen.queryByText(/so far/)).toBeNull();
+  await lab.pass(3_000);
+  expect(screen.getByText(/^[34] s so far\.$/)).toBeTruthy();
 });

@@ -1,10 +1,13 @@
 /** Panels for missing content: there is none yet, it is still loading, or it could not be loaded. */
 import type { LucideIcon } from 'lucide-react';
 import { CircleX } from 'lucide-react';
-import type { ReactElement, ReactNode } from 'react';
+import { useState, type ReactElement, type ReactNode } from 'react';
+import { Button } from './button.tsx';
 import { classes } from './class-names.ts';
+import { clockFace, wallNow } from './clock.ts';
 import { StatusGlyph } from './glyphs.tsx';
 import { Icon } from './icon.tsx';
+import { useWallNow } from './use-now.ts';
 
 export function EmptyPanel({
   icon,
@@ -27,7 +30,14 @@ export function EmptyPanel({
   );
 }
 
-export function LoadingPanel({ what, note }: { readonly what: string; readonly note?: string }): ReactElement {
+interface LoadingPanelProps {
+  readonly what: string;
+  readonly note?: string;
+  /** Set this to false if the work began before the panel appeared. The elapsed time would then be too short. */
+  readonly isTimed?: boolean;
+}
+
+export function LoadingPanel({ what, note, isTimed = true }: LoadingPanelProps): ReactElement {
   return (
     <div role="status" className="px-[18px] py-4">
       <div className="mb-3.5 flex items-center gap-2">
@@ -37,10 +47,26 @@ export function LoadingPanel({ what, note }: { readonly what: string; readonly n
       {['88%', '64%', '76%', '52%'].map((width) => (
         <div key={width} className="mb-[13px] h-2.5 rounded-[4px] bg-press" style={{ width }} />
       ))}
-      {note !== undefined && <div className="text-xs text-ink-3">{note}</div>}
+      <div className="min-h-lh text-xs text-ink-3">
+        {note} {isTimed && <Elapsed key={what} />}
+      </div>
     </div>
   );
 }
+
+/** Appears after two seconds. It is hidden from screen readers, which would otherwise announce every second. */
+function Elapsed(): ReactElement | null {
+  const [since] = useState(wallNow);
+  const seconds = Math.floor((useWallNow(1000) - since) / 1000);
+  if (seconds < 2) return null;
+  return (
+    <span aria-hidden="true" className="num">
+      {seconds} s so far.
+    </span>
+  );
+}
+
+type Retry = () => void | Promise<void>;
 
 /** The message has three parts: what failed, the original error, and the next step. */
 export function ErrorPanel({
@@ -48,12 +74,15 @@ export function ErrorPanel({
   original,
   next,
   actions,
+  onRetry,
   className,
 }: {
   readonly title: string;
   readonly original: string;
   readonly next?: string | undefined;
   readonly actions?: ReactNode;
+  /** Adds a *Try again* button. Leave it out if repeating the same thing can't help. */
+  readonly onRetry?: Retry | undefined;
   readonly className?: string;
 }): ReactElement {
   return (
@@ -66,7 +95,28 @@ export function ErrorPanel({
         {original}
       </div>
       {next !== undefined && <div className="text-xs text-ink-2">{next}</div>}
-      {actions !== undefined && <div className="mt-3 flex gap-1.5">{actions}</div>}
+      {(actions !== undefined || onRetry !== undefined) && (
+        <div className="mt-3 flex items-center gap-1.5">
+          {actions}
+          {onRetry !== undefined && <TryAgain onRetry={onRetry} />}
+        </div>
+      )}
     </div>
+  );
+}
+
+/** Shows when it was last pressed. Otherwise nothing on the screen would change if the same error came back. */
+function TryAgain({ onRetry }: { readonly onRetry: Retry }): ReactElement {
+  const [triedAt, setTriedAt] = useState<number | null>(null);
+  const retry = (): void | Promise<void> => {
+    setTriedAt(wallNow());
+    return onRetry();
+  };
+  const time = triedAt === null ? null : clockFace(triedAt).map((part) => String(part).padStart(2, '0'));
+  return (
+    <>
+      <Button onClick={retry}>Try again</Button>
+      {time !== null && <span className="num ml-1 text-xs text-ink-3">Tried again at {time.join(':')}.</span>}
+    </>
   );
 }

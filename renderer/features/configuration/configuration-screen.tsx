@@ -2,6 +2,7 @@
 import { ListChecks, PanelRightOpen, RotateCw } from 'lucide-react';
 import { useMemo, useState, type ReactElement } from 'react';
 import type { MemberConfigFile } from '../../../electron/contract/configuration.ts';
+import { readAgain } from '../../shared/api/read-again.ts';
 import { configFile, useConfigs, type Configs } from '../../shared/api/use-configs.ts';
 import { useDraft } from '../../shared/drafts.ts';
 import { useFrame } from '../../shared/frame-context.tsx';
@@ -45,7 +46,12 @@ export default function ConfigurationScreen(): ReactElement {
           inspector="w-(--kl-w-inspector) bg-raised"
         />
       ) : (
-        <ErrorPanel title="The file could not be read." original={config.error.message} next="Retrying shortly." />
+        <ErrorPanel
+          title="The file could not be read."
+          original={config.error.message}
+          next="Retrying shortly."
+          onRetry={readAgain}
+        />
       )}
     </>
   );

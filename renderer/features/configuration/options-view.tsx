@@ -7,6 +7,7 @@ import { useMemo, useState, type ReactElement } from 'react';
 import type { ConfigValue } from '../../../electron/contract/configuration.ts';
 import { optionAt, sections } from '../../../member/config/schema.ts';
 import { useMemberApi } from '../../shared/api/member-api.ts';
+import { readAgain } from '../../shared/api/read-again.ts';
 import { useConfigs } from '../../shared/api/use-configs.ts';
 import { useAddress, useCanChange, useHost } from '../../shared/lab-context.tsx';
 import { ScreenHeader } from '../../shared/screen-header.tsx';
@@ -39,7 +40,7 @@ export default function OptionsView(): ReactElement {
       ) : config?.error === null || config?.error === undefined ? (
         <LoadingPanel what={`Reading options from ${member}`} />
       ) : (
-        <ErrorPanel title="The options could not be read." original={config.error.message} />
+        <ErrorPanel title="The options could not be read." original={config.error.message} onRetry={readAgain} />
       )}
     </>
   );

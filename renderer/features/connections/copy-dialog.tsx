@@ -54,7 +54,7 @@ export function CopyDialog({ from, onClose }: { readonly from: string; readonly 
         <div className="min-w-0">
           <p className="mb-3 text-ink-2">Copying changes nothing in {from}.</p>
           {error !== null ? (
-            <ErrorPanel title="Nothing was copied." original={error} />
+            <ErrorPanel title="Nothing was copied." original={error} onRetry={copy.again} />
           ) : contents === null ? (
             <LoadingPanel what={`Reading ${from}`} />
           ) : (
@@ -96,6 +96,7 @@ function useCopy(from: string) {
   const [error, setError] = useState<string | null>(null);
   const [isBusy, setBusy] = useState(false);
   const [done, setDone] = useState<{ readonly lab: string; readonly result: CopyResult } | null>(null);
+  const [attempt, setAttempt] = useState(0);
   useEffect(() => {
     let isShown = true;
     void link.request('connections.contents', { name: from }).then((answer) => {
@@ -105,7 +106,7 @@ function useCopy(from: string) {
       setChosen(new Set(answer.value.items.filter(({ problem }) => problem === null).map(keyOf)));
     });
     return () => void (isShown = false);
-  }, [link, from]);
+  }, [link, from, attempt]);
   return {
     contents,
     chosen,
@@ -114,6 +115,11 @@ function useCopy(from: string) {
     error,
     isBusy,
     done,
+    again: (): void => {
+      setError(null);
+      // If the copy itself failed, the list returns with the user's selection.
+      if (contents === null) setAttempt(attempt + 1);
+    },
     labs: [{ value: '', name: 'A new lab' }, ...labs.map(({ name }) => ({ value: name, name }))],
     choose: (items: readonly Item[], isOn: boolean): void => {
       const next = new Set(chosen);

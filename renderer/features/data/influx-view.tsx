@@ -98,7 +98,7 @@ export default function InfluxView(): ReactElement {
               title="The subscriptions could not be read."
               original={error.message}
               next={answer === null ? 'Start InfluxDB, or correct the address.' : 'The list below is out of date.'}
-              actions={<Button onClick={() => readInflux(lab, url)}>Try again</Button>}
+              onRetry={() => readInflux(lab, url)}
             />
           )}
           {answer !== null && (

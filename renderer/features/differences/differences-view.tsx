@@ -43,7 +43,8 @@ export default function DifferencesView(): ReactElement {
         <ErrorPanel
           title="The members could not be compared."
           original={compared.error.message}
-          next="Start a member, or check its log. Then compare again."
+          next="Start a member, or check its log."
+          onRetry={compared.again}
         />
       )}
     </>

@@ -44,7 +44,12 @@ export default function InboxView(): ReactElement {
         actions={<InboxActions isEmpty={deliveries === null || deliveries.length === 0} />}
       />
       {deliveries === null && error !== null ? (
-        <ErrorPanel title="The inbox could not be read." original={error} next="Retrying shortly." />
+        <ErrorPanel
+          title="The inbox could not be read."
+          original={error}
+          next="Retrying shortly."
+          onRetry={readAgain}
+        />
       ) : deliveries === null ? (
         <LoadingColumns what="Reading the inbox" list={isNarrow ? 'w-[300px]' : 'w-[372px]'} />
       ) : deliveries.length === 0 ? (

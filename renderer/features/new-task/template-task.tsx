@@ -1,5 +1,6 @@
 import { FilePen, Info, LayoutTemplate } from 'lucide-react';
 import { useMemo, type ReactElement } from 'react';
+import { readAgain } from '../../shared/api/read-again.ts';
 import { templateList, templatesPath, type ListedTemplate } from '../../shared/api/tasks.ts';
 import { useAnswering, useLive } from '../../shared/api/use-live.ts';
 import { useFrame } from '../../shared/frame-context.tsx';
@@ -45,6 +46,7 @@ export function TemplateTask({ task }: { readonly task: NewTask }): ReactElement
           title="The templates could not be read."
           original={error.message}
           next="Start a member, or check its log."
+          onRetry={readAgain}
         />
       )}
     </>

@@ -1,5 +1,6 @@
 import { ChevronDown, FileCode2, Play, Send } from 'lucide-react';
 import { useMemo, useState, type KeyboardEvent, type ReactElement } from 'react';
+import { readAgain } from '../../shared/api/read-again.ts';
 import { taskList, tasksPath, type ListedTask } from '../../shared/api/tasks.ts';
 import { useMemberApi } from '../../shared/api/member-api.ts';
 import { useLive } from '../../shared/api/use-live.ts';
@@ -86,7 +87,11 @@ export function RecordingView({ recorded }: { readonly recorded: Recorded }): Re
         {status === 'failed' ? (
           <ErrorPanel title="Nothing was recorded." original={error} next="Delete it, fix the problem and try again." />
         ) : status === 'running' ? (
-          <LoadingPanel what={`Recording on ${member}`} note="You can replay it as soon as it has finished." />
+          <LoadingPanel
+            what={`Recording on ${member}`}
+            note="You can replay it as soon as it has finished."
+            isTimed={false}
+          />
         ) : tasks === null ? (
           <LoadingPanel what={`Reading tasks from ${member}`} />
         ) : tasks.length === 0 ? (
@@ -218,7 +223,8 @@ function SendToo({
 function Outcome({ replayed, task }: { readonly replayed: Replayed; readonly task: string }): ReactElement {
   const { running, edited, rows, error, isBusy } = replayed;
   const refused = [running, edited].find((run) => run?.outcome?.kind === 'refused')?.outcome;
-  if (error !== null) return <ErrorPanel title="The recording could not be read." original={error} />;
+  if (error !== null)
+    return <ErrorPanel title="The recording could not be read." original={error} onRetry={readAgain} />;
   if (refused?.kind === 'refused') return <ErrorPanel title="The script could not run." original={refused.message} />;
   const troubles =
     edited === null ? troubleOf(running, '') : [...troubleOf(running, 'Running'), ...troubleOf(edited, 'Edited')];

@@ -2,6 +2,7 @@
 import { CircleDot, Database, Film, PanelRightOpen } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import { useMemberApi } from '../../shared/api/member-api.ts';
+import { readAgain } from '../../shared/api/read-again.ts';
 import { useFrame } from '../../shared/frame-context.tsx';
 import { LoadingColumns } from '../../shared/loading-columns.tsx';
 import { ScreenHeader } from '../../shared/screen-header.tsx';
@@ -96,6 +97,7 @@ export default function RecordingsScreen(): ReactElement {
           title="The recordings could not be read."
           original={error}
           next="Start a member, or check its log."
+          onRetry={readAgain}
         />
       )}
       {kind !== null && (

@@ -91,7 +91,10 @@ function Changes({ lab, rollout }: { readonly lab: string; readonly rollout: Rol
   const { changes, error, chosen, choose } = rollout;
   const { isNarrow, isSlim } = useFrame();
   const [shown, setShown] = useState<string | null>(null);
-  if (error !== null) return <ErrorPanel title="The lab could not be compared with the cluster." original={error} />;
+  if (error !== null)
+    return (
+      <ErrorPanel title="The lab could not be compared with the cluster." original={error} onRetry={rollout.compare} />
+    );
   if (changes === null) return <LoadingColumns what="Comparing the lab with the cluster" list="w-[270px]" />;
   const change = changes.find((each) => keyOf(each) === shown) ?? changes[0];
   if (change === undefined)

@@ -1,5 +1,6 @@
 import { FileCode2, PanelRightOpen, Plus, SearchX } from 'lucide-react';
 import { useMemo, useState, type ReactElement } from 'react';
+import { readAgain } from '../../shared/api/read-again.ts';
 import { taskList, tasksPath, templateList, templatesPath } from '../../shared/api/tasks.ts';
 import { useEachLive } from '../../shared/api/use-live.ts';
 import { useFrame } from '../../shared/frame-context.tsx';
@@ -88,6 +89,7 @@ export default function TasksScreen(): ReactElement {
           title="The tasks could not be read."
           original={error.message}
           next="Start a member, or check its log."
+          onRetry={readAgain}
         />
       )}
     </>

@@ -1,6 +1,7 @@
 import { FileCode, Plus, SearchX, Split } from 'lucide-react';
 import { useMemo, useState, type KeyboardEvent, type ReactElement } from 'react';
 import type { HandlerSpec } from '../../../member/alerts/event.ts';
+import { readAgain } from '../../shared/api/read-again.ts';
 import { useFrame } from '../../shared/frame-context.tsx';
 import { useCanChange, useHost, useLacks } from '../../shared/lab-context.tsx';
 import { Fact, ScreenHeader } from '../../shared/screen-header.tsx';
@@ -145,7 +146,12 @@ function Body({ data, rows, topic, editing }: BodyProps): ReactElement {
         <TopicHead topic={topic} />
         <div className="min-h-0 flex-1 overflow-y-auto">
           {topic.state.handlers === null && topic.state.error !== null ? (
-            <ErrorPanel title="The handlers could not be read." original={topic.state.error} next="Retrying shortly." />
+            <ErrorPanel
+              title="The handlers could not be read."
+              original={topic.state.error}
+              next="Retrying shortly."
+              onRetry={readAgain}
+            />
           ) : topic.state.handlers === null ? (
             <LoadingPanel what={`Reading the handlers from ${data.member ?? 'a member'}`} />
           ) : (

@@ -13,6 +13,7 @@ export function ReportDialog({ onClose }: { readonly onClose: () => void }): Rea
   const [text, setText] = useState<string | null>(null);
   const [file, setFile] = useState<string | null>(null);
   const [error, setError] = useState<HostError | null>(null);
+  const [attempt, setAttempt] = useState(0);
   useEffect(() => {
     let isOver = false;
     void bridge.request('trouble.report', null).then((answer) => {
@@ -21,11 +22,16 @@ export function ReportDialog({ onClose }: { readonly onClose: () => void }): Rea
       else setError(answer.error);
     });
     return () => void (isOver = true);
-  }, [bridge]);
+  }, [bridge, attempt]);
   const save = async (): Promise<void> => {
     const answer = await bridge.request('trouble.save', null);
     if (answer.ok) setFile(answer.value.file);
     else setError(answer.error);
+  };
+  const again = async (): Promise<void> => {
+    setError(null);
+    if (text === null) setAttempt(attempt + 1);
+    else await save();
   };
   return (
     <Dialog
@@ -54,7 +60,7 @@ export function ReportDialog({ onClose }: { readonly onClose: () => void }): Rea
         </>
       }
     >
-      {error !== null && <ErrorPanel title="Could not write the report." original={error.message} />}
+      {error !== null && <ErrorPanel title="Could not write the report." original={error.message} onRetry={again} />}
       {text === null && error === null && <LoadingPanel what="Collecting information and removing secrets" />}
       {text !== null && (
         <pre

@@ -28,7 +28,9 @@ export function RunTests(): ReactElement | null {
       </Button>
       <Dialog label="Tests of scripts" isOpen={answer !== null} onClose={() => setAnswer(null)} width={640}>
         <div className="min-h-0 overflow-y-auto px-[22px] pb-4">
-          {answer?.ok === false && <ErrorPanel title="The tests could not run." original={answer.error.message} />}
+          {answer?.ok === false && (
+            <ErrorPanel title="The tests could not run." original={answer.error.message} onRetry={run} />
+          )}
           {answer?.ok === true && <Results of={answer.value.tests} />}
         </div>
         <CommandFoot line={`kapacitor-lab test ${folder}`} />

@@ -8,6 +8,7 @@ import type { PreviewWrite } from '../../../member/pipeline/preview/input.ts';
 import { figure } from '../../state/words.ts';
 import type { Dbrp } from '../api/tasks.ts';
 import { memberApi } from '../api/member-api.ts';
+import { onChange } from '../api/read-again.ts';
 import { useLab } from '../lab-context.tsx';
 
 export type TrySource =
@@ -84,10 +85,14 @@ export function useTryData(source: TrySource | null): TryDataState {
     if (of === null) return;
     let isOver = false;
     let timer: ReturnType<typeof setTimeout> | undefined;
+    let hasFailed = false;
     const read = async (): Promise<void> => {
+      clearTimeout(timer);
+      hasFailed = false;
       if (!document.hidden) {
         const answer = await readTryData(bridge, of);
         if (isOver) return;
+        hasFailed = !answer.ok;
         setState((before) => {
           const last = before.key === key ? before.read.data : null;
           return { key, read: answer.ok ? { data: answer.value, error: null } : { data: last, error: answer.error } };
@@ -95,8 +100,11 @@ export function useTryData(source: TrySource | null): TryDataState {
       }
       if (of.kind === 'recent') timer = setTimeout(() => void read(), refreshMs);
     };
+    // This data can be large, so it is only read again early after a failure.
+    const stop = onChange(() => void (hasFailed && read()));
     void read();
     return () => {
+      stop();
       isOver = true;
       clearTimeout(timer);
     };

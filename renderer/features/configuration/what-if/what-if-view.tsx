@@ -42,7 +42,12 @@ export default function WhatIfView(): ReactElement {
             <LoadingColumns what="Reading settings from the members" list={isNarrow ? 'w-[296px]' : 'w-[336px]'} />
           </>
         ) : (
-          <ErrorPanel title="The settings could not be read." original={error.message} next="Retrying shortly." />
+          <ErrorPanel
+            title="The settings could not be read."
+            original={error.message}
+            next="Retrying shortly."
+            onRetry={readAgain}
+          />
         )}
       </>
     );
