@@ -159,3 +159,18 @@ test('restores an unfinished task that an existing one has replaced', async () =
   await lab.pass(100);
   expect(script()).toContain('var warn = 33.0');
 });
+
+test('asks for a threshold until there is a line to drag', async () => {
+  await newTask();
+  expect(screen.queryByText(/^Drag a dashed line/)).toBeNull();
+  expect(screen.getByText('Enter a warning or critical threshold in the form')).toBeTruthy();
+  type('spinbutton', 'critical threshold', '10');
+  expect(screen.getByText(/^Drag a dashed line/)).toBeTruthy();
+});
+
+test('Rename selects the suggested name, so that typing replaces it', async () => {
+  const lab = await newTask();
+  fireEvent.click(screen.getByLabelText('Rename'));
+  await lab.user.keyboard('idle');
+  expect(screen.getByLabelText<HTMLInputElement>('Task name').value).toBe('idle');
+});

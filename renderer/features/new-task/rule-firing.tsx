@@ -3,7 +3,7 @@ import { useState, type ReactElement } from 'react';
 import type { PreviewOutcome } from '../../../member/pipeline/preview/outcome.ts';
 import { useFrame } from '../../shared/frame-context.tsx';
 import { useHost } from '../../shared/lab-context.tsx';
-import { withAmount } from '../../shared/rules/rule.ts';
+import { amountOf, withAmount } from '../../shared/rules/rule.ts';
 import { OutcomeLine } from '../../shared/try/outcome-line.tsx';
 import { trySentence, type TrySentence } from '../../shared/try/try-words.ts';
 import { clock, counted, listed } from '../../state/words.ts';
@@ -34,6 +34,7 @@ export function RuleFiring({ draft, events, outcome, step }: RuleFiringProps): R
   const fired = firedBetween(events, from, to);
   const { rule, isForm } = draft;
   const why = useReason(draft, outcome);
+  const hasLine = amountOf(rule, 'warn') !== null || amountOf(rule, 'crit') !== null;
   return (
     <section aria-label="Where it would have fired" className="shrink-0 border-t border-line-2 pb-1.5">
       <div className="flex h-10 items-center gap-2 pr-3.5 pl-5">
@@ -41,7 +42,9 @@ export function RuleFiring({ draft, events, outcome, step }: RuleFiringProps): R
         {outcome?.kind === 'shown' && <OutcomeLine label="Rule result" of={firedSentence(outcome, fired)} />}
         {!isNarrow && isForm && why === null && rule.kind !== 'deadman' && (
           <span className="overflow-hidden text-xs text-ellipsis whitespace-nowrap text-ink-3">
-            Drag a dashed line to change its threshold
+            {hasLine
+              ? 'Drag a dashed line to change its threshold'
+              : 'Enter a warning or critical threshold in the form'}
           </span>
         )}
         <Segmented

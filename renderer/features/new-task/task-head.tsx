@@ -1,5 +1,5 @@
 /** The header for a new task, with the button that defines it. */
-import { ArrowLeft, ChevronDown } from 'lucide-react';
+import { ArrowLeft, ChevronDown, Pencil } from 'lucide-react';
 import { useEffect, useMemo, useRef, type ReactElement } from 'react';
 import { z } from 'zod';
 import { useAnswering, useLive } from '../../shared/api/use-live.ts';
@@ -36,9 +36,18 @@ interface TaskNameProps {
 
 /** The name shown above the script, with any validation error. */
 export function TaskName({ name, problem, isFixed }: TaskNameProps): ReactElement {
+  const input = useRef<HTMLInputElement>(null);
+  const rename = (): void => {
+    input.current?.focus();
+    input.current?.select();
+  };
   return (
     <>
+      <span aria-hidden="true" className="text-xs whitespace-nowrap text-ink-2">
+        Task name
+      </span>
       <input
+        ref={input}
         aria-label="Task name"
         aria-invalid={problem !== null || undefined}
         aria-describedby={problem === null ? undefined : 'name-problem'}
@@ -48,11 +57,24 @@ export function TaskName({ name, problem, isFixed }: TaskNameProps): ReactElemen
         autoComplete="off"
         onChange={(event) => changeNewTask({ name: event.target.value })}
         className={classes(
-          '-ml-2 h-7 max-w-[45%] min-w-24 rounded-sm bg-transparent px-2 text-md font-semibold outline-none',
-          '[field-sizing:content] not-read-only:hover:shadow-line focus:shadow-[inset_0_0_0_1px_var(--kl-focus)]',
+          'h-7 max-w-[45%] min-w-24 rounded-sm bg-transparent px-2 text-md font-semibold outline-none',
+          '[field-sizing:content] focus:shadow-[inset_0_0_0_1px_var(--kl-focus)]',
           'aria-invalid:shadow-[inset_0_0_0_1px_var(--kl-dead)]',
+          !isFixed && 'shadow-line-ctl',
         )}
       />
+      {!isFixed && (
+        <Button
+          look="ghost"
+          bare
+          icon={Pencil}
+          iconSize={13}
+          aria-label="Rename"
+          title="Rename"
+          className="-ml-1"
+          onClick={rename}
+        />
+      )}
       {problem !== null && (
         <span id="name-problem" className="text-xs text-dead">
           {problem}
