@@ -4,13 +4,14 @@ import { useMemberApi } from '../../shared/api/member-api.ts';
 import { useAnswering, useLive } from '../../shared/api/use-live.ts';
 import { useHost } from '../../shared/lab-context.tsx';
 import { kapacitorCommand } from '../../state/commands.ts';
+import { listed } from '../../state/words.ts';
 import { Button } from '../../ui/button.tsx';
-import { classes } from '../../ui/class-names.ts';
 import { wallNow } from '../../ui/clock.ts';
 import { CommandLine } from '../../ui/copy-button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
-import { Field, SelectField, TextField } from '../../ui/fields.tsx';
+import { SelectField, TextField } from '../../ui/fields.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
+import { QueryField } from './query-field.tsx';
 import { idFor } from './recorded.ts';
 
 export type RecordKind = 'stream' | 'query';
@@ -38,7 +39,8 @@ interface RecordForm {
   readonly streams: readonly string[];
   readonly task: string;
   readonly command: string;
-  readonly isOff: boolean;
+  /** What the user must do before recording can start. Null if nothing is missing. */
+  readonly missing: string | null;
   readonly error: string | null;
   readonly record: () => Promise<void>;
 }
@@ -53,6 +55,16 @@ interface Filled {
 }
 
 const blank: Filled = { member: '', name: '', task: '', length: '1m', query: '', type: 'stream' };
+
+function missingIn(kind: RecordKind, { member, name, task, query }: Filled): string | null {
+  if (member === '') return 'To record, start a member.';
+  if (kind === 'stream' && task === '') return 'To record, choose a member with a stream task.';
+  const empty = [
+    ...(name.trim() === '' ? ['a name'] : []),
+    ...(kind === 'query' && query.trim() === '' ? ['a query'] : []),
+  ];
+  return empty.length === 0 ? null : `To record, enter ${listed(empty)}.`;
+}
 
 function useRecordForm({ kind, onClose, onRecord }: RecordDialogProps, filled: Filled): RecordForm {
   const api = useMemberApi();
@@ -77,7 +89,7 @@ function useRecordForm({ kind, onClose, onRecord }: RecordDialogProps, filled: F
     task,
     command,
     error,
-    isOff: id === '' || member === '' || (kind === 'stream' ? task === '' : query.trim() === ''),
+    missing: missingIn(kind, { ...filled, member, task }),
     record: async () => {
       const stop = new Date(wallNow() + lengths[length] * 1_000).toISOString();
       const json = kind === 'stream' ? { id, task, stop } : { id, query, type };
@@ -92,7 +104,7 @@ function useRecordForm({ kind, onClose, onRecord }: RecordDialogProps, filled: F
 export function RecordDialog(props: RecordDialogProps): ReactElement {
   const { kind, onKind, onClose } = props;
   const [filled, setFilled] = useState(blank);
-  const { members, member, streams, task, command, isOff, error, record } = useRecordForm(props, filled);
+  const { members, member, streams, task, command, missing, error, record } = useRecordForm(props, filled);
   const set = (part: Partial<Filled>): void => setFilled({ ...filled, ...part });
   return (
     <Dialog
@@ -102,11 +114,13 @@ export function RecordDialog(props: RecordDialogProps): ReactElement {
       width={560}
       foot={
         <>
-          <span className="text-xs text-ink-2">A recording stays on the member that made it.</span>
+          <span id="record-note" className="text-xs text-ink-2">
+            {missing ?? 'A recording stays on the member that made it.'}
+          </span>
           <Button look="ghost" className="ml-auto" onClick={onClose}>
             Cancel
           </Button>
-          <Button look="primary" isOff={isOff} onClick={record}>
+          <Button look="primary" isOff={missing !== null} aria-describedby="record-note" onClick={record}>
             Record
           </Button>
         </>
@@ -125,7 +139,12 @@ export function RecordDialog(props: RecordDialogProps): ReactElement {
             onChange={onKind}
           />
         </div>
-        <TextField label="Name" value={filled.name} placeholder="web-03 runs hot" onChange={(name) => set({ name })} />
+        <TextField
+          label="Name"
+          value={filled.name}
+          hint="For example: web-03 runs hot"
+          onChange={(name) => set({ name })}
+        />
         {kind === 'stream' ? (
           <div className="grid grid-cols-2 gap-3">
             <SelectField
@@ -143,24 +162,7 @@ export function RecordDialog(props: RecordDialogProps): ReactElement {
             />
           </div>
         ) : (
-          <Field label="Query">
-            {(parts) => (
-              <textarea
-                {...parts}
-                rows={4}
-                value={filled.query}
-                spellCheck={false}
-                placeholder={
-                  'SELECT usage_idle FROM "telegraf"."autogen"."cpu"\nWHERE time > now() - 2h\nGROUP BY host'
-                }
-                onChange={(event) => set({ query: event.target.value })}
-                className={classes(
-                  'mono w-full resize-y rounded-sm bg-sunken px-3 py-2 text-xs shadow-line-ctl outline-none',
-                  'placeholder:text-ink-3 focus:shadow-[inset_0_0_0_1px_var(--kl-focus)]',
-                )}
-              />
-            )}
-          </Field>
+          <QueryField value={filled.query} onChange={(query) => set({ query })} />
         )}
         <div className="grid grid-cols-2 gap-3">
           <SelectField

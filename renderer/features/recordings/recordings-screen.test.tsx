@@ -1,4 +1,5 @@
-import { act, renderHook, screen, within } from '@testing-library/react';
+import { EditorView } from '@codemirror/view';
+import { act, fireEvent, renderHook, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 // This screen is lazy-loaded. Importing it here makes it open immediately.
 import './recordings-screen.tsx';
@@ -64,6 +65,7 @@ test('compares the alerts of the saved script with those of the draft', async ()
   expect(screen.getByRole('status', { name: 'Outcome' }).textContent).toBe(
     'The edited script sees web-03 5 s earlier and no longer alerts about web-02.',
   );
+  expect(screen.getAllByText('lost', { selector: 'svg text' })).not.toHaveLength(0);
   discard();
 });
 
@@ -116,4 +118,25 @@ test('says that only a part of a long recording is replayed, and asks before del
   await lab.pass(100);
   expect(screen.getByRole('dialog', { name: 'Delete 1 recording?' })).toBeTruthy();
   expect(lab.host.cluster.state.commands.map(({ line }) => line).join()).not.toContain('delete recordings');
+});
+
+test('the Record dialog says what is missing, and its empty fields look empty', async () => {
+  const lab = await recordings();
+  await lab.user.click(screen.getByText('Record a query'));
+  await lab.pass(100);
+  expect(screen.getByText('To record, enter a name and a query.')).toBeTruthy();
+  const name = screen.getByLabelText<HTMLInputElement>('Name');
+  expect(name.placeholder).toBe('');
+  await lab.user.type(name, 'night');
+  expect(screen.getByText('To record, enter a query.')).toBeTruthy();
+  const query = screen.getByLabelText('Query');
+  act(() => EditorView.findFromDOM(query)?.dispatch({ changes: { from: 0, insert: 'SELECT selected FROM cpu' } }));
+  expect([...query.querySelectorAll('.cm-line span')].map(({ textContent }) => textContent)).toEqual([
+    'SELECT',
+    'FROM',
+  ]);
+  expect(screen.getByText('Record').getAttribute('aria-disabled')).toBeNull();
+  act(() => query.focus());
+  // `fireEvent` returns false if the editor has used the key to indent.
+  expect(fireEvent.keyDown(query, { key: 'Tab', keyCode: 9 })).toBe(true);
 });

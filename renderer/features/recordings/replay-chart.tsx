@@ -60,6 +60,7 @@ export function ReplayChart({ replayed, range, playedMs, chosen, onChoose }: Rep
                   .map((row, index) => (
                     <Pair key={index} row={row} scale={lane} isChosen={row === chosen} onChoose={() => onChoose(row)} />
                   ))}
+            <ChangeWords rows={rows.filter((row) => isReached(row.before ?? row.after))} scale={lane} />
             {Number.isFinite(playedMs) && (
               <line
                 x1={scale.x(playedMs)}
@@ -134,6 +135,38 @@ function Mark({ alert, lane, scale, change }: MarkProps): ReactElement {
       <SeverityGlyph of={alert.level} size={14} x={x - 7} y={y - 7} />
     </g>
   );
+}
+
+const wordWidth = 44;
+
+/** Writes *lost* or *gained* under the marks. Marks that are close together share one word. */
+function ChangeWords({
+  rows,
+  scale,
+}: {
+  readonly rows: readonly Compared[];
+  readonly scale: ChartScale;
+}): ReactElement {
+  const words = (['lost', 'gained'] as const).flatMap((change, lane) => {
+    const places = rows
+      .filter((row) => row.change === change)
+      .map((row) => scale.x(msOf((row.before ?? row.after).timeNs)));
+    const apart: number[] = [];
+    for (const x of places.toSorted((a, b) => a - b)) if (x - (apart.at(-1) ?? -Infinity) >= wordWidth) apart.push(x);
+    return apart.map((x) => (
+      <text
+        key={`${change} ${x}`}
+        x={Math.min(x, scale.right - 10)}
+        y={laneY(scale, lane) + 23}
+        textAnchor="middle"
+        fill={change === 'lost' ? 'var(--kl-dead)' : 'var(--kl-alive)'}
+        className="halo font-semibold"
+      >
+        {change}
+      </text>
+    ));
+  });
+  return <>{words}</>;
 }
 
 interface PairProps {
