@@ -8,7 +8,15 @@ import { Notes } from '../ui/toasts.tsx';
 import { useNow } from '../ui/use-now.ts';
 import { useSize } from '../ui/use-size.ts';
 import { followAppearance } from '../shared/appearance.ts';
-import { FrameContext, lowBelow, narrowBelow, slimBelow, useFrame, type Frame } from '../shared/frame-context.tsx';
+import {
+  FrameContext,
+  lowBelow,
+  narrowBelow,
+  slimBelow,
+  stackedBelow,
+  useFrame,
+  type Frame,
+} from '../shared/frame-context.tsx';
 import { ConfirmDialog } from './confirm-dialog.tsx';
 import { useDesktopMenu } from './desktop-menu.ts';
 import { KeyTable } from './key-table.tsx';
@@ -43,6 +51,7 @@ function Window(): ReactElement {
     () => ({
       isNarrow: size !== null && size.width < narrowBelow,
       isSlim: size !== null && size.width < slimBelow,
+      isStacked: size !== null && size.width < stackedBelow,
       isLow: size !== null && size.height < lowBelow,
     }),
     [size],

@@ -1,14 +1,16 @@
 import { Bell, Copy, Download } from 'lucide-react';
-import type { ReactElement, Ref } from 'react';
+import { useState, type ReactElement, type Ref } from 'react';
 import type { InboxDelivery } from '../../../electron/contract/inbox.ts';
 import type { HostState } from '../../../electron/contract/state.ts';
 import { handlerKind } from '../../../member/handlers/registry.ts';
 import { curlOf, jsonOf, readerOf, titleOf } from '../../shared/deliveries/message.ts';
 import { DeliveryPreview, Fields } from '../../shared/deliveries/preview.tsx';
+import { readableJson } from '../../shared/deliveries/readable.ts';
 import { download } from '../../shared/download.ts';
 import { useFrame } from '../../shared/frame-context.tsx';
 import { handlerIcon } from '../../shared/handler-icons.ts';
 import { openAlert } from '../../shared/session.ts';
+import { rankOf } from '../../state/alerts.ts';
 import { duration, measured } from '../../state/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { Chip } from '../../ui/chip.tsx';
@@ -17,6 +19,7 @@ import { copyText } from '../../ui/clipboard.ts';
 import { CopyButton } from '../../ui/copy-button.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { JsonText } from '../../ui/json-text.tsx';
+import { Segmented } from '../../ui/segmented.tsx';
 import { senderOf } from './delivery-list.tsx';
 import { alertOf, delayOf } from './groups.ts';
 
@@ -28,17 +31,24 @@ interface DetailProps {
 }
 
 export function DeliveryDetail({ delivery, before, host, bodyRef }: DetailProps): ReactElement {
-  const { isNarrow } = useFrame();
+  const { isNarrow, isSlim } = useFrame();
   return (
     <section aria-label={titleOf(delivery)} className="flex min-w-0 flex-1 flex-col overflow-y-auto">
       <DetailHead delivery={delivery} host={host} />
-      <div className="relative grid min-h-59 flex-[1_0_auto] place-items-center dotted-canvas px-5 pt-9 pb-5">
+      <div
+        className={classes(
+          'relative grid flex-[1_0_auto] place-items-center dotted-canvas px-5 pt-9',
+          isNarrow ? 'pb-3' : 'min-h-59 pb-5',
+        )}
+      >
         <span className="absolute top-3 left-5 text-xs text-ink-3">{readerOf(delivery)}</span>
         <div className="w-full max-w-[540px]">
           <DeliveryPreview delivery={delivery} before={before} />
         </div>
       </div>
-      <div className={classes('flex shrink-0 border-t border-line-2', isNarrow ? 'flex-col' : 'h-[318px]')}>
+      <div
+        className={classes('flex shrink-0 border-t border-line-2', isSlim ? 'flex-col' : isNarrow ? '' : 'h-[318px]')}
+      >
         <RequestFacts delivery={delivery} host={host} />
         <Body delivery={delivery} bodyRef={bodyRef} />
       </div>
@@ -49,30 +59,45 @@ export function DeliveryDetail({ delivery, before, host, bodyRef }: DetailProps)
 function DetailHead({ delivery, host }: Pick<DetailProps, 'delivery' | 'host'>): ReactElement {
   const { handler, topic, to, isExample, kind } = delivery;
   const alert = alertOf(delivery, host.alerts);
+  const { isSlim } = useFrame();
   const curl = curlOf(delivery);
   const after = duration(delayOf(delivery, host.alerts));
   return (
     <div className="shrink-0 border-b border-line-1 pt-3.5 pr-3.5 pb-[13px] pl-5">
       <div className="flex items-center gap-2">
         <Icon of={handlerIcon(kind)} size={17} className="text-ink-2" />
-        <h2 className="overflow-hidden text-lg font-semibold text-ellipsis whitespace-nowrap">{titleOf(delivery)}</h2>
+        <h2 className="max-w-[60%] shrink-0 overflow-hidden text-lg font-semibold text-ellipsis whitespace-nowrap">
+          {titleOf(delivery)}
+        </h2>
         <span className="overflow-hidden text-xs text-ellipsis whitespace-nowrap text-ink-3">
           {handler === null ? `for ${topic}` : `handler ${handler} of ${topic}`}
         </span>
         <span className="ml-auto flex items-center gap-1.5">
           {curl !== null && (
-            <Button look="ghost" icon={Copy} onClick={() => void copyText(curl)}>
-              Copy as curl
+            <Button
+              look="ghost"
+              icon={Copy}
+              bare={isSlim}
+              aria-label="Copy as curl"
+              onClick={() => void copyText(curl)}
+            >
+              {isSlim ? null : 'Copy as curl'}
             </Button>
           )}
           {kind === 'smtp' && (
-            <Button look="ghost" icon={Download} onClick={() => saveMail(delivery)}>
-              Save as .eml
+            <Button
+              look="ghost"
+              icon={Download}
+              bare={isSlim}
+              aria-label="Save as .eml"
+              onClick={() => saveMail(delivery)}
+            >
+              {isSlim ? null : 'Save as .eml'}
             </Button>
           )}
           {alert !== null && (
-            <Button icon={Bell} onClick={() => openAlert(alert.key)}>
-              Show the alert
+            <Button icon={Bell} bare={isSlim} aria-label="Show the alert" onClick={() => openAlert(alert.key)}>
+              {isSlim ? null : 'Show the alert'}
             </Button>
           )}
         </span>
@@ -98,6 +123,9 @@ function DetailHead({ delivery, host }: Pick<DetailProps, 'delivery' | 'host'>):
 function RequestFacts({ delivery, host }: Pick<DetailProps, 'delivery' | 'host'>): ReactElement {
   const { line, headers, status, tookMs, from } = delivery;
   const isFine = status < 300;
+  const sender = senderOf(delivery, host);
+  const alert = alertOf(delivery, host.alerts);
+  const rank = alert === null ? null : rankOf(alert, sender);
   return (
     <div className="min-w-0 shrink-0 basis-[42%] overflow-y-auto border-r border-line-1 py-3 pr-3.5 pl-5">
       <div className="mb-2 flex items-center">
@@ -114,7 +142,7 @@ function RequestFacts({ delivery, host }: Pick<DetailProps, 'delivery' | 'host'>
       <h4 className="mt-4 mb-1.5 text-xs text-ink-2">Sender</h4>
       <Fields
         rows={[
-          ['Member', senderOf(delivery, host)],
+          ['Member', rank === null ? sender : `${sender}, rank ${rank}`],
           ['From', from],
         ]}
       />
@@ -125,14 +153,33 @@ function RequestFacts({ delivery, host }: Pick<DetailProps, 'delivery' | 'host'>
 function Body({ delivery, bodyRef }: Pick<DetailProps, 'delivery' | 'bodyRef'>): ReactElement {
   const { body, kind, isCut } = delivery;
   const json = jsonOf(body);
-  const shown = json === null ? body.trimEnd() : JSON.stringify(json, null, 2);
-  const form = json === null ? (kind === 'smtp' ? 'HTML' : 'text') : 'JSON, indented';
+  const [view, setView] = useState<'readable' | 'raw'>('readable');
+  const isRaw = json === null || view === 'raw';
+  const shown = isRaw ? body.trimEnd() : readableJson(json);
+  const jsonForm = isRaw ? 'as sent' : shown === JSON.stringify(json, null, 2) ? 'indented' : 'simplified';
+  const form = json === null ? (kind === 'smtp' ? 'HTML' : 'text') : `JSON, ${jsonForm}`;
   return (
     <div className="flex min-h-40 min-w-0 flex-1 flex-col bg-sunken">
       <div className="flex h-9.5 shrink-0 items-center gap-2 pr-2 pl-5">
         <h3 className="font-[550]">Body</h3>
-        <span className="text-xs text-ink-3">{isCut ? `${form}, cut` : form}</span>
-        <CopyButton label="Copy body" text={body} className="ml-auto" />
+        <span className="mr-auto truncate text-xs text-ink-3">{isCut ? `${form}, cut` : form}</span>
+        {json !== null && (
+          <Segmented
+            label="Format"
+            isTight
+            value={view}
+            segments={[
+              {
+                value: 'readable',
+                label: 'Readable',
+                title: 'Indented, with rounded numbers and without HTML escapes',
+              },
+              { value: 'raw', label: 'Raw' },
+            ]}
+            onChange={setView}
+          />
+        )}
+        <CopyButton label="Copy body" text={body} />
       </div>
       <div ref={bodyRef} role="region" aria-label="Body" tabIndex={0} className="min-h-0 flex-1 overflow-y-auto pb-3">
         <JsonText text={shown} isPlain={json === null} />

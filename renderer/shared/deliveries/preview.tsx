@@ -11,6 +11,7 @@ import { Chip, SeverityChip } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { Icon } from '../../ui/icon.tsx';
 import { messageOf, type Message } from './message.ts';
+import { readableNumber } from './readable.ts';
 
 const card = 'w-full rounded-md bg-raised text-sm shadow-[inset_0_0_0_1px_var(--kl-line-2),0_1px_3px_rgb(0_0_0/.12)]';
 
@@ -152,13 +153,14 @@ function Incident({
 
 function EventCard({ delivery }: { readonly delivery: InboxDelivery }): ReactElement {
   const { level, event, message, eventAt, fields } = delivery;
+  const values = fields.map(([name, value]) => [name, readableNumber(value)] as const);
   return (
     <div className={classes(card, 'px-[18px] py-3.5')}>
       <div className="mb-2.5 flex items-center gap-2">
         <SeverityChip of={level} />
         <span className="min-w-0 text-md font-semibold break-words">{event}</span>
       </div>
-      <Fields rows={[['Message', message], ['Time', clock(eventAt, 3)], ...fields]} />
+      <Fields rows={[['Message', message], ['Time', clock(eventAt, 3)], ...values]} />
     </div>
   );
 }
