@@ -96,6 +96,11 @@ export function useCanBreak(): boolean {
   return useIsLab() && !isPast;
 }
 
+/** True while the connection to the host is lost, so that no action can reach it. */
+export function useIsLost(): boolean {
+  return useWorld((world) => world.connection === 'lost');
+}
+
 /** Whether the user is allowed to change the cluster. If not, screens offer only read-only actions. */
 export function useCanChange(): boolean {
   const isPast = useIsPast();

@@ -3,6 +3,7 @@
  */
 import type { AlertRecord, HostState } from '../../electron/contract/state.ts';
 import type { RequestName } from '../../electron/contract/requests.ts';
+import { wallNow } from '../ui/clock.ts';
 import { FakeApiError, type FakeAnswers } from './fake-api.ts';
 import { FakeHost, type FakeHostOptions } from './fake-host.ts';
 import { fakeDeliveries } from './fake-inbox.ts';
@@ -169,6 +170,14 @@ const reads: readonly RequestName[] = [
   'rollout.compare',
   'trouble.read',
 ];
+
+/** Each member has received 30 points per second since `since`. */
+const statistics = (since: number): FakeAnswers => ({
+  'GET /debug/vars': () => {
+    const values = { points_received: Math.round((wallNow() - since) * 0.03) };
+    return { kapacitor: { cpu: { name: 'ingress', tags: { task_master: 'main' }, values } } };
+  },
+});
 
 const refusingTasks: FakeAnswers = {
   'PATCH /tasks/*': ({ member, json }) => {
@@ -365,6 +374,6 @@ const scenes: Readonly<Record<string, Scene>> = {
 
 /** The cluster first gossips for `leadMs`, so that round-trip times and the reasons for suspicions are available. */
 export function openScene(name: string, now: number, leadMs = 0): FakeHost {
-  const api = { ...fakeTasks(), ...fakeRecordings() };
+  const api = { ...fakeTasks(), ...fakeRecordings(), ...statistics(now) };
   return new FakeHost({ now: now - leadMs, api, ...(scenes[name] ?? scenes['topology'])?.make(now) });
 }

@@ -17,6 +17,7 @@ interface SegmentedProps<V extends string> {
   readonly segments: readonly Segment<V>[];
   readonly onChange: (value: V) => void;
   readonly isTight?: boolean;
+  readonly isOff?: boolean;
   /** The segments are tabs that open different parts of the screen. */
   readonly areTabs?: boolean;
   readonly className?: string;
@@ -29,6 +30,7 @@ export function Segmented<V extends string>({
   segments,
   onChange,
   isTight = false,
+  isOff = false,
   areTabs = false,
   className,
 }: SegmentedProps<V>): ReactElement {
@@ -40,7 +42,7 @@ export function Segmented<V extends string>({
         : event.key === 'ArrowLeft' || event.key === 'ArrowUp'
           ? -1
           : 0;
-    if (step === 0) return;
+    if (step === 0 || isOff) return;
     event.preventDefault();
     const index = segments.findIndex((segment) => segment.value === value);
     const next = segments[(index + step + segments.length) % segments.length];
@@ -54,7 +56,11 @@ export function Segmented<V extends string>({
       role={areTabs ? 'tablist' : 'radiogroup'}
       aria-label={label}
       onKeyDown={move}
-      className={classes('inline-flex h-7 shrink-0 rounded-sm bg-hover p-0.5 shadow-line-1', className)}
+      className={classes(
+        'inline-flex h-7 shrink-0 rounded-sm bg-hover p-0.5 shadow-line-1',
+        isOff && 'opacity-50',
+        className,
+      )}
     >
       {segments.map((segment) => (
         <button
@@ -65,13 +71,14 @@ export function Segmented<V extends string>({
           {...{ [areTabs ? 'aria-selected' : 'aria-checked']: segment.value === value }}
           tabIndex={segment.value === value ? 0 : -1}
           title={segment.title}
-          onClick={() => onChange(segment.value)}
+          aria-disabled={isOff || undefined}
+          onClick={isOff ? undefined : () => onChange(segment.value)}
           className={classes(
             'flex items-center gap-1.5 rounded-[4px] text-xs font-medium whitespace-nowrap',
             isTight ? 'px-2' : 'px-2.5',
             segment.value === value
               ? 'bg-overlay text-ink-1 shadow-[0_0_0_1px_var(--kl-line-2),0_1px_2px_rgb(0_0_0/.12)]'
-              : 'text-ink-2 hover:text-ink-1',
+              : 'text-ink-2 not-aria-disabled:hover:text-ink-1',
           )}
         >
           {segment.name === undefined ? segment.label : <Spoken name={segment.name}>{segment.label}</Spoken>}

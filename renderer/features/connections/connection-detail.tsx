@@ -9,6 +9,7 @@ import type { ConnectionState, HostState, LabMember } from '../../../electron/co
 import { useTabs } from '../../shared/cluster-tabs.ts';
 import { useFrame } from '../../shared/frame-context.tsx';
 import { LabProvider, useLab, useWorld } from '../../shared/lab-context.tsx';
+import { RatesChart } from '../../shared/rates-chart.tsx';
 import { connectTo } from '../../shared/session.ts';
 import { remoteStory } from '../../state/remote-story.ts';
 import { age, measured } from '../../state/words.ts';
@@ -20,7 +21,6 @@ import { LoadingPanel } from '../../ui/panels.tsx';
 import { showNote } from '../../ui/toasts.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { GuardChips } from '../../shared/guard-chips.tsx';
-import { ConnectionRates } from './connection-rates.tsx';
 import { ConnectionTopics } from './connection-topics.tsx';
 import { CopyDialog } from './copy-dialog.tsx';
 import { Guard } from './guard-step.tsx';
@@ -101,7 +101,7 @@ function Body({ settings }: DetailProps): ReactElement {
         {story.text}
       </p>
       <Members host={host} reach={connection.reach} now={now} />
-      <ConnectionRates />
+      <RatesChart />
       <Behaviour settings={settings} />
       <ConnectionTopics host={host} />
     </div>

@@ -82,3 +82,35 @@ test('an InfluxDB that did not answer can be asked again at the same address', a
   await lab.user.click(screen.getByRole('button', { name: 'Try again' }));
   expect(asked()).toBe(2);
 });
+
+test('controls are disabled while the connection to the lab is lost', async () => {
+  const lab = await data('generator');
+  lab.feed.setConnected(false);
+  await lab.pass(100);
+  const gap = within(screen.getByLabelText('Shape of web-02')).getByTitle('gap');
+  const controls = [
+    gap,
+    screen.getByText('Pause'),
+    screen.getByText('Calm all hosts'),
+    screen.getByText('Make web-01 run hot'),
+  ];
+  for (const control of controls) expect(control.closest('button')?.getAttribute('aria-disabled')).toBe('true');
+  const before = lab.asked().length;
+  fireEvent.click(gap);
+  fireEvent.keyDown(gap, { key: 'h' });
+  expect(lab.asked()).toHaveLength(before);
+});
+
+test('Own lines shows the rate of each member once it has been measured', async () => {
+  const lab = await data('lines');
+  expect(screen.getAllByText('– /s')).toHaveLength(3);
+  await lab.pass(5_200);
+  expect(screen.getAllByText(/^(29\.\d|30\.\d) \/s$/)).toHaveLength(3);
+});
+
+test('InfluxDB charts what each member receives, and labels the one that gets points twice', async () => {
+  const lab = await data('influxdb');
+  fireEvent.click(screen.getByText('Look on this computer'));
+  await lab.pass(10_500);
+  expect(within(screen.getByLabelText('Points per second on each member')).getByText('kapacitor-1')).toBeTruthy();
+});

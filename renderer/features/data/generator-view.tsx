@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { shape as shapes, type Shape } from '../../../electron/contract/sample-data.ts';
 import { useAnswering, useLive } from '../../shared/api/use-live.ts';
 import { useFrame } from '../../shared/frame-context.tsx';
-import { useCanChange, useHost } from '../../shared/lab-context.tsx';
+import { useCanChange, useHost, useIsLost } from '../../shared/lab-context.tsx';
 import { Fact, ScreenHeader } from '../../shared/screen-header.tsx';
 import { goTo } from '../../shared/session.ts';
 import { useActions } from '../../shared/use-actions.tsx';
@@ -57,6 +57,7 @@ const sentences: Readonly<Record<Shape, string>> = {
 
 function FirstShape(): ReactElement {
   const actions = useActions();
+  const isLost = useIsLost();
   const begin = async (chosen: Shape): Promise<void> => {
     await actions.pauseData(false);
     if (chosen !== 'steady') await actions.shape('web-01', chosen);
@@ -64,13 +65,14 @@ function FirstShape(): ReactElement {
   return (
     <div className="grid flex-1 place-content-center gap-5 p-6 text-center">
       <p className="text-md font-semibold">This lab has no data. Choose what its sample hosts send.</p>
-      <div className="grid grid-cols-4 gap-3">
+      <div className="grid grid-cols-[repeat(4,minmax(0,176px))] gap-3">
         {shapes.options.map((each) => (
           <button
             key={each}
             type="button"
+            disabled={isLost}
             onClick={() => void begin(each)}
-            className="flex w-44 flex-col rounded-md bg-raised p-4 whitespace-normal shadow-line hover:bg-overlay"
+            className="flex flex-col rounded-md bg-raised p-4 whitespace-normal shadow-line enabled:hover:bg-overlay disabled:opacity-50"
           >
             <ShapeDrawing of={each} scale={2} />
             <span className="mt-3 block font-semibold">{each}</span>
@@ -87,6 +89,7 @@ function Generator(): ReactElement {
   const { isNarrow } = useFrame();
   const actions = useActions();
   const canChange = useCanChange();
+  const isLost = useIsLost();
   const taken = useTaken();
   const now = useNow(1000);
   const [chosen, setChosen] = useState<readonly [string, Shape]>([data.hosts[0]?.host ?? '', 'spike']);
@@ -94,7 +97,7 @@ function Generator(): ReactElement {
   // The chart keeps scrolling left while the generator is paused.
   const second = Math.floor((isPaused ? now : (data.lastPointAt ?? now)) / 1_000);
   const choose = (host: string, shape: Shape, afterSeconds?: number): void => {
-    if (!canChange) return;
+    if (!canChange || isLost) return;
     setChosen([host, shape]);
     void actions.shape(host, shape, afterSeconds);
   };
@@ -127,11 +130,12 @@ function Generator(): ReactElement {
                   icon={Wind}
                   bare={isNarrow}
                   aria-label="Calm all hosts"
+                  isOff={isLost}
                   onClick={() => actions.shape('all', 'steady')}
                 >
                   {isNarrow ? null : 'Calm all hosts'}
                 </Button>
-                <Button icon={isPaused ? Play : Pause} onClick={() => actions.pauseData(!isPaused)}>
+                <Button icon={isPaused ? Play : Pause} isOff={isLost} onClick={() => actions.pauseData(!isPaused)}>
                   {isPaused ? 'Resume' : 'Pause'}
                 </Button>
               </>
@@ -224,6 +228,7 @@ interface HostRowProps {
 function HostRow({ host, second, limit, hasLimitName, onChoose }: HostRowProps): ReactElement {
   const writing = useHost(({ data }) => data.writing);
   const canChange = useCanChange();
+  const isLost = useIsLost();
   const alerts = useHost((state) => state.alerts);
   const shape = shapeOf(host, second);
   const words = shapeWords(host, second);
@@ -275,6 +280,7 @@ function HostRow({ host, second, limit, hasLimitName, onChoose }: HostRowProps):
             look="ghost"
             icon={isHot ? Wind : Flame}
             className="text-xs!"
+            isOff={isLost}
             spokenName={isHot ? `Calm ${name} down` : `Make ${name} run hot`}
             onClick={() => onChoose(isHot ? 'steady' : 'spike')}
           >

@@ -15,7 +15,8 @@ import { useEffect, useState, type ReactElement } from 'react';
 import { useStore } from 'zustand';
 import type { ShownSubscription, SubscriptionState } from '../../../electron/contract/requests.ts';
 import { useFrame } from '../../shared/frame-context.tsx';
-import { useCanChange, useHost, useLab } from '../../shared/lab-context.tsx';
+import { useCanChange, useHost, useIsLost, useLab } from '../../shared/lab-context.tsx';
+import { RatesChart } from '../../shared/rates-chart.tsx';
 import { Fact, ScreenHeader } from '../../shared/screen-header.tsx';
 import { counted, duration, figure, numberOf } from '../../state/words.ts';
 import { Button } from '../../ui/button.tsx';
@@ -36,6 +37,7 @@ export default function InfluxView(): ReactElement {
   const own = useHost((host) => host.data.url);
   const { isNarrow } = useFrame();
   const canChange = useCanChange();
+  const isLost = useIsLost();
   const [dropping, setDropping] = useState<readonly ShownSubscription[] | null>(null);
   const subscriptions = answer?.subscriptions ?? [];
   const chosen = subscriptions.filter((each) => ticked.has(keyOf(each)));
@@ -70,7 +72,7 @@ export default function InfluxView(): ReactElement {
                 icon={RefreshCw}
                 bare={isNarrow}
                 aria-label="Read again"
-                isOff={isReading}
+                isOff={isReading || isLost}
                 onClick={() => readInflux(lab, url)}
               >
                 {isNarrow ? null : 'Read again'}
@@ -78,7 +80,7 @@ export default function InfluxView(): ReactElement {
               <Button
                 look="primary"
                 icon={Trash2}
-                isOff={chosen.length === 0 || !canChange}
+                isOff={chosen.length === 0 || !canChange || isLost}
                 onClick={() => setDropping(chosen)}
               >
                 {chosen.length === 0 ? 'Drop subscriptions' : `Drop ${counted(chosen.length, 'subscription')}`}
@@ -102,13 +104,18 @@ export default function InfluxView(): ReactElement {
             />
           )}
           {answer !== null && (
-            <div role="table" aria-label="Subscriptions" className="min-h-0 flex-1 overflow-y-auto">
-              {placesOf(subscriptions).map((place) => (
-                <PlaceRows key={place.name} place={place} />
-              ))}
-              {subscriptions.length === 0 && (
-                <p className="px-5 py-4 text-ink-2">This InfluxDB has no subscriptions.</p>
-              )}
+            <div className="min-h-0 flex-1 overflow-y-auto">
+              <div role="table" aria-label="Subscriptions">
+                {placesOf(subscriptions).map((place) => (
+                  <PlaceRows key={place.name} place={place} />
+                ))}
+                {subscriptions.length === 0 && (
+                  <p className="px-5 py-4 text-ink-2">This InfluxDB has no subscriptions.</p>
+                )}
+              </div>
+              <RatesChart
+                marked={subscriptions.flatMap(({ state, member }) => (state === 'duplicate' ? (member ?? []) : []))}
+              />
             </div>
           )}
         </div>
@@ -149,12 +156,17 @@ function Story({ subscriptions }: { readonly subscriptions: readonly ShownSubscr
 }
 
 function NotAsked(): ReactElement {
+  const isLost = useIsLost();
   const lab = useLab();
   return (
     <EmptyPanel
       icon={Database}
       title="Which InfluxDB?"
-      action={<Button onClick={() => readInflux(lab, 'http://127.0.0.1:8086')}>Look on this computer</Button>}
+      action={
+        <Button isOff={isLost} onClick={() => readInflux(lab, 'http://127.0.0.1:8086')}>
+          Look on this computer
+        </Button>
+      }
     >
       Type its address, with a user name and password if it needs them: http://user:password@host:8086
     </EmptyPanel>
@@ -167,9 +179,10 @@ function AddressBar(): ReactElement {
   const own = useHost((host) => host.data.url);
   // Credentials are not shown again once they have been used.
   const used = answer?.at ?? url?.replace(/\/\/[^/]*@/, '//') ?? own ?? '';
+  const isLost = useIsLost();
   const [draft, setDraft] = useState<string | null>(null);
   const read = (): void => {
-    if (draft === null || draft.trim() === '') return;
+    if (isLost || draft === null || draft.trim() === '') return;
     setDraft(null);
     void readInflux(lab, draft.trim());
   };
@@ -190,7 +203,7 @@ function AddressBar(): ReactElement {
         onChange={setDraft}
       />
       {draft !== null && draft !== used ? (
-        <Button type="submit" onClick={read}>
+        <Button type="submit" isOff={isLost} onClick={read}>
           Read
         </Button>
       ) : (

@@ -2,11 +2,13 @@ import { ChevronDown, CircleX, Send, Square, Upload } from 'lucide-react';
 import { useMemo, type ReactElement } from 'react';
 import { useStore } from 'zustand';
 import type { LabMember } from '../../../electron/contract/state.ts';
+import { ratesOf } from '../../shared/api/rates.ts';
 import { useAnswering, useLive } from '../../shared/api/use-live.ts';
+import { useSamples } from '../../shared/api/use-samples.ts';
 import { taskList, tasksPath, type ListedTask } from '../../shared/api/tasks.ts';
 import { useFrame } from '../../shared/frame-context.tsx';
 import { keyText } from '../../shared/keys.ts';
-import { useCanChange, useHost, useLab } from '../../shared/lab-context.tsx';
+import { useCanChange, useHost, useIsLost, useLab } from '../../shared/lab-context.tsx';
 import { Fact, ScreenHeader } from '../../shared/screen-header.tsx';
 import { withoutSecret } from '../../state/commands.ts';
 import { counted } from '../../state/words.ts';
@@ -41,7 +43,9 @@ export default function LinesView(): ReactElement {
   const tasks = useLive(running[0] ?? null, tasksPath, taskList, { everyMs: 10_000 }).value?.tasks ?? noTasks;
   const members = running.filter((name) => !leftOut.includes(name));
   const good = lines.filter(({ problem }) => problem === null).length;
-  const canSend = useCanChange() && lines.length > 0 && good === lines.length && members.length > 0 && sending === null;
+  const isLost = useIsLost();
+  const canSend =
+    useCanChange() && !isLost && lines.length > 0 && good === lines.length && members.length > 0 && sending === null;
   const send = async (): Promise<void> => {
     if (canSend) await sendLines(lab, lines, members);
   };
@@ -133,12 +137,14 @@ interface LinesSideProps {
 function LinesSide({ lines, running, tasks }: LinesSideProps): ReactElement {
   const store = ownLinesOf(useLab());
   const { place, pace, leftOut } = useStore(store);
+  const isLost = useIsLost();
+  const rates = new Map(ratesOf(useSamples()).map(({ name, points }) => [name, points.at(-1)?.value]));
   return (
     <SideColumn label="About these lines">
-      <SideSection title="Send to">
+      <SideSection title="Send to" note={<span className="text-ink-3">points received</span>}>
         <ul className="flex flex-col gap-1">
           {running.map((name) => (
-            <li key={name}>
+            <li key={name} className="flex items-center justify-between">
               <CheckField
                 label={name}
                 isOn={!leftOut.includes(name)}
@@ -148,6 +154,7 @@ function LinesSide({ lines, running, tasks }: LinesSideProps): ReactElement {
                   })
                 }
               />
+              <span className="num text-xs text-ink-2">{(isLost ? null : rates.get(name)?.toFixed(1)) ?? '–'} /s</span>
             </li>
           ))}
         </ul>

@@ -5,7 +5,7 @@ import type { ReactElement } from 'react';
 import { z } from 'zod';
 import { pointsPerSecond } from '../../../electron/contract/sample-data.ts';
 import { useAnswering, useLive } from '../../shared/api/use-live.ts';
-import { useHost, useWorld } from '../../shared/lab-context.tsx';
+import { useHost, useIsLost } from '../../shared/lab-context.tsx';
 import { goTo } from '../../shared/session.ts';
 import { Button } from '../../ui/button.tsx';
 import { CopyButton } from '../../ui/copy-button.tsx';
@@ -23,7 +23,7 @@ function rateOf(taken: Taken[number]['taken'], second: number): number {
 
 export function MemberRates({ second, taken }: { readonly second: number; readonly taken: Taken }): ReactElement {
   const receivers = useReceivers();
-  const isLost = useWorld((world) => world.connection === 'lost');
+  const isLost = useIsLost();
   const written = useHost((host) => host.data.pointsPerSecond);
   const rates = receivers.map(({ name, process }) => {
     const seconds = taken.find((one) => one.name === name)?.taken ?? [];

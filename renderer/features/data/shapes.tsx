@@ -1,5 +1,6 @@
 import type { KeyboardEvent, ReactElement } from 'react';
 import { shape as shapes, type Shape } from '../../../electron/contract/sample-data.ts';
+import { useIsLost } from '../../shared/lab-context.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
 
 const drawings: Readonly<Record<Shape, string>> = {
@@ -39,6 +40,7 @@ export function ShapeChoice({
     <Segmented<Shape>
       label={`Shape of ${host}`}
       isTight
+      isOff={useIsLost()}
       value={shape}
       onChange={onChange}
       segments={shapes.options.map((value) => ({

@@ -2,7 +2,7 @@ import { Trash2, X } from 'lucide-react';
 import type { ReactElement } from 'react';
 import type { ShownSubscription, SubscriptionState } from '../../../electron/contract/requests.ts';
 import { useFrame } from '../../shared/frame-context.tsx';
-import { useCanChange, useLab } from '../../shared/lab-context.tsx';
+import { useCanChange, useIsLost, useLab } from '../../shared/lab-context.tsx';
 import { capital, counted } from '../../state/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
@@ -28,6 +28,8 @@ export function SubscriptionInspector({
   const store = influxOf(useLab());
   const { isNarrow } = useFrame();
   const { state, name, reason, dropStatement, sent } = subscription;
+  const canChange = useCanChange();
+  const isLost = useIsLost();
   return (
     <aside
       aria-label="Subscription"
@@ -72,7 +74,7 @@ export function SubscriptionInspector({
           <span className="mono min-w-0 text-xs break-words text-ink-2">{dropStatement}</span>
           <CopyButton label="Copy statement" text={dropStatement} className="ml-auto" />
         </div>
-        <Button icon={Trash2} className="mt-3" isOff={!useCanChange()} onClick={onDrop}>
+        <Button icon={Trash2} className="mt-3" isOff={!canChange || isLost} onClick={onDrop}>
           Drop only this one
         </Button>
       </SideSection>
