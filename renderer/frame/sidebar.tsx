@@ -16,6 +16,8 @@ import { ButtonMenu } from '../ui/menu.tsx';
 import { overlayPlace } from '../ui/overlays.tsx';
 import { Spoken } from '../ui/spoken.tsx';
 import { useNow } from '../ui/use-now.ts';
+import { taskNames, taskNamesPath } from '../shared/api/tasks.ts';
+import { useAnswering, useEachLive } from '../shared/api/use-live.ts';
 import { useFrame } from '../shared/frame-context.tsx';
 import { useHost, useIsLab, useIsPast, useWorld } from '../shared/lab-context.tsx';
 import { goTo, select, session, useSession } from '../shared/session.ts';
@@ -28,8 +30,10 @@ export function Sidebar(): ReactElement {
   const isLab = useIsLab();
   const isPast = useIsPast();
   const topics = useHost((host) => host.topics.length);
+  const tasks = useTaskCount(isLab && !isPast && !isNarrow);
   const notes: Partial<Record<ScreenPlace['id'], string>> = {
     ...(open > 0 ? { alerts: `${open} open` } : {}),
+    ...(tasks > 0 ? { tasks: String(tasks) } : {}),
     ...(topics > 0 && !isNarrow ? { topics: String(topics) } : {}),
   };
   return (
@@ -54,6 +58,13 @@ export function Sidebar(): ReactElement {
       )}
     </nav>
   );
+}
+
+/** The number of different tasks on the running members. It is only polled in labs, to spare remote clusters the load. */
+function useTaskCount(isShown: boolean): number {
+  const members = useAnswering();
+  const lists = useEachLive(isShown ? members : [], taskNamesPath, taskNames, { everyMs: 5_000 });
+  return new Set([...lists.values()].flatMap(({ value }) => value?.tasks.map(({ id }) => id) ?? [])).size;
 }
 
 /** Events whose latest level is not OK. */

@@ -1,7 +1,7 @@
 /** The header for a new task, with the button that defines it. */
 import { ArrowLeft, ChevronDown, Pencil } from 'lucide-react';
 import { useEffect, useMemo, useRef, type ReactElement } from 'react';
-import { z } from 'zod';
+import { taskNames, taskNamesPath } from '../../shared/api/tasks.ts';
 import { useAnswering, useLive } from '../../shared/api/use-live.ts';
 import { keyText } from '../../shared/keys.ts';
 import { useCanChange } from '../../shared/lab-context.tsx';
@@ -16,12 +16,10 @@ import { Kbd } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { Segmented } from '../../ui/segmented.tsx';
 
-const taskNames = z.object({ tasks: z.array(z.object({ id: z.string() })) });
-
 /** Null if the name can be used. */
 export function useNameProblem({ changes }: NewTask, name: string): string | null {
   const [member = null] = useAnswering();
-  const { value } = useLive(member, '/tasks?limit=-1&fields=id', taskNames);
+  const { value } = useLive(member, taskNamesPath, taskNames);
   const isTaken = useMemo(() => value?.tasks.some(({ id }) => id === name) === true, [value, name]);
   if (!/^[\w.-]+$/.test(name)) return 'Use letters, digits, -, . and _.';
   return isTaken && name !== changes ? `There is already a task named ${name}.` : null;

@@ -1,6 +1,8 @@
 /** A running task's nodes and their statistics, as `kapacitor show` prints them, for one or more members. */
+import { formatExpression } from '../../../member/tick/syntax/printer.ts';
 import type { TaskDetail } from '../../shared/api/tasks.ts';
-import { figure } from '../../state/words.ts';
+import type { ScriptNodes } from '../../shared/tickscript/script-nodes.ts';
+import { figure, listed, percent } from '../../state/words.ts';
 
 export interface PipelineNode {
   /** For example `http_out5`. */
@@ -87,6 +89,22 @@ export function summaryOf({ title, stats }: PipelineNode): string {
   if (filters.has(title)) return `${figure(emitted)} of ${figure(collected)} pass`;
   if (givesBatches.has(title)) return `${figure(emitted)} batches${series > 0 ? `, ${figure(series)} series` : ''}`;
   return `${figure(emitted > 0 ? emitted : collected)} points`;
+}
+
+/**
+ * Explains why a filter passes on fewer points than it gets. Null if it passes all or none, or if errors may be the
+ * cause.
+ */
+export function filterHint({ name, title, stats }: PipelineNode, script: ScriptNodes): string | null {
+  const { collected = 0, emitted = 0, errors = 0 } = stats;
+  if ((title !== 'from' && title !== 'where') || errors > 0 || emitted === 0) return null;
+  const dropped = 1 - emitted / collected;
+  const [measurement] = script.texts(name, 'measurement');
+  const conditions = script.lambdas(name, title === 'from' ? 'where' : null).map((one) => formatExpression(one));
+  if (dropped < 0.01 || (measurement === undefined && conditions.length === 0)) return null;
+  const points = measurement === undefined ? 'points' : `${measurement} points`;
+  const where = conditions.length === 0 ? '' : ` where ${listed(conditions)}`;
+  return `drops ${dropped > 0.99 ? 'over 99 %' : percent(dropped)} of its input. It only passes ${points}${where}.`;
 }
 
 /** `840 ns`, `14 µs`, `2.1 ms`. */

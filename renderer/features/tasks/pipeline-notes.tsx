@@ -9,7 +9,7 @@ import { useTryChoice } from '../../shared/try/try-panel.tsx';
 import { useTry } from '../../shared/try/use-try.ts';
 import { classes } from '../../ui/class-names.ts';
 import { Icon } from '../../ui/icon.tsx';
-import type { Pipeline } from './pipeline-figures.ts';
+import { filterHint, type Pipeline } from './pipeline-figures.ts';
 import { costWarnings, heldPoints } from './task-costs.ts';
 import type { TaskRow } from './task-rows.ts';
 import type { LivePipeline } from './use-pipeline.ts';
@@ -26,6 +26,12 @@ export function PipelineNotes({ row, live, script, isEdited, onNode }: PipelineN
   // If the panel below the editor is running the same script on the same data, it already shows the explanation.
   const isExplained = useTryChoice(({ kind }) => kind === 'recent') && !isEdited;
   const { pipeline, arriving, growth } = live;
+  const isAskedWhy = isSilent(pipeline) && !isExplained;
+  // The statistics belong to the running script, so an edited script can't explain them.
+  const [hint] = (isEdited || isAskedWhy ? [] : pipeline.nodes).flatMap((node) => {
+    const text = filterHint(node, script);
+    return text === null ? [] : [{ node: node.name, title: node.title, text }];
+  });
   return (
     <>
       {pipeline.nodes.flatMap((node) => {
@@ -34,7 +40,8 @@ export function PipelineNotes({ row, live, script, isEdited, onNode }: PipelineN
           <Note key={text.slice(0, 20)} node={node.name} title={node.title} text={text} onNode={onNode} />
         ));
       })}
-      {isSilent(pipeline) && !isExplained && <WhySilent row={row} onNode={onNode} />}
+      {isAskedWhy && <WhySilent row={row} onNode={onNode} />}
+      {hint !== undefined && <Note {...hint} isFine onNode={onNode} />}
     </>
   );
 }

@@ -1,6 +1,7 @@
-import { fireEvent, screen, within } from '@testing-library/react';
+import { cleanup, fireEvent, renderHook, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { present } from '../../../member/base/assert.ts';
+import { discardNewTask, useNewTask } from '../../shared/rules/new-task.ts';
 import { renderLab, type RenderedLab } from '../../testing/render-lab.tsx';
 // This screen is lazy-loaded. Importing it here makes it open immediately.
 import './tasks-screen.tsx';
@@ -151,4 +152,30 @@ test("the sum of all members shows its age if it includes a silent member's last
   lab.host.crash('kapacitor-3');
   await lab.pass(8_000);
   expect(pipeline.getByText(/^\d s old$/)).toBeTruthy();
+});
+
+test('the sidebar counts the tasks of all members, and follows a change', async () => {
+  const lab = await tasks();
+  const count = (): string | undefined => document.querySelector('a[href="#tasks"] .num')?.textContent;
+  expect(count()).toBe('4');
+  await act(lab, 'disk_forecast', 'Delete');
+  expect(count()).toBe('3');
+});
+
+test('explains why a filter drops points', async () => {
+  const lab = await tasks();
+  await lab.pass(200);
+  expect(document.querySelector('[role=note]')?.textContent).toBe(
+    `from drops 80 % of its input. It only passes cpu points where "cpu" == 'cpu-total'.`,
+  );
+});
+
+test('a new task can start from a template', async () => {
+  await tasks();
+  const draft = renderHook(useNewTask).result;
+  fireEvent.keyDown(screen.getByLabelText('From rule or template'), { key: 'Enter' });
+  click('From a template');
+  expect(draft.current).toMatchObject({ isShown: true, from: 'template' });
+  cleanup();
+  discardNewTask();
 });

@@ -1,4 +1,4 @@
-import { FileCode2, PanelRightOpen, Plus, SearchX } from 'lucide-react';
+import { ChevronDown, FileCode2, PanelRightOpen, Plus, SearchX } from 'lucide-react';
 import { useMemo, useState, type ReactElement } from 'react';
 import { readAgain } from '../../shared/api/read-again.ts';
 import { taskList, tasksPath, templateList, templatesPath } from '../../shared/api/tasks.ts';
@@ -13,6 +13,7 @@ import { setInspector, useInspectorOpen } from '../../shared/use-inspector.ts';
 import { RunTests } from '../../shared/try/run-tests.tsx';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
+import { ButtonMenu } from '../../ui/menu.tsx';
 import { EmptyPanel, ErrorPanel } from '../../ui/panels.tsx';
 import { SearchField } from '../../ui/search-field.tsx';
 import { TaskList } from './task-list.tsx';
@@ -29,7 +30,7 @@ export default function TasksScreen(): ReactElement {
   const lives = useEachLive(members, tasksPath, taskList, { everyMs });
   const templateLives = useEachLive(members, templatesPath, templateList, { everyMs });
   const [filter, setFilter] = useState('');
-  const { isNarrow } = useFrame();
+  const { isNarrow, isSlim } = useFrame();
   const isPipelineOpen = useInspectorOpen();
   const canChange = useCanChange();
   const rows = useMemo(
@@ -52,13 +53,14 @@ export default function TasksScreen(): ReactElement {
         facts={isRead && <TaskFacts rows={rows} />}
         actions={
           <>
-            <SearchField label="Filter tasks" value={filter} onChange={setFilter} className="w-44" />
+            <SearchField
+              label="Filter tasks"
+              value={filter}
+              onChange={setFilter}
+              className={isSlim ? 'w-36' : 'w-44'}
+            />
             <RunTests />
-            {canChange && (
-              <Button icon={Plus} onClick={() => openNewTask()}>
-                New task
-              </Button>
-            )}
+            {canChange && <NewTaskButton />}
             {!isPipelineOpen && rows.length > 0 && (
               <Button
                 bare
@@ -93,6 +95,35 @@ export default function TasksScreen(): ReactElement {
         />
       )}
     </>
+  );
+}
+
+const starts = [
+  ['rule', 'From a rule'],
+  ['template', 'From a template'],
+  ['script', 'From an empty script'],
+] as const;
+
+function NewTaskButton(): ReactElement {
+  return (
+    <span className="flex">
+      <Button icon={Plus} className="rounded-r-none" onClick={() => openNewTask()}>
+        New task
+      </Button>
+      <ButtonMenu
+        label="From rule or template"
+        groups={[starts.map(([from, name]) => ({ name, run: () => openNewTask({ from }) }))]}
+        trigger={
+          <Button
+            bare
+            icon={ChevronDown}
+            aria-label="From rule or template"
+            title="From rule or template"
+            className="-ml-px rounded-l-none"
+          />
+        }
+      />
+    </span>
   );
 }
 
@@ -154,7 +185,7 @@ interface TaskBodyProps {
 }
 
 function TaskBody({ rows, templates, members, filter, onClearFilter }: TaskBodyProps): ReactElement {
-  const { isSlim } = useFrame();
+  const { isStacked } = useFrame();
   const wanted = useSession((state) => state.task);
   const alerts = useHost((host) => host.alerts);
   const events = useMemo(() => {
@@ -169,11 +200,11 @@ function TaskBody({ rows, templates, members, filter, onClearFilter }: TaskBodyP
     shownTemplates.find(({ id }) => templateKey(id) === wanted) ?? (shown.length === 0 ? shownTemplates[0] : undefined);
   const task = template === undefined ? (shown.find(({ id }) => id === wanted) ?? shown[0]) : undefined;
   return (
-    <div data-region="canvas" className={classes('flex min-h-0 flex-1', isSlim && 'flex-col')}>
+    <div data-region="canvas" className={classes('flex min-h-0 flex-1', isStacked && 'flex-col')}>
       <div
         className={classes(
           'flex min-h-0 shrink-0 flex-col border-line-1',
-          isSlim ? 'h-1/4 border-b' : 'w-[200px] border-r',
+          isStacked ? 'h-1/4 border-b' : 'w-[200px] border-r',
         )}
       >
         {task === undefined && template === undefined ? (

@@ -73,3 +73,6 @@ export type ScriptVar = z.infer<typeof scriptVar>;
 export type ListedTask = z.infer<typeof listedTask>;
 export type TaskDetail = z.infer<typeof taskDetail>;
 export type ListedTemplate = z.infer<typeof listedTemplate>;
+
+export const taskNamesPath = '/tasks?limit=-1&fields=id';
+export const taskNames = z.object({ tasks: z.array(z.object({ id: z.string() })) });
