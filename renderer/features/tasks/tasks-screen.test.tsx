@@ -179,3 +179,10 @@ test('a new task can start from a template', async () => {
   cleanup();
   discardNewTask();
 });
+
+test('in a small window, the list stays beside the script, and the outcome of Try is short', async () => {
+  const lab = await renderLab('topology', { screen: 'tasks' }, { width: 788, height: 538 });
+  await lab.pass(1_000);
+  expect(document.querySelector('[data-region=canvas]')?.classList).not.toContain('flex-col');
+  expect(screen.getByLabelText('Trial run result').textContent).toMatch(/^\d+ events would fire\.$/);
+});

@@ -12,6 +12,7 @@ import { classes } from '../../ui/class-names.ts';
 import { LineChart } from '../../ui/line-chart.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
 import type { Dbrp, ListedTask } from '../api/tasks.ts';
+import { useFrame } from '../frame-context.tsx';
 import { useHost, useLacks } from '../lab-context.tsx';
 import { varsOf } from '../tickscript/script-vars.ts';
 import { whySilent } from '../tickscript/why-silent.ts';
@@ -136,11 +137,12 @@ export function TryPanel(props: TryPanelProps): ReactElement {
 }
 
 function Outcome({ tried, isOld }: { readonly tried: Tried; readonly isOld: boolean }): ReactElement {
-  const sentence = useMemo(() => trySentence(tried.outcome), [tried]);
+  const { isSlim } = useFrame();
+  const sentence = useMemo(() => trySentence(tried.outcome, { hasLevels: !isSlim }), [tried, isSlim]);
   return (
     <span className={classes('ml-auto flex min-w-0 items-center gap-1.5 text-xs text-ink-2', isOld && 'opacity-60')}>
       <OutcomeLine label="Trial run result" of={sentence} />
-      <span title="How long the run took" className="num shrink-0 @max-[560px]:hidden">
+      <span title="How long the run took" className="num shrink-0 @max-[700px]:hidden">
         {duration(Math.max(1, Math.round(tried.tookMs)))}
       </span>
     </span>

@@ -12,7 +12,8 @@ export interface TrySentence {
 
 const listedLevels = 4;
 
-export function trySentence(outcome: PreviewOutcome): TrySentence {
+/** Without `hasLevels`, the sentence only counts the events, so that it fits a small window. */
+export function trySentence(outcome: PreviewOutcome, { hasLevels = true } = {}): TrySentence {
   if (outcome.kind === 'refused') {
     const rest = outcome.of === 'data' ? `The data can't be read: ${outcome.message}` : outcome.message;
     return { tone: 'error', strong: '', rest };
@@ -21,12 +22,12 @@ export function trySentence(outcome: PreviewOutcome): TrySentence {
     return { tone: 'error', strong: 'The task would stop:', rest: ` ${outcome.taskError}` };
   const [note] = outcome.notes;
   if (note !== undefined) return { tone: 'warning', strong: '', rest: upperFirst(`${note.text}.`) };
-  const fired = firedText(outcome);
+  const fired = firedText(outcome, hasLevels);
   const trouble = troubleOf(outcome.nodes);
   return trouble === null ? fired : { tone: 'warning', strong: fired.strong, rest: `${fired.rest} ${trouble}` };
 }
 
-function firedText(outcome: PreviewShown): TrySentence {
+function firedText(outcome: PreviewShown, hasLevels: boolean): TrySentence {
   const levels = firedEvents(outcome).map(({ level }) => level);
   const count = levels.length + outcome.cutAlerts;
   if (count === 0) return silentText(outcome);
@@ -38,7 +39,7 @@ function firedText(outcome: PreviewShown): TrySentence {
   return {
     tone: 'fine',
     strong: `${figure(count)} ${count === 1 ? 'event' : 'events'}`,
-    rest: ` would fire${list.length === 0 ? '' : `: ${list.join(', ')}`}.`,
+    rest: ` would fire${list.length === 0 || !hasLevels ? '' : `: ${list.join(', ')}`}.`,
   };
 }
 
