@@ -42,7 +42,8 @@ export function Dialog({
           aria-describedby={undefined}
           style={{ width }}
           className={classes(
-            'appear fixed top-[15vh] left-1/2 z-50 flex max-h-[78vh] max-w-[94vw] -translate-x-1/2',
+            // These are percentages, because the text size would also scale `vh` and `vw`.
+            'appear fixed top-[15%] left-1/2 z-50 flex max-h-[78%] max-w-[94%] -translate-x-1/2',
             'flex-col overflow-hidden rounded-lg bg-overlay shadow-dialog outline-none',
             className,
           )}
