@@ -21,7 +21,7 @@ export function RatesChart({ marked = [] }: { readonly marked?: readonly string[
       {isEmpty ? (
         <p className="grid h-[120px] place-items-center">Waiting for statistics from the members</p>
       ) : (
-        <LineChart label={label} from={from} to={now} series={series} height={120} />
+        <LineChart label={label} from={from} to={now} series={series} height={120} hasZero />
       )}
     </section>
   );

@@ -39,6 +39,8 @@ interface LineChartProps {
   readonly series: readonly ChartSeries[];
   readonly height: number;
   readonly limits?: readonly ChartLimit[];
+  /** Includes 0 in the axis, so that tiny changes of a steady value don't look large. */
+  readonly hasZero?: boolean;
   /** Shaded spans, such as the time above a threshold. */
   readonly spans?: readonly { readonly from: number; readonly to: number; readonly tone: 'critical' | 'plain' }[];
   readonly marks?: readonly ChartMark[];
@@ -85,7 +87,7 @@ export function LineChart(props: LineChartProps): ReactElement {
 function Plot(props: LineChartProps & { readonly width: number }): ReactElement {
   const { from, to, series, height, width, limits = [], spans = [], marks = [], below = 0, children } = props;
   const { timeText = (at) => clockText(at, times) } = props;
-  const ticks = valueTicks(series, limits);
+  const ticks = valueTicks(series, limits, props.hasZero);
   const [low = 0, high = 1] = [ticks[0], ticks.at(-1)];
   const scale = scaleOf({ from, to, width, height: height - below, low, high });
   const { x, y, left, right, floor } = scale;
@@ -252,7 +254,11 @@ function pathOf(points: readonly ChartPoint[], { x, y }: ChartScale): string {
 }
 
 /** Two to five round numbers that span all the values shown. */
-export function valueTicks(series: readonly ChartSeries[], limits: readonly ChartLimit[]): readonly number[] {
+export function valueTicks(
+  series: readonly ChartSeries[],
+  limits: readonly ChartLimit[],
+  hasZero = false,
+): readonly number[] {
   let [low, high] = [Infinity, -Infinity];
   const see = (value: number): void => {
     low = Math.min(low, value);
@@ -260,6 +266,7 @@ export function valueTicks(series: readonly ChartSeries[], limits: readonly Char
   };
   for (const { points } of series) for (const { value } of points) if (value !== null) see(value);
   for (const { value } of limits) see(value);
+  if (hasZero) see(0);
   if (low > high) return [0, 1];
   // If all values are positive and fairly close to 0, the axis starts at 0.
   if (low > 0 && low < high * 0.6) low = 0;

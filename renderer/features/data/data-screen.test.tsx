@@ -112,5 +112,6 @@ test('InfluxDB charts what each member receives, and labels the one that gets po
   const lab = await data('influxdb');
   fireEvent.click(screen.getByText('Look on this computer'));
   await lab.pass(10_500);
-  expect(within(screen.getByLabelText('Points per second on each member')).getByText('kapacitor-1')).toBeTruthy();
+  const chart = within(screen.getByLabelText('Points per second on each member'));
+  for (const label of ['kapacitor-1', '0']) expect(chart.getByText(label)).toBeTruthy();
 });

@@ -12,7 +12,7 @@ import { handlerIcon } from '../../shared/handler-icons.ts';
 import { openAlert } from '../../shared/session.ts';
 import { rankOf } from '../../state/alerts.ts';
 import { duration, measured } from '../../state/words.ts';
-import { Button } from '../../ui/button.tsx';
+import { Button, type ButtonProps } from '../../ui/button.tsx';
 import { Chip } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { copyText } from '../../ui/clipboard.ts';
@@ -60,6 +60,9 @@ function DetailHead({ delivery, host }: Pick<DetailProps, 'delivery' | 'host'>):
   const { handler, topic, to, isExample, kind } = delivery;
   const alert = alertOf(delivery, host.alerts);
   const { isSlim } = useFrame();
+  // In a small window, the buttons only show their icons.
+  const named = (name: string): ButtonProps =>
+    isSlim ? { bare: true, 'aria-label': name, title: name } : { children: name };
   const curl = curlOf(delivery);
   const after = duration(delayOf(delivery, host.alerts));
   return (
@@ -74,32 +77,12 @@ function DetailHead({ delivery, host }: Pick<DetailProps, 'delivery' | 'host'>):
         </span>
         <span className="ml-auto flex items-center gap-1.5">
           {curl !== null && (
-            <Button
-              look="ghost"
-              icon={Copy}
-              bare={isSlim}
-              aria-label="Copy as curl"
-              onClick={() => void copyText(curl)}
-            >
-              {isSlim ? null : 'Copy as curl'}
-            </Button>
+            <Button look="ghost" icon={Copy} {...named('Copy as curl')} onClick={() => void copyText(curl)} />
           )}
           {kind === 'smtp' && (
-            <Button
-              look="ghost"
-              icon={Download}
-              bare={isSlim}
-              aria-label="Save as .eml"
-              onClick={() => saveMail(delivery)}
-            >
-              {isSlim ? null : 'Save as .eml'}
-            </Button>
+            <Button look="ghost" icon={Download} {...named('Save as .eml')} onClick={() => saveMail(delivery)} />
           )}
-          {alert !== null && (
-            <Button icon={Bell} bare={isSlim} aria-label="Show the alert" onClick={() => openAlert(alert.key)}>
-              {isSlim ? null : 'Show the alert'}
-            </Button>
-          )}
+          {alert !== null && <Button icon={Bell} {...named('Show the alert')} onClick={() => openAlert(alert.key)} />}
         </span>
       </div>
       <p className="mt-1.5 text-md">

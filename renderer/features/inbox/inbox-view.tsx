@@ -141,7 +141,7 @@ const everyKind = 'All';
 
 function Body({ deliveries }: { readonly deliveries: readonly InboxDelivery[] }): ReactElement | null {
   const host = useHost((state) => state);
-  const { isNarrow, isSlim, isStacked } = useFrame();
+  const { isNarrow, isStacked } = useFrame();
   const [kind, setKind] = useState(everyKind);
   const [chosenSeq, setChosen] = useState<number | null>(null);
   const body = useRef<HTMLDivElement>(null);
@@ -154,13 +154,7 @@ function Body({ deliveries }: { readonly deliveries: readonly InboxDelivery[] })
   const groups = useMemo(() => groupByEvent(shown, host.alerts), [shown, host.alerts]);
   const chosen = shown.find(({ seq }) => seq === chosenSeq) ?? groups[0]?.deliveries[0] ?? null;
   const kinds = [...new Set(deliveries.map((delivery) => delivery.kind))].toSorted();
-  const width = isStacked
-    ? 'h-2/5 border-b'
-    : isSlim
-      ? 'w-[270px] border-r'
-      : isNarrow
-        ? 'w-[300px] border-r'
-        : 'w-[372px] border-r';
+  const width = isStacked ? 'h-2/5 border-b' : isNarrow ? 'w-[300px] border-r' : 'w-[372px] border-r';
   return (
     <div data-region="canvas" className={classes('flex min-h-0 flex-1', isStacked && 'flex-col')}>
       <div className={classes('flex min-h-0 shrink-0 flex-col border-line-1', width)}>

@@ -44,8 +44,7 @@ export function QueryField({ value, onChange }: QueryFieldProps): ReactElement {
         className="h-24 rounded-sm bg-sunken p-px shadow-line-ctl focus-within:shadow-[inset_0_0_0_1px_var(--kl-focus),0_0_0_3px_var(--kl-focus-soft)]"
       />
       <span className="text-ink-3">
-        For example:{' '}
-        <code className="mono">SELECT * FROM telegraf.autogen.cpu WHERE time &gt; now() - 2h GROUP BY *</code>
+        For example: <code className="mono">SELECT * FROM telegraf.autogen.cpu WHERE time &gt; now() - 2h</code>
       </span>
     </div>
   );

@@ -20,7 +20,7 @@ export function PastedLines({
         value={text}
         placeholder="cpu,cpu=cpu-total,host=web-03 usage_idle=4.2"
         onChange={(event) => onChange(event.target.value)}
-        className={classes(control, 'mono absolute inset-0 h-full resize-none p-2 text-xs break-all')}
+        className={classes(control, 'mono absolute inset-0 h-full resize-none p-2 text-xs')}
       />
     </div>
   );
