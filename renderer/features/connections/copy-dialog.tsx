@@ -96,8 +96,9 @@ function useCopy(from: string) {
   const [error, setError] = useState<string | null>(null);
   const [isBusy, setBusy] = useState(false);
   const [done, setDone] = useState<{ readonly lab: string; readonly result: CopyResult } | null>(null);
-  const [attempt, setAttempt] = useState(0);
+  const isReading = contents === null && error === null;
   useEffect(() => {
+    if (!isReading) return undefined;
     let isShown = true;
     void link.request('connections.contents', { name: from }).then((answer) => {
       if (!isShown) return;
@@ -106,7 +107,7 @@ function useCopy(from: string) {
       setChosen(new Set(answer.value.items.filter(({ problem }) => problem === null).map(keyOf)));
     });
     return () => void (isShown = false);
-  }, [link, from, attempt]);
+  }, [link, from, isReading]);
   return {
     contents,
     chosen,
@@ -115,11 +116,8 @@ function useCopy(from: string) {
     error,
     isBusy,
     done,
-    again: (): void => {
-      setError(null);
-      // If the copy itself failed, the list returns with the user's selection.
-      if (contents === null) setAttempt(attempt + 1);
-    },
+    /** Repeats a failed read. If the copy itself failed, the list returns with the user's selection. */
+    again: (): void => setError(null),
     labs: [{ value: '', name: 'A new lab' }, ...labs.map(({ name }) => ({ value: name, name }))],
     choose: (items: readonly Item[], isOn: boolean): void => {
       const next = new Set(chosen);

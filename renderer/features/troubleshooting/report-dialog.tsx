@@ -13,8 +13,9 @@ export function ReportDialog({ onClose }: { readonly onClose: () => void }): Rea
   const [text, setText] = useState<string | null>(null);
   const [file, setFile] = useState<string | null>(null);
   const [error, setError] = useState<HostError | null>(null);
-  const [attempt, setAttempt] = useState(0);
+  const isReading = text === null && error === null;
   useEffect(() => {
+    if (!isReading) return undefined;
     let isOver = false;
     void bridge.request('trouble.report', null).then((answer) => {
       if (isOver) return;
@@ -22,7 +23,7 @@ export function ReportDialog({ onClose }: { readonly onClose: () => void }): Rea
       else setError(answer.error);
     });
     return () => void (isOver = true);
-  }, [bridge, attempt]);
+  }, [bridge, isReading]);
   const save = async (): Promise<void> => {
     const answer = await bridge.request('trouble.save', null);
     if (answer.ok) setFile(answer.value.file);
@@ -30,8 +31,7 @@ export function ReportDialog({ onClose }: { readonly onClose: () => void }): Rea
   };
   const again = async (): Promise<void> => {
     setError(null);
-    if (text === null) setAttempt(attempt + 1);
-    else await save();
+    if (text !== null) await save();
   };
   return (
     <Dialog
@@ -61,7 +61,7 @@ export function ReportDialog({ onClose }: { readonly onClose: () => void }): Rea
       }
     >
       {error !== null && <ErrorPanel title="Could not write the report." original={error.message} onRetry={again} />}
-      {text === null && error === null && <LoadingPanel what="Collecting information and removing secrets" />}
+      {isReading && <LoadingPanel what="Collecting information and removing secrets" />}
       {text !== null && (
         <pre
           tabIndex={0}
