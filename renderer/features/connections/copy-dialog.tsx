@@ -56,7 +56,7 @@ export function CopyDialog({ from, onClose }: { readonly from: string; readonly 
         <CopyCards from={from} into={copy.into} onInto={copy.setInto} />
         <div className="min-w-0">
           {error !== null ? (
-            <ErrorPanel title="Nothing was copied." original={error} />
+            <ErrorPanel title="Nothing was copied." original={error} onRetry={copy.again} />
           ) : contents === null ? (
             <LoadingPanel what={`Reading ${from}`} />
           ) : (
@@ -95,7 +95,9 @@ function useCopy(from: string) {
   const [error, setError] = useState<string | null>(null);
   const [isBusy, setBusy] = useState(false);
   const [done, setDone] = useState<{ readonly lab: string; readonly result: CopyResult } | null>(null);
+  const isReading = contents === null && error === null;
   useEffect(() => {
+    if (!isReading) return undefined;
     let isShown = true;
     void link.request('connections.contents', { name: from }).then((answer) => {
       if (!isShown) return;
@@ -104,7 +106,7 @@ function useCopy(from: string) {
       setChosen(new Set(answer.value.items.filter(({ problem }) => problem === null).map(keyOf)));
     });
     return () => void (isShown = false);
-  }, [link, from]);
+  }, [link, from, isReading]);
   return {
     contents,
     chosen,
@@ -113,6 +115,8 @@ function useCopy(from: string) {
     error,
     isBusy,
     done,
+    /** Repeats a failed read. If the copy itself failed, the list returns with the user's selection. */
+    again: (): void => setError(null),
     choose: (items: readonly Item[], isOn: boolean): void => {
       const next = new Set(chosen);
       for (const item of items)

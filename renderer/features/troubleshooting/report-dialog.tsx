@@ -13,7 +13,9 @@ export function ReportDialog({ onClose }: { readonly onClose: () => void }): Rea
   const [text, setText] = useState<string | null>(null);
   const [file, setFile] = useState<string | null>(null);
   const [error, setError] = useState<HostError | null>(null);
+  const isReading = text === null && error === null;
   useEffect(() => {
+    if (!isReading) return undefined;
     let isOver = false;
     void bridge.request('trouble.report', null).then((answer) => {
       if (isOver) return;
@@ -21,11 +23,15 @@ export function ReportDialog({ onClose }: { readonly onClose: () => void }): Rea
       else setError(answer.error);
     });
     return () => void (isOver = true);
-  }, [bridge]);
+  }, [bridge, isReading]);
   const save = async (): Promise<void> => {
     const answer = await bridge.request('trouble.save', null);
     if (answer.ok) setFile(answer.value.file);
     else setError(answer.error);
+  };
+  const again = async (): Promise<void> => {
+    setError(null);
+    if (text !== null) await save();
   };
   return (
     <Dialog
@@ -54,8 +60,8 @@ export function ReportDialog({ onClose }: { readonly onClose: () => void }): Rea
         </>
       }
     >
-      {error !== null && <ErrorPanel title="Could not create the report." original={error.message} />}
-      {text === null && error === null && <LoadingPanel what="Collecting information and removing secrets" />}
+      {error !== null && <ErrorPanel title="Could not create the report." original={error.message} onRetry={again} />}
+      {isReading && <LoadingPanel what="Collecting information and removing secrets" />}
       {text !== null && (
         <pre
           tabIndex={0}
