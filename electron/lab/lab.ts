@@ -17,14 +17,14 @@ import { alignMember, compareMembers, type AlignOrder } from './comparison.ts';
 import { applyCommand, applyConfig, checkConfig, readConfig } from './configuration.ts';
 import type { GuardLink } from './processes/guard-link.ts';
 import type { LinkSettings } from '../../member/api/link-settings.ts';
-import { linkCommands, type Direction, type ProcessFault } from './faults/fault-book.ts';
+import { linkCommands, processAfter, restoredText, type Direction, type ProcessFault } from './faults/fault-book.ts';
 import { causeFault } from './faults/process-faults.ts';
 import { apiOf, clientOf, ownerUrl, planShown, updateLab } from './lab-context.ts';
 import { dataShown, type LabData } from './data/lab-data.ts';
 import { failure, type LabError } from './lab-error.ts';
 import { labFiles, readPlan, rememberLab } from './folder/lab-files.ts';
 import type { Noticed } from '../clusters/cluster-watch.ts';
-import { logLevel } from './processes/log-level.ts';
+import { logLine } from './processes/log-level.ts';
 import { influxUrl } from './plan/member-config.ts';
 import type { KeptLine } from './processes/log-file.ts';
 import type { FilmListeners } from './folder/film.ts';
@@ -599,16 +599,4 @@ export class Lab {
     const shown = logLine(name, line);
     for (const listener of this.listeners.log) listener(shown);
   }
-}
-
-const processAfter = { crash: 'crashed', freeze: 'frozen', stop: 'stopped' } as const;
-
-function restoredText(links: readonly Direction[]): string {
-  const pairs = new Set(links.map(({ from, to }) => [from, to].toSorted().join(' and ')));
-  const [first = ''] = pairs;
-  return pairs.size === 1 ? `The link between ${first} is restored.` : `${pairs.size} links are restored.`;
-}
-
-function logLine(member: string, line: KeptLine): LogLine {
-  return { member, seq: line.seq, at: line.at, level: logLevel(line.text), text: line.text };
 }

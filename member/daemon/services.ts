@@ -8,10 +8,9 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { LineProtocolParser } from '../influx/line-protocol/parse.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import { version } from '../base/version.ts';
-import { isSectionName, udfFunctions, type MemberConfig } from '../config/config.ts';
+import { isSectionName, type MemberConfig } from '../config/config.ts';
 import { alertServices } from '../handlers/registry.ts';
 import type { AlertPort, HttpPort, ServerInfo } from '../pipeline/environment.ts';
-import type { DeadmanSettings } from '../pipeline/definition.ts';
 import type { GossipSockets } from '../shell/gossip/gossip-sockets.ts';
 import { basePath } from '../shell/http/api-server.ts';
 import { failure, noContent } from '../shell/http/exchange.ts';
@@ -39,7 +38,7 @@ import { createSideloadSources, type SideloadSources } from '../shell/sideload/s
 import type { Log } from '../shell/log/log.ts';
 import { EnduringStore } from '../shell/store/enduring-store.ts';
 import type { DurableStore } from '../shell/store/lmdb-store.ts';
-import { UdfService } from '../shell/udf/udf-service.ts';
+import type { UdfService } from '../shell/udf/udf-service.ts';
 import type { PointListener } from '../shell/udp/udp-listener.ts';
 import type { TaskLanguage } from '../tasks/catalog.ts';
 import { defineTask } from '../tasks/change-task.ts';
@@ -86,6 +85,7 @@ import { memberStatistics, startStatsWriter, statisticsOf } from '../shell/stati
 import { systemClock } from '../shell/time/system-clock.ts';
 import { TaskService } from '../shell/tasks/task-service.ts';
 import { createWakeTimer, type WakeTimer } from '../shell/tasks/wake-timer.ts';
+import { deadmanOf, openUdfs, timingInterval } from './task-settings.ts';
 
 /**
  * How long a member waits for its InfluxDB subscriptions to be updated before it joins a cluster. This must be well
@@ -372,38 +372,6 @@ function createLoad({ options, member, handlers }: Base, tasks: TaskService): Lo
     store: options.store,
     logger: options.log.with(['service', 'load']),
   });
-}
-
-function deadmanOf({ deadman }: MemberConfig): DeadmanSettings {
-  return {
-    isGlobal: deadman.global,
-    threshold: deadman.threshold,
-    intervalNs: deadman.interval,
-    id: deadman.id,
-    message: deadman.message,
-  };
-}
-
-/** Queries each user-defined function for its properties. */
-async function openUdfs(config: MemberConfig, log: Log): Promise<Result<UdfService, string>> {
-  const functions = udfFunctions(config);
-  if (!functions.ok) return functions;
-  const udfs = new UdfService({
-    functions: functions.value,
-    logger: log.with(['service', 'udf']),
-    nowMs: systemClock.nowMs,
-    wallNs: systemClock.wallNs,
-  });
-  const started = await udfs.start();
-  if (started.ok) return ok(udfs);
-  await udfs.close();
-  return started;
-}
-
-/** Returns the reciprocal of `timing-sample-rate`. A result of N means that every Nth execution of a node is timed. */
-function timingInterval({ stats }: MemberConfig): number {
-  const rate = stats['timing-sample-rate'];
-  return rate === 0 ? 0 : Math.round(1 / rate);
 }
 
 function allTopics(member: Member): readonly { readonly id: string; readonly collected: number }[] {

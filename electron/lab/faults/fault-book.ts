@@ -153,3 +153,12 @@ function sameSettings(a: LinkSettings | null, b: LinkSettings | null): boolean {
 function linkKey(from: string, to: string): string {
   return `${from} ${to}`;
 }
+
+/** The state that each fault leaves a process in. */
+export const processAfter = { crash: 'crashed', freeze: 'frozen', stop: 'stopped' } as const;
+
+export function restoredText(links: readonly Direction[]): string {
+  const pairs = new Set(links.map(({ from, to }) => [from, to].toSorted().join(' and ')));
+  const [first = ''] = pairs;
+  return pairs.size === 1 ? `The link between ${first} is restored.` : `${pairs.size} links are restored.`;
+}

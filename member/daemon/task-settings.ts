@@ -1,0 +1,39 @@
+/** Reads the parts of the configuration that apply to all tasks. */
+import { ok, type Result } from '../base/result.ts';
+import { udfFunctions, type MemberConfig } from '../config/config.ts';
+import type { DeadmanSettings } from '../pipeline/definition.ts';
+import type { Log } from '../shell/log/log.ts';
+import { systemClock } from '../shell/time/system-clock.ts';
+import { UdfService } from '../shell/udf/udf-service.ts';
+
+export function deadmanOf({ deadman }: MemberConfig): DeadmanSettings {
+  return {
+    isGlobal: deadman.global,
+    threshold: deadman.threshold,
+    intervalNs: deadman.interval,
+    id: deadman.id,
+    message: deadman.message,
+  };
+}
+
+/** Queries each user-defined function for its properties. */
+export async function openUdfs(config: MemberConfig, log: Log): Promise<Result<UdfService, string>> {
+  const functions = udfFunctions(config);
+  if (!functions.ok) return functions;
+  const udfs = new UdfService({
+    functions: functions.value,
+    logger: log.with(['service', 'udf']),
+    nowMs: systemClock.nowMs,
+    wallNs: systemClock.wallNs,
+  });
+  const started = await udfs.start();
+  if (started.ok) return ok(udfs);
+  await udfs.close();
+  return started;
+}
+
+/** Returns the reciprocal of `timing-sample-rate`. A result of N means that every Nth execution of a node is timed. */
+export function timingInterval({ stats }: MemberConfig): number {
+  const rate = stats['timing-sample-rate'];
+  return rate === 0 ? 0 : Math.round(1 / rate);
+}
