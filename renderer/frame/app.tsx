@@ -1,4 +1,4 @@
-/** The whole window: the title bar, then the first-start screen or the running lab. */
+/** The root of the UI: the title bar and, below it, either the first-start screen or the running lab. */
 import { Tooltip } from 'radix-ui';
 import { useInsertionEffect, useMemo, useRef, type ReactElement } from 'react';
 import { FirstStartScreen } from '../features/first-start/first-start-screen.tsx';
@@ -134,7 +134,7 @@ function Frames({ isLabOpen: isLabRunning }: { readonly isLabOpen: boolean }): R
   );
 }
 
-/** Shown while connecting. After ten seconds, it explains what the window is waiting for. */
+/** Shown while connecting. After ten seconds, it explains what the app is waiting for. */
 function Connecting({ since }: { readonly since: number }): ReactElement {
   const now = useNow(1000);
   const waited = now - since;

@@ -8,7 +8,10 @@ import { CommandLine } from '../ui/copy-button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
 import { TextField } from '../ui/fields.tsx';
 
-/** Makes the user type a production cluster's name before any change is applied to that cluster. Elsewhere, one click confirms. */
+/**
+ * Asks the user to confirm changes. For a production cluster, the user must type the cluster's name. For any other
+ * cluster, one click is enough.
+ */
 export function ConfirmDialog(): ReactElement | null {
   const asked = useStore(askedChanges);
   const [typed, setTyped] = useState('');

@@ -1,6 +1,6 @@
 /**
- * The dock below the map and inspector, with Timeline, Terminals, Logs and Commands. Its edge can be dragged or moved
- * with arrow keys.
+ * The dock below the map and inspector, with tabs for Timeline, Terminals, Logs and Commands. The user can resize it by
+ * dragging its top edge or with the arrow keys.
  */
 import { ChevronDown, ChevronUp, History, Maximize2, Minimize2 } from 'lucide-react';
 import { useRef, type KeyboardEvent, type PointerEvent, type ReactElement } from 'react';

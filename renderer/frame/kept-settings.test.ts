@@ -7,7 +7,7 @@ import { wallNow } from '../ui/clock.ts';
 import { keepSettings, readKept, takeKept } from './kept-settings.ts';
 import { freshSession, session } from '../shared/session.ts';
 
-/** Opens a window on the lab `first`. The other labs are not running. */
+/** Opens the app on the lab `first`. The other labs are not running. */
 function tabsOf(first: FakeHost, ...others: readonly string[]): ClusterTabs {
   session.setState(freshSession, true);
   const hosts = new Map([['first', first]]);

@@ -90,7 +90,8 @@ function readHeights(stored: unknown): Session['dockHeights'] {
 }
 
 /**
- * Applies the saved settings. In a short window, the dock starts closed unless the user has opened or closed it before.
+ * Applies the saved settings. If the app's window is not tall enough, the dock starts closed, unless the user has
+ * opened or closed it before.
  */
 export function takeKept(stored: Readonly<Record<string, unknown>>, windowHeight: number): void {
   session.setState(readKept(stored));

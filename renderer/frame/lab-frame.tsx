@@ -28,7 +28,7 @@ export function LabFrame(): ReactElement {
   const isPast = useIsPast();
   const isLab = useIsLab();
   const isShown = !isPast || withPast.includes(shown);
-  // While history is shown, leave out the lab-only screens, such as the inbox, because they can't show it.
+  // While history is shown, leave out the lab-only screens, such as the inbox, because they can show only live data.
   const places = screensFor(isLab && !(isPast && isShown));
   // If the previously open screen is not available for this cluster, fall back to the first screen.
   const screen = places.find(({ id }) => id === shown) ?? places[0];
@@ -60,7 +60,7 @@ export function LabFrame(): ReactElement {
   );
 }
 
-/** Keeps the screen's title and views in place while its code loads. */
+/** A placeholder shown while a screen's code loads. It already has the screen's header, so the layout doesn't jump. */
 function Opening({ name }: { readonly name: string }): ReactElement {
   return (
     <>

@@ -4,7 +4,7 @@ import { Dialog } from '../ui/dialog.tsx';
 import { session, useSession } from '../shared/session.ts';
 import { useActions } from '../shared/use-actions.tsx';
 
-/** Removing a member can't be undone, so the window always asks first. */
+/** Removing a member can't be undone, so the app always asks first. */
 export function RemoveDialog(): ReactElement | null {
   const name = useSession((state) => state.removing);
   const actions = useActions();

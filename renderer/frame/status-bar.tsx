@@ -181,7 +181,7 @@ function clusterFact(host: HostState | null, isShort: boolean): readonly [string
     members.find((member) => member.status !== 'alive');
   const state = host.members.find((member) => member.clusterState !== null)?.clusterState;
   const well = members.filter((member) => carriesOn(member) && member.badge === null).length;
-  // When the last two members suspect each other, no ring is green, but both still run.
+  // If the only two running members suspect each other, neither counts as alive. Say that they still respond.
   if (members.every((member) => member.process !== 'running' || member.status === 'suspect'))
     return [`${sides.flat().length} of ${members.length} respond, all suspect`, 'suspect'];
   const isUnlisted = host.connection?.lacks.includes('members') === true;

@@ -11,7 +11,7 @@ import { toggleInspector } from '../shared/use-inspector.ts';
 
 type Run = () => void;
 
-/** The window's keyboard shortcuts. While a terminal has focus, any shortcut that a shell might use is disabled. */
+/** The app's keyboard shortcuts. While a terminal has focus, any shortcut that a shell might use is disabled. */
 export function useKeys(isLabOpen: boolean): void {
   const lab = useLab();
   const tabs = useTabs();
@@ -74,7 +74,7 @@ function hasOverlay(): boolean {
   return document.querySelector('[role="dialog"],[role="alertdialog"],[role="menu"]') !== null;
 }
 
-/** Pressing the current screen's shortcut again opens its next view. */
+/** Pressing the shortcut of the screen that is already open switches to that screen's next view. */
 function nextView(place: ScreenPlace): string | undefined {
   const ids = viewsOf(place).map(({ id }) => id);
   const shown = session.getState().views[place.id] ?? ids[0];

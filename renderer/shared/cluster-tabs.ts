@@ -1,6 +1,7 @@
 /**
- * The window's tabs, one for each open cluster. Each has its own connection, copy of the state, and colour. What a tab
- * shows (screen, selection, panes) lives in the session, and is stored here while another tab is active.
+ * The app's tabs, one for each open cluster. Each tab has its own connection, its own copy of the cluster's state, and
+ * its own colour. The active tab's UI state (screen, selection, panes) lives in the session. The other tabs' UI state
+ * is stored here.
  */
 import { createContext, useContext } from 'react';
 import { createStore, type StoreApi } from 'zustand/vanilla';
@@ -44,7 +45,7 @@ export function hueOf({ hue }: ClusterTab): string {
 
 export class ClusterTabs {
   readonly store: StoreApi<TabsState> = createStore<TabsState>(() => ({ list: null, tabs: [] }));
-  /** The host connection for calls that apply to the whole window. */
+  /** The host connection for calls that are not specific to one cluster, such as reading the settings. */
   readonly window: LabLink;
   readonly openedAt: number;
   private readonly links: HostLinks;
@@ -112,7 +113,7 @@ export class ClusterTabs {
     if (!this.store.getState().tabs.some((tab) => tab.name === name)) this.add(name);
     const { cluster } = session.getState();
     if (cluster !== '') this.resting.set(cluster, tabPart(session.getState()));
-    // The first tab keeps the state that was restored from the saved settings.
+    // If no tab has been active yet, leave the session as it is, because it was just restored from the saved settings.
     const part = cluster === '' ? {} : (this.resting.get(name) ?? freshTab());
     session.setState({ ...part, cluster: name, isListShown: false });
     this.links.show(name);
@@ -162,8 +163,8 @@ export class ClusterTabs {
   }
 
   /**
-   * Provides a handle for a cluster, even if it has no tab. Call `enter` when showing the cluster, and the function
-   * that `enter` returns when done. That function closes the connection, unless a tab has been opened in the meantime.
+   * Provides a handle for a cluster, even if it has no tab. Call `enter` when you start showing the cluster. It returns
+   * a cleanup function, which closes the connection unless a tab has been opened for the cluster in the meantime.
    */
   look(name: string): { readonly handle: LabHandle; readonly enter: () => () => void } {
     const tab = this.store.getState().tabs.find((each) => each.name === name);

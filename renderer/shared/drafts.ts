@@ -1,6 +1,6 @@
 /**
- * Drafts are scripts and files that have been edited but not yet defined or applied. They are kept while the window is
- * open, even when another screen is shown.
+ * Drafts are scripts and files that have been edited but not yet defined or applied. They are kept as long as the app
+ * is open, even when another screen is shown.
  */
 import { useEffect } from 'react';
 import { createStore } from 'zustand/vanilla';

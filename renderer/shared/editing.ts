@@ -6,7 +6,7 @@ import type { CursorPlace } from '../ui/editor/code-editor.tsx';
 
 const editing = createStore<{ readonly words: readonly string[] }>(() => ({ words: [] }));
 
-/** Empty if no editor is in use. */
+/** The status bar's items for the active editor. Empty if no editor is in use. */
 export function useEditingWords(): readonly string[] {
   return useStore(editing, ({ words }) => words);
 }

@@ -1,11 +1,16 @@
 import { createContext, useContext } from 'react';
 
-/** How much room the window has. A narrow window gets a small sidebar, a drawer and shorter text. */
+/**
+ * How much room the app has. When it is narrow, it uses a small sidebar, a drawer for the inspector, and shorter text.
+ */
 export interface Frame {
   readonly isNarrow: boolean;
   /** Whether panes are stacked instead of side by side. */
   readonly isSlim: boolean;
-  /** Even a list and its detail are stacked. Stacking costs height, so they stay side by side as long as possible. */
+  /**
+   * Whether the app is so narrow that even a list and its detail pane are stacked. Stacking takes up height, so these
+   * two stay side by side longer than other panes.
+   */
   readonly isStacked: boolean;
   readonly isLow: boolean;
 }

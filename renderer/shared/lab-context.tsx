@@ -49,17 +49,17 @@ export function useWorldNow<T>(select: (world: World) => T): T {
   return useStore(useLab().feed.live, select);
 }
 
-/** The point in time that the window is showing. */
+/** Selects from the `Moment`: which point in time the app is showing, and whether it is playing. */
 export function useMoment<T>(select: (moment: Moment) => T): T {
   return useStore(useLab().feed.replay.moment, select);
 }
 
-/** Whether the window is in history view. That view is read-only, so controls that make changes are hidden there. */
+/** Whether the app is in history view. That view is read-only, so controls that make changes are hidden there. */
 export function useIsPast(): boolean {
   return useMoment(({ at }) => at !== null);
 }
 
-/** Use this for selectors that build a new list or object. It does not re-render if the contents are equal. */
+/** Use this for selectors that build a new list or object. The component re-renders only if the contents change. */
 export function useWorldParts<T>(select: (world: World) => T): T {
   return useStore(useLab().feed.store, useShallow(select));
 }

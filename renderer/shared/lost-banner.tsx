@@ -16,8 +16,8 @@ import { useActions } from './use-actions.tsx';
 const graceMs = 2_000;
 
 /**
- * Warns that the screen shows the last known state, or that the lab's folder is gone. Used on screens that have no
- * story line.
+ * Warns that the connection is lost and the data on screen is stale, or that the lab's folder is gone. Used on screens
+ * that have no story line (the one-sentence status).
  */
 export function LostBanner(): ReactElement {
   const isLost = useWorld((world) => world.connection === 'lost');

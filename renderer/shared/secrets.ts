@@ -1,4 +1,4 @@
-/** Finds secrets in configurations and definitions, so that the window can show them as dots. */
+/** Finds secrets in configurations and definitions, so that the UI can mask them with dots. */
 import { secretNames } from '../../member/base/hide-passwords.ts';
 import { tomlEntries } from '../../member/base/toml-text.ts';
 import { optionAt } from '../../member/config/schema.ts';

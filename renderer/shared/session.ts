@@ -1,6 +1,6 @@
 /**
- * The window's own state: screen, selection, panes, appearance. Part of it is saved in the host's settings. The lab's
- * state is in `renderer/state/world.ts`.
+ * The UI state: screen, selection, panes and appearance. Part of it is saved in the host's settings. The lab's state is
+ * in `renderer/state/world.ts`.
  */
 import { createStore } from 'zustand/vanilla';
 import type { ConnectionSettings } from '../../electron/contract/connections.ts';
@@ -33,7 +33,7 @@ export interface Session {
   readonly cluster: string;
   /** Whether the list of all clusters is shown instead of a single cluster. */
   readonly isListShown: boolean;
-  /** The connection that is being created or edited, in a dialog over the list. */
+  /** The connection that is being created or edited in the dialog on top of the cluster list. */
   readonly connecting: ConnectionSettings | 'new' | null;
   readonly screen: Screen;
   /** The view that was last open on each screen that has several. */
@@ -60,7 +60,7 @@ export interface Session {
   readonly clockZone: ClockZone;
   /** The time format used in lists. Holding Alt shows the other format. */
   readonly timeStyle: TimeStyle;
-  /** If false, the window asks before it disables or deletes a task, template or handler. */
+  /** If false, the app asks for confirmation before it disables or deletes a task, template or handler. */
   readonly prefersUndo: boolean;
   readonly isAltHeld: boolean;
   readonly isPresenting: boolean;

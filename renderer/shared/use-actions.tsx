@@ -1,6 +1,6 @@
 /**
- * All actions that the window can perform on a lab. Each calls the host and shows a toast. On success, the toast says
- * what was done and offers Undo. On failure, it shows the original error and what to do next.
+ * All actions that the UI can perform on a lab. Each calls the host and shows a toast. On success, the toast says what
+ * was done and offers Undo. On failure, it shows the original error and what to do next.
  */
 import {
   CircleX,
@@ -60,7 +60,10 @@ export interface Actions {
   readonly undo: () => Promise<void>;
   readonly healAll: () => Promise<void>;
   readonly incident: (host: string, incident: 'hot' | 'gap' | 'flapping' | null) => Promise<void>;
-  /** Changes the shape of the sample data for one host, or for `all`, after a delay in seconds. */
+  /**
+   * Changes the pattern of the sample data (such as a spike or a gap) for one host, or for `all`. The change takes
+   * effect after `afterSeconds`.
+   */
   readonly shape: (host: string, shape: Shape, afterSeconds?: number) => Promise<void>;
   readonly pauseData: (paused: boolean) => Promise<void>;
   readonly testAlert: (topic: string, member: string) => Promise<void>;
@@ -114,8 +117,8 @@ export function useActions(): Actions {
 const made = new WeakMap<LabHandle, Actions>();
 
 /**
- * Returns the lab's actions. Each lab has a single shared set, so that repeated calls are detected no matter where they
- * come from.
+ * Returns the lab's actions. All callers share one set per lab, so a call that is still running is not sent again, even
+ * from another component.
  */
 export function actionsOf(lab: LabHandle): Actions {
   const known = made.get(lab) ?? makeActions(lab);

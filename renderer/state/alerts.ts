@@ -203,7 +203,10 @@ function earlier(ms: number): string {
   return `${seconds <= 12 ? `${inWords(seconds)} ${seconds === 1 ? 'second' : 'seconds'}` : duration(ms)} earlier`;
 }
 
-/** The owners that did nothing, even though they rank ahead of the owner that handled the event or is holding it. */
+/**
+ * The owners that did nothing, even though they rank ahead of the owner that took over the event or is waiting to do
+ * so.
+ */
 export function silentOwnersOf(
   host: HostState,
   alert: AlertRecord,
@@ -211,7 +214,8 @@ export function silentOwnersOf(
   const tookOver = alert.steps.findLast((step) => step.did === 'took-over');
   const held = alert.outcome === 'pending' ? alert.steps.findLast((step) => step.did === 'waiting') : undefined;
   const acting = tookOver ?? held;
-  // Unless an owner has taken over or is still waiting to, no owner counts as unresponsive, however late it reported.
+  // An owner counts as unresponsive only if another owner has taken over or is waiting to. Reporting late is not
+  // enough.
   if (alert.inline || acting === undefined) return [];
   const limit = acting.rank ?? alert.owners.indexOf(nameOf(host.members, acting.member));
   // An owner that learned of the event only after the takeover still counts as unresponsive.

@@ -11,7 +11,7 @@ import { allWaits, isActive, isTakeover, ranksOf, shortEvent, type Waiting } fro
 
 /** A delivery stays on the map for this long, or until the next one. */
 export const justMs = 10_000;
-/** Shorter waits are normal and are not shown. */
+/** It is normal for an owner to wait briefly for an earlier owner, so waits shorter than this are not shown. */
 const quietWaitMs = 400;
 
 /**
@@ -53,7 +53,10 @@ export interface TopicScene {
   readonly doubled: Arrival | null;
 }
 
-/** The cases in which an owner has been waiting for a higher-ranked owner for long enough to show it. */
+/**
+ * The waits that are worth showing: those in which an owner has been waiting for an earlier owner for at least
+ * `quietWaitMs`.
+ */
 export function notableWaits(host: HostState, now: number): readonly Waiting[] {
   return allWaits(host)
     .filter((wait) => now - wait.from >= quietWaitMs && wait.before.length > 0)
@@ -122,8 +125,8 @@ function sendersOf(host: HostState, owners: readonly MemberFacts[], arrival: Arr
 /** Only this many of the newest alerts are searched, because older ones are never drawn. */
 const recentAlerts = 100;
 /**
- * Duplicates from this long before a split was detected are attributed to it. After links are cut, both sides deliver
- * independently for several seconds before they declare each other dead.
+ * Duplicates delivered up to this long before a split was detected are attributed to the split. After links are cut,
+ * both sides deliver independently for several seconds before they declare each other dead.
  */
 const beforeSplitMs = 15_000;
 

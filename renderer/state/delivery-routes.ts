@@ -98,7 +98,10 @@ function fromRing(
   return [route(owner, d, word)];
 }
 
-/** The sides of a split believe each other dead, and nobody waits for a dead owner (rule D18). */
+/**
+ * During a split, the delivering owner's line is labelled "at once". Each side considers the other dead, and nobody
+ * waits for a dead owner (rule D18).
+ */
 const splitWord = ({ role }: Owner): string | null => (role === 'delivers' ? 'at once' : null);
 
 const isUp = ({ role }: Owner): boolean => role !== 'silent';

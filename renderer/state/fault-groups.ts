@@ -11,7 +11,7 @@ export interface FaultGroup {
   readonly words: string;
 }
 
-/** Faults that begin within this time of each other are grouped if they also end together. */
+/** Faults are grouped only if they begin within this time of each other, and also end within it. */
 const togetherMs = 10_000;
 
 /** `members` contains the names of all members in the lab. */
@@ -38,7 +38,8 @@ export function faultGroups(faults: readonly FaultSpan[], members: readonly stri
 
 /**
  * Arranges faults in up to two rows, so that none overlap. More rows would push the timeline's other lanes out of
- * sight. If both rows are taken, the fault joins the bar in the second row, which then names both.
+ * sight. If both rows are taken, the fault is merged into the bar in the second row, whose label then names both
+ * faults.
  */
 export function inRows(faults: readonly FaultGroup[]): readonly (readonly FaultGroup[])[] {
   const [upper, lower]: [FaultGroup[], FaultGroup[]] = [[], []];
@@ -60,7 +61,10 @@ export function inRows(faults: readonly FaultGroup[]): readonly (readonly FaultG
   return [upper, lower].filter((row) => row.length > 0);
 }
 
-/** Two faults on the same member are never combined: it may have been crashed, restarted and crashed again. */
+/**
+ * Two faults on the same member are never grouped, because they are separate incidents: say, a crash, then another
+ * crash after a restart.
+ */
 function areTogether(a: FaultSpan, b: FaultSpan): boolean {
   if (a.members.join() === b.members.join()) return false;
   const isEndNear = a.to === null || b.to === null ? a.to === b.to : Math.abs(a.to - b.to) < togetherMs;

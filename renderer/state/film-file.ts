@@ -20,8 +20,8 @@ export interface OpenedFilm {
 }
 
 /**
- * What to leave out of a film (a lab's recorded history) if the file would be too large. The entries are tried in
- * order, starting with leaving out nothing.
+ * What to leave out of a film (a lab's recorded history) if the file would be too large. The entries are tried in order
+ * until the file fits. The first entry leaves out nothing.
  */
 const savings: readonly (readonly [without: string | null, line: RegExp | null])[] = [
   [null, null],
@@ -29,7 +29,7 @@ const savings: readonly (readonly [without: string | null, line: RegExp | null])
   ['probes and log lines', /"kind":"probe-(?:started|acked)"|^\{"at":\d+,"kind":"log"/],
 ];
 
-/** `text` is everything that the `film` stream has sent. */
+/** Builds the compressed film file. `text` is everything that the `film` stream has sent. */
 export async function savedFilm(
   title: FilmTitle,
   text: string,

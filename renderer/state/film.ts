@@ -49,8 +49,8 @@ export class Film {
   }
 
   /**
-   * Returns the number of lines that could not be parsed. One line may be truncated if the host was killed while
-   * writing the journal.
+   * Adds the journal lines in `text`, and returns how many could not be parsed. A line may be truncated if the host was
+   * killed while writing the journal.
    */
   append(text: string): number {
     let unread = 0;
@@ -147,7 +147,7 @@ function countUpTo(kept: readonly Kept[], count: number): number {
 }
 
 /**
- * Counts the indices that satisfy the condition, using binary search. All matching indices must come before the rest.
+ * Uses binary search to count the indices for which `isBefore` is true. Those indices must all come before the others.
  */
 function search(length: number, isBefore: (index: number) => boolean): number {
   let [low, high] = [0, length];

@@ -31,7 +31,8 @@ export interface GossipFacts {
   /** Number of probes started in each second of the last two minutes. Keys are whole seconds since 1970. */
   readonly probes: Readonly<Record<number, number>>;
   /**
-   * When each member last refuted a suspicion that it was dead, and the incarnation number that it announced to do so.
+   * For each member, the last time that it refuted a suspicion (announced that it was still alive), and the incarnation
+   * number in that announcement.
    */
   readonly refuted: Readonly<Record<string, { readonly incarnation: number; readonly at: number }>>;
 }
@@ -161,8 +162,8 @@ function addWhy(draft: Draft, target: string, line: WhyLine, isProbe = false): b
   const lines = draft.why[target] ?? [];
   // Once the member is suspected, further unanswered probes add nothing new.
   if (isProbe && lines.some((known) => known.text.endsWith(suspects)) && !lines.some(isEnd)) return false;
-  // The previous suspicion ended when it was refuted or the member was declared dead. A later probe starts a new list
-  // of reasons.
+  // A suspicion is over once the member has refuted it or has been declared dead. After that, a new probe starts a new
+  // list of reasons.
   const isOver = lines.some(isEnd);
   draft.why[target] = [...(isOver && !line.strong ? [] : lines), line].slice(-whyLimit);
   return true;

@@ -90,7 +90,7 @@ function recordFaults(known: readonly FaultSpan[], active: readonly ActiveFault[
   );
 }
 
-/** Replays these changes using the same rules as live changes. */
+/** Builds a history from past changes, processing them exactly like live ones. */
 function replayed(host: HostState, changes: readonly PastChange[]): History {
   let state: HostState = { ...host, members: [], faults: [] };
   let history = emptyHistory;

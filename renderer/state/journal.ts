@@ -15,7 +15,10 @@ import { capital, duration, listed, numberOf } from './words.ts';
 export interface JournalLine {
   readonly key: string;
   readonly at: number;
-  /** The source of the line: the member that made the observation, a fault set by the user, the inbox, or a mark. */
+  /**
+   * The source of the line: the member that made the observation, a fault set by the user, the inbox, or a mark (a
+   * named point in time).
+   */
   readonly by: { readonly member: string } | { readonly fault: ActiveFault['kind'] | 'healed' } | 'inbox' | 'mark';
   readonly text: string;
   /** Whether the line is emphasised. Used for important news, such as a member's status change or a delivery. */
@@ -33,7 +36,7 @@ type Teller = (fields: {
   readonly observer: string;
   /** The member that the observation is about. */
   readonly about: string;
-  /** Reads another field from the observation, converting a member ID to the member's name. */
+  /** Reads a field of the observation that holds a member ID, and returns that member's name. */
   readonly name: (field: string) => string;
   readonly names: (field: string) => string;
   readonly number: (field: string) => number;

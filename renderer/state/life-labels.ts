@@ -11,7 +11,7 @@ export interface Box {
 
 export interface Label {
   readonly kind: 'text';
-  /** The start of the text, or its end if `isEnd` is true. */
+  /** The x coordinate where the text starts, or where it ends if `isEnd` is true. */
   readonly x: number;
   /** The text's baseline. */
   readonly y: number;
@@ -24,7 +24,7 @@ export interface Label {
 
 const letterPx = 6;
 const gapPx = 5;
-/** Beyond this distance, it would be unclear which mark a label belongs to. */
+/** The farthest that a label may be shifted. Any farther, and it would be unclear which mark it belongs to. */
 const farthestPx = 130;
 
 /**

@@ -93,7 +93,8 @@ test('nothing is drawn outside the picture', () => {
 
 describe('labels cover neither each other nor a line', () => {
   /**
-   * Recorded from a real lab: only one member published the event. As the second owner, it also waited for the first.
+   * Recorded from a real lab. Only the second owner published the event, and it then waited for the first owner to
+   * handle it.
    */
   const alone = anAlert({
     at: event,

@@ -337,8 +337,8 @@ function dataMarks(layout: Layout): readonly LifeMark[] {
 }
 
 /**
- * The steps that end an owner's wait. Dropping a copy does not end it, because the copy may be a duplicate from another
- * publisher.
+ * The steps that end an owner's wait. A `dropped` step does not, because the owner may only have dropped a duplicate
+ * from another publisher while it keeps waiting to deliver the event.
  */
 const waitEnds: ReadonlySet<AlertStep['did']> = new Set(['took-over', 'handled', 'told']);
 

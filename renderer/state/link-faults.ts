@@ -1,4 +1,4 @@
-/** The window's wording for each kind of link fault. */
+/** The UI's wording for each kind of link fault. */
 import type { LinkFaultKind } from '../../electron/contract/link-faults.ts';
 import type { ActiveFault } from '../../electron/contract/state.ts';
 import type { LinkSettings } from '../../member/api/link-settings.ts';
@@ -9,7 +9,7 @@ interface LinkFaultWords {
   readonly adjective: string;
   /** Completes a sentence that begins with `The link between 1 and 3`. */
   readonly sentence: (settings: LinkSettings) => string;
-  /** Text such as `200 ms`. Null if the fault has no amount. */
+  /** The fault's delay or loss rate as text, such as `200 ms`. Null if the fault has neither. */
   readonly amount: (settings: LinkSettings) => string | null;
 }
 

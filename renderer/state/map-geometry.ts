@@ -7,7 +7,7 @@ export interface Point {
 export interface Spot extends Point {
   /** Unit vector pointing away from the centre of the map. */
   readonly out: Point;
-  /** Where the text outside the ring is placed and which way it extends. Usually the same as `out`. */
+  /** The direction from the member's ring to its label. The label also extends that way. Usually the same as `out`. */
   readonly text: Point;
 }
 
@@ -26,7 +26,7 @@ export interface Frame {
 export interface LabelLook {
   readonly size: 15 | 12 | 11;
   readonly lines: 0 | 1 | 2;
-  /** Whether names are bold, which they are only when there are few members. */
+  /** Whether member names are bold. They are bold only when there are few members. */
   readonly isStrong: boolean;
   /** True if a line of text below a member's name would touch the next member's ring. */
   readonly isCrowded?: boolean;
@@ -43,7 +43,7 @@ export interface Area extends Point {
   readonly isShort: boolean;
 }
 
-/** The `column` and `blocks` layouts are for split clusters with three or more members. */
+/** How the members are arranged. `column` and `blocks` are used when a cluster of three or more members is split. */
 export type MapKind = 'triangle' | 'circle' | 'row' | 'rows' | 'column' | 'blocks';
 
 export interface Layout {
@@ -83,7 +83,7 @@ export function crosses(a: Point, b: Point, c: Point, d: Point): boolean {
   return side(a, b, c) * side(a, b, d) < 0 && side(c, d, a) * side(c, d, b) < 0;
 }
 
-/** The nearest point in the direction of an arrow key, or null. */
+/** The nearest candidate that lies roughly in the direction `towards`, or null. Used for arrow-key navigation. */
 export function nearestTowards<T extends Point>(from: Point, towards: Point, candidates: readonly T[]): T | null {
   let best: T | null = null;
   let bestCost = Infinity;

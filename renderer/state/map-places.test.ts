@@ -151,7 +151,7 @@ function corners(d: string): readonly Point[] {
   return points;
 }
 
-/** The members whose ring a path touches. */
+/** The members whose rings are touched by the SVG path `d`. */
 function touched(d: string, { spots, radius }: MapPlaces): readonly string[] {
   const way = corners(d);
   return [...spots].flatMap(([name, spot]) => {

@@ -16,7 +16,7 @@ export interface MapPlaces extends Layout {
 export interface MapRoom {
   readonly width: number;
   readonly height: number;
-  /** Width of a card at the lower left. Members stay clear of it. */
+  /** The width to keep clear for the scenario card, which covers the map's lower left corner. */
   readonly leftInset?: number;
 }
 
@@ -24,7 +24,7 @@ export const mapCard = { width: 128, height: 74 } as const;
 const edge = { left: 20, right: 16 };
 /** Space for the legend below the map. */
 const foot = 40;
-/** Below this height, members form a row. */
+/** If the map is less than this many pixels high, members are laid out in rows. */
 const lowBelow = 400;
 const ringLimits = { least: 20, most: 44 };
 

@@ -51,7 +51,7 @@ export function ownerLabel(facts: MemberFacts, owner: Owner | undefined, topic: 
   return topic === null ? name : `${name}, rank ${owner.rank} for ${topic}`;
 }
 
-/** Views that have not been refreshed for this long are marked as stale. */
+/** A member's view of the cluster is marked as stale if it has not been refreshed for this long. */
 const staleAfterMs = 10_000;
 
 /**

@@ -1,5 +1,5 @@
 /**
- * Derives what the window shows for each member. The ring shows the member's status as seen by the other members
+ * Derives what the UI shows for each member. The ring shows the member's status as seen by the other members
  * (sides.ts). The badge shows what actually happened to its process. The two can differ, which is exactly what the lab
  * is meant to demonstrate.
  */
@@ -40,8 +40,8 @@ export interface MemberFacts {
   readonly badge: Badge | null;
   readonly byFault: boolean;
   /**
-   * The members that report this status. During a split, only members on this member's side count, or those on the
-   * largest side if it has no side (see `witnessesOf`).
+   * The members that report this status. During a split, only reports from this member's own side are used. If it is on
+   * no side, those from the largest side are used (see `witnessesOf`).
    */
   readonly believedBy: readonly string[];
   /**
@@ -51,7 +51,7 @@ export interface MemberFacts {
   readonly since: number;
   /** For a suspect: the earliest time at which another member will declare it dead. */
   readonly deadAt: number | null;
-  /** When the member that sets `deadAt` began to suspect this one. */
+  /** For a suspect: when the countdown to `deadAt` began. */
   readonly suspectSince: number | null;
 }
 
@@ -60,7 +60,7 @@ interface ViewOf {
   readonly view: MemberView;
 }
 
-/** What each responding member believes about this one. */
+/** What each responding member believes about the member called `name`. */
 function viewsAbout(host: HostState, name: string): readonly ViewOf[] {
   const found: ViewOf[] = [];
   for (const observer of host.members) {
@@ -156,8 +156,8 @@ export interface Matrix {
 }
 
 /**
- * Builds the matrix of what each member believes about the others. A status counts as disputed only if responding
- * members disagree about it. A member that is cut off from the others still counts as responding.
+ * Builds the matrix of what each member believes about the others. A status counts as disputed only if running members
+ * disagree about it. That includes members that are cut off from the others.
  */
 export function beliefMatrix(host: HostState): Matrix {
   const { sides } = clusterSides(host);
@@ -191,7 +191,8 @@ function matrixSince(host: HostState, disputed: readonly string[], stamps: reado
 }
 
 /**
- * When the members began to disagree: the start of the earliest view whose status differs from the longest-held view.
+ * When the members began to disagree. Takes the view that has been held the longest, and returns when the first view
+ * with a different status began.
  */
 function disputeSince(views: readonly ViewOf[]): number {
   const oldest = views.toSorted((a, b) => a.view.since - b.view.since)[0];

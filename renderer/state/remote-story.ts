@@ -43,7 +43,10 @@ export function remoteStory(host: HostState, now: number): RemoteStory {
   return { text: `The API on ${names} ${verb} not responded since ${since}.${gossip}`, isWrong: true };
 }
 
-/** True if no news can arrive: the host is gone, or no member of a remote cluster responds. */
+/**
+ * True if no updates can arrive: either the connection to the host is lost, or no member of a remote cluster is
+ * responding.
+ */
 export function isDisconnected({ connection, host }: World): boolean {
   return connection === 'lost' || (host !== null && host.connection !== null && !host.members.some(answers));
 }

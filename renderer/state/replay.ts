@@ -1,7 +1,7 @@
 /**
- * Controls which point in time the window shows. The window starts in the live view. When the user picks a time, it
- * loads the lab's history and shows the state at that time until the user returns to the live view. A saved film has no
- * live view.
+ * Controls which point in time the app shows. The app starts in the live view. When the user picks a time, it loads the
+ * lab's history and shows the state at that time until the user returns to the live view. A film (a history loaded from
+ * a file) has no live view.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { startOf } from '../../electron/contract/alert-times.ts';
@@ -20,7 +20,7 @@ export interface Moment {
   readonly at: number | null;
   readonly isPlaying: boolean;
   readonly speed: Speed;
-  /** Whether the history is still loading. Meanwhile, the window shows the last known state. */
+  /** Whether the history is still loading. Meanwhile, the UI shows the last known state. */
   readonly isReading: boolean;
 }
 
@@ -115,7 +115,10 @@ export class Replay {
     this.goTo((this.moment.getState().at ?? this.options.now()) + ms);
   }
 
-  /** Returns to the live view. A saved film has none, so it jumps to its end instead. */
+  /**
+   * Returns to the live view. A film (a history loaded from a file) has no live view, so this jumps to the film's end
+   * instead.
+   */
   leave(): void {
     this.pause();
     if (this.isFilm) return this.goTo(this.range().to);

@@ -20,7 +20,10 @@ export interface Sides {
 
 const order: Readonly<Record<MemberStatusName, number>> = { alive: 0, suspect: 1, dead: 2, left: 3 };
 
-/** `members` is sorted by number. The `ranks` of the selected topic's owners break ties between sides of equal size. */
+/**
+ * `members` must be sorted by member number. `ranks` holds the owners' ranks for the selected topic. It breaks ties
+ * when sides of equal size are sorted.
+ */
 export function sidesAndRings(members: readonly string[], beliefs: Beliefs, ranks: Ranks = {}): Sides {
   const sides = sidesOf(members, beliefs, ranks);
   const rings = members.map((member) => [member, ringOf(member, sides, beliefs)] as const);
@@ -41,7 +44,8 @@ function sidesOf(members: readonly string[], beliefs: Beliefs, ranks: Ranks): re
     sides.push(asked.filter((member) => side.has(member)));
   }
   const best = (side: readonly string[]): number => Math.min(...side.map((member) => ranks[member] ?? Infinity));
-  // The sort is stable, so if ranks don't break a tie, the side with the lowest member number wins.
+  // The largest side comes first. Ties go to the side with the best-ranked owner, and then, because the sort is stable,
+  // to the side with the lowest member number.
   return sides.toSorted((a, b) => b.length - a.length || (best(a) < best(b) ? -1 : best(a) > best(b) ? 1 : 0));
 }
 
@@ -100,8 +104,8 @@ type Views = ReadonlyMap<string, ReadonlyMap<string, MemberView>>;
 const indexed = new WeakMap<HostState['members'], Views>();
 
 /**
- * What each member believes, by name: observer → member → view. Indexed once per change, because every ring and cell
- * reads it.
+ * What each member believes about the others: observer's name → member's name → view. The result is cached until
+ * `members` changes, because every status ring and table cell reads it.
  */
 function viewsIn(members: HostState['members']): Views {
   const last = indexed.get(members);

@@ -9,7 +9,7 @@ import type { Area, Frame, Layout, Point, Spot } from './map-geometry.ts';
 export interface Group {
   /** The members on this side of the split. They are responding and can see each other. */
   readonly side: readonly string[];
-  /** The members drawn in this area: those on this side plus unresponsive ones that belong with them. */
+  /** The members drawn in this area: those in `side`, plus any unresponsive members that `mapGroups` assigns to it. */
   readonly members: readonly string[];
 }
 
@@ -32,7 +32,8 @@ export function mapGroups(
     .map((side) => {
       const down = rest.filter((name) => homeOf(name) === side);
       if (names.length > 3) return { side, members: [...side, ...down] };
-      // With three members, the first owner that responds goes at the bottom, where its line to the inbox is unobstructed.
+      // With three members, the highest-ranked responding owner goes at the bottom, where nothing blocks its line to
+      // the inbox.
       return { side, members: [...down, ...side.toSorted((a, b) => rankOf(a) - rankOf(b))] };
     })
     .toSorted((a, b) => b.members.length - a.members.length);

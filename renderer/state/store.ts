@@ -12,7 +12,7 @@ import { emptyWorld, takeLoss, takeObservations, takePast, takeStateNotice, type
 type WorldStore = StoreApi<World>;
 
 export interface Feed {
-  /** What the window shows: the lab as it is now, or as it was at the selected time. */
+  /** What the UI shows: the lab as it is now, or as it was at the selected time. */
   readonly store: WorldStore;
   /** The lab as it is now. */
   readonly live: WorldStore;

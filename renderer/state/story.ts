@@ -176,7 +176,7 @@ function shownAlert(scene: Scene): Story | null {
   return takenOver(scene) ?? { tone: 'calm', glyph: 'alive', parts };
 }
 
-/** A bare number would read as a count, so it follows the word "member". */
+/** Returns text such as `members 1 and 3`. Without the word "member", the numbers could be mistaken for counts. */
 const numbers = (names: readonly string[]): string =>
   `${names.length === 1 ? 'member' : 'members'} ${listed(names.map(numberOf))}`;
 
@@ -338,8 +338,8 @@ function befallen(members: readonly MemberFacts[], badge: Badge): readonly Story
 }
 
 /**
- * The story rules that name only the members in one state, such as suspect. Other members may be down too, so
- * `withOthersGone` adds those.
+ * These story rules mention only members that have one particular status, such as suspect. Other members may be down
+ * too, so `withOthersGone` adds those.
  */
 const namesOnlySome: ReadonlySet<(scene: Scene) => Story | null> = new Set([suspicion, unnoticed, gone]);
 
@@ -487,7 +487,7 @@ function allAgree(count: number): string {
   return count === 2 ? 'Both members agree.' : `All ${inWords(count)} members agree.`;
 }
 
-/** The fallback when no other rule applies. It says that all members agree only if every member was queried. */
+/** The fallback when no other rule applies. It reports agreement only once every member has responded. */
 function allWell({ host, members }: Scene): Story {
   const silent = host.members.filter((member) => !answers(member)).map((member) => member.name);
   if (members.length === 0) return { tone: 'calm', glyph: 'unknown', parts: ['No member is running.'] };

@@ -20,8 +20,8 @@ export interface TimeScale {
 /** The minimum lifetime to draw. Shorter-lived alerts are drawn as if they had lasted this long. */
 const shortestMs = 12;
 /**
- * Anything that happens more than this many alert lifetimes after the last delivery is drawn beyond a break in the
- * axis.
+ * An alert's lifetime runs from its event to its last delivery. Anything that happens more than this many lifetimes
+ * after that delivery is drawn beyond a break in the axis.
  */
 const lateLives = 1.5;
 const breakPx = 34;

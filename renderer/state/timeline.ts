@@ -162,7 +162,7 @@ function membersWithNews(host: HostState, history: History, topic: string | null
   const shown = names
     .filter((name) => ranks[name] !== undefined || hasNews(name))
     .toSorted((a, b) => (ranks[a] ?? names.length) - (ranks[b] ?? names.length));
-  // A single remaining member gets its own lane instead of a lane called "one other".
+  // If only one member would be left for the shared lane, give it its own lane instead of one called "one other".
   return shown.length === names.length - 1 ? [...shown, ...names.filter((name) => !shown.includes(name))] : shown;
 }
 
@@ -244,7 +244,10 @@ function faultMarks(
   });
 }
 
-/** In a split, shows which members are alone and which are together. A side that is larger than all others has no mark. */
+/**
+ * During a split, marks each member's lane as `alone` or, for example, `with 2`. If one side is larger than all the
+ * others, its members get no mark.
+ */
 function sideMarks({ host, shown, x, frame, now, laneY }: Draw): readonly TimelineMark[] {
   const since = splitSince(host);
   if (since === null) return [];
@@ -297,7 +300,7 @@ function memberMarks({ host, history, shown, x, isSeen, frame, laneY, from, now 
   });
 }
 
-/** Each member's earliest-ending wait. Its other waits are omitted, because their bars would overlap. */
+/** For each member, the wait that ends first. Its other waits are omitted, because their bars would overlap. */
 function firstWaits(host: HostState): readonly Waiting[] {
   const first = new Map<string, Waiting>();
   for (const wait of allWaits(host))

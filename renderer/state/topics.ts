@@ -47,7 +47,10 @@ export function allWaits(host: HostState): readonly Waiting[] {
   return waits;
 }
 
-/** Caches `allWaits` per host state. Several parts of the window call it, and a backlog can mean a thousand waits. */
+/**
+ * Caches the result of `allWaits` per host state. Several components call it, and during a backlog it can return a
+ * thousand entries.
+ */
 const knownWaits = new WeakMap<HostState, readonly Waiting[]>();
 
 /**

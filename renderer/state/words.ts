@@ -1,6 +1,6 @@
 /**
- * How the window formats numbers and times: durations with at most two units, clock times in the user's chosen time
- * zone, a true minus sign, and a thin space as the thousands separator.
+ * How the UI formats numbers and times: durations with at most two units, clock times in the user's chosen time zone, a
+ * true minus sign, and a thin space as the thousands separator.
  */
 const thin = '\u2009';
 

@@ -58,8 +58,8 @@ const locked = [
 ];
 
 /**
- * A fake measurement of a cluster's traffic and failover times, with the values that its settings predict. The settings
- * are those in the files above, plus `changes`.
+ * A fake measurement of a cluster's traffic and failover times. Its values are what you would expect from the settings
+ * in the files above, with `changes` applied.
  */
 export function aMeasurement(at: number, members: number, changes: readonly TomlChange[]): Measurement {
   const settings: Record<string, string> = {

@@ -1,4 +1,7 @@
-/** Implements the contract on top of the in-memory cluster. Like the real hosts, it supports every call and stream. */
+/**
+ * A fake host that implements the API in electron/contract on top of the in-memory cluster. Like the real hosts, it
+ * supports every call and stream.
+ */
 import type { Answer, LabBridge } from '../../electron/contract/bridge.ts';
 import {
   requests,

@@ -1,4 +1,4 @@
-/** The window's links to several fake labs. *New lab* adds one. */
+/** The app's links to several fake labs. *New lab* adds another lab. */
 import { windowLink, type HostLinks, type LabBridge } from '../../electron/contract/bridge.ts';
 import type { ClusterList } from '../../electron/contract/state.ts';
 import { present } from '../../member/base/assert.ts';

@@ -97,7 +97,7 @@ export const rolledBack =
     return { ...state, connection: { ...state.connection, rollout: { ...rollout, ...ended } } };
   };
 
-/** Thirty members. The last five are not responding, and the rest report nothing about them. */
+/** Thirty members. The last five are not responding, and are missing from the other members' member lists. */
 export const remoteMany: Part = (now) => {
   const isSilent = (name: string): boolean => Number(name.split('-')[1]) > 25;
   return {

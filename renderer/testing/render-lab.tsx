@@ -1,6 +1,6 @@
 /**
- * Renders the whole window with a fake host and a clock that only the test advances. Layout functions that jsdom lacks
- * are stubbed.
+ * Renders the whole UI with a fake host and a clock that only the test advances. Layout functions that jsdom lacks are
+ * stubbed.
  */
 import { giveLayout, type WindowSize } from './layout-stand-in.ts';
 import { act, cleanup, configure, render } from '@testing-library/react';
@@ -29,7 +29,7 @@ export interface RenderedLab {
   readonly tabs: ClusterTabs;
   readonly feed: Feed;
   readonly user: UserEvent;
-  /** Advances time for the lab, the window and their timers. */
+  /** Advances time for the lab, the UI and their timers. */
   readonly pass: (ms: number) => Promise<void>;
   readonly asked: () => readonly string[];
 }

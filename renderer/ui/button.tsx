@@ -36,7 +36,7 @@ export interface ButtonProps extends Omit<ButtonHTMLAttributes<HTMLButtonElement
   readonly bare?: boolean;
   readonly large?: boolean;
   readonly isOff?: boolean;
-  /** The accessible name, if the visible text is shorter or includes shortcut keys. */
+  /** The accessible name. Set it if the visible text is abbreviated or includes a keyboard shortcut. */
   readonly spokenName?: string;
   readonly ref?: Ref<HTMLButtonElement>;
 }

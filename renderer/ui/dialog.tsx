@@ -42,7 +42,8 @@ export function Dialog({
           aria-describedby={undefined}
           style={{ width }}
           className={classes(
-            // These are percentages, because the text size would also scale `vh` and `vw`.
+            // Use percentages instead of `vh` and `vw`, because the text size setting zooms the page and would scale
+            // those units too.
             'appear fixed top-[15%] left-1/2 z-50 flex max-h-[78%] max-w-[94%] -translate-x-1/2',
             'flex-col overflow-hidden rounded-lg bg-overlay shadow-dialog outline-none',
             className,

@@ -21,7 +21,7 @@ interface Parts {
 export const control =
   'min-w-0 w-full rounded-sm bg-sunken text-ink-1 shadow-line-ctl outline-none placeholder:text-ink-3 ' +
   'focus:shadow-[inset_0_0_0_1px_var(--kl-focus),0_0_0_3px_var(--kl-focus-soft)] ' +
-  // The `read-only:` variant would also match every select.
+  // Use `[readonly]`, because Tailwind's `read-only:` variant would also match every `<select>` element.
   'aria-invalid:shadow-[inset_0_0_0_1px_var(--kl-dead)] disabled:shadow-line [&[readonly]]:shadow-line';
 
 export function Field({

@@ -39,12 +39,12 @@ interface LineChartProps {
   readonly series: readonly ChartSeries[];
   readonly height: number;
   readonly limits?: readonly ChartLimit[];
-  /** Includes 0 in the axis, so that tiny changes of a steady value don't look large. */
+  /** Whether the value axis must include 0, so that tiny changes in a steady value don't look large. */
   readonly hasZero?: boolean;
   /** Shaded spans, such as the time above a threshold. */
   readonly spans?: readonly { readonly from: number; readonly to: number; readonly tone: 'critical' | 'plain' }[];
   readonly marks?: readonly ChartMark[];
-  /** Space between the lines and the time axis, for rows that `children` draws. */
+  /** Extra space between the plot and the time axis, in which `children` can draw rows of its own. */
   readonly below?: number;
   /** Formats the times on the axis. */
   readonly timeText?: (at: number) => string;
@@ -69,7 +69,8 @@ const limitTones = { warning: 'var(--kl-suspect)', critical: 'var(--kl-dead)', i
 
 export function LineChart(props: LineChartProps): ReactElement {
   const { label, height, className, children } = props;
-  // Screen readers skip an image's contents, so a chart with handles uses the group role.
+  // Screen readers skip an image's contents, so a chart with interactive children, such as drag handles, uses the
+  // `group` role.
   const role = children === undefined ? 'img' : 'group';
   const place = useRef<HTMLDivElement>(null);
   const width = useSize(place)?.width ?? 0;
@@ -171,7 +172,10 @@ function Plot(props: LineChartProps & { readonly width: number }): ReactElement 
 const labelWidth = 56;
 const digitWidth = 6.5;
 
-/** How many earlier labels are at about the same height. The new label is placed beside them. */
+/**
+ * Counts the `limits` whose labels are at about the same height as `value`. The caller shifts the label for `value` to
+ * the right by that many label widths, so that the labels don't overlap.
+ */
 function crowdOf(limits: readonly ChartLimit[], value: number, y: ChartScale['y']): number {
   return limits.filter((limit) => Math.abs(y(limit.value) - y(value)) < 13).length;
 }
@@ -256,7 +260,7 @@ function pathOf(points: readonly ChartPoint[], { x, y }: ChartScale): string {
   return path;
 }
 
-/** Two to five round numbers that span all the values shown. */
+/** The ticks on the value axis: two to five round numbers that span all the values shown. */
 export function valueTicks(
   series: readonly ChartSeries[],
   limits: readonly ChartLimit[],

@@ -44,10 +44,13 @@ interface MenuProps {
 }
 
 const panel = 'rezoomed appear z-50 overflow-y-auto rounded-md bg-overlay p-[5px] text-sm shadow-menu outline-none';
-/** Radix measures the free height in window pixels, but the menu is zoomed with the text size. */
+/**
+ * The menu's maximum height. Radix reports it in unzoomed pixels, but the menu is zoomed to match the text size
+ * setting, so divide by the zoom factor.
+ */
 const room = 'calc(var(--radix-dropdown-menu-content-available-height) / var(--zoom, 1))';
 
-/** A context menu at a given point on the page. The F key also opens it. */
+/** A context menu at a given point on the page. The map opens one on a right-click or when the user presses F. */
 export function PointMenu({
   at,
   onClose,
@@ -68,7 +71,7 @@ export function PointMenu({
   );
 }
 
-/** A menu under its button. */
+/** A menu that opens below its button. */
 export function ButtonMenu({
   trigger,
   isOpen,

@@ -33,7 +33,10 @@ export function EmptyPanel({
 interface LoadingPanelProps {
   readonly what: string;
   readonly note?: string;
-  /** Set this to false if the work began before the panel appeared. The elapsed time would then be too short. */
+  /**
+   * Whether to show the elapsed time. Set this to false if the work began before the panel appeared, because the timer
+   * starts with the panel and would show too little.
+   */
   readonly isTimed?: boolean;
 }
 
@@ -54,7 +57,10 @@ export function LoadingPanel({ what, note, isTimed = true }: LoadingPanelProps):
   );
 }
 
-/** Appears after two seconds. It is hidden from screen readers, which would otherwise announce every second. */
+/**
+ * The elapsed time, shown after the first two seconds. It is hidden from screen readers, which would otherwise announce
+ * each update.
+ */
 function Elapsed(): ReactElement | null {
   const [since] = useState(wallNow);
   const seconds = Math.floor((useWallNow(1000) - since) / 1000);
@@ -81,7 +87,7 @@ export function ErrorPanel({
   readonly original: string;
   readonly next?: string | undefined;
   readonly actions?: ReactNode;
-  /** Adds a *Try again* button. Leave it out if repeating the same thing can't help. */
+  /** Adds a *Try again* button. Leave it out if retrying can't help. */
   readonly onRetry?: Retry | undefined;
   readonly className?: string;
 }): ReactElement {
@@ -105,7 +111,10 @@ export function ErrorPanel({
   );
 }
 
-/** Shows when it was last pressed. Otherwise nothing on the screen would change if the same error came back. */
+/**
+ * A retry button that shows the time of the last attempt. Without that, a retry that fails with the same error would
+ * seem to do nothing.
+ */
 function TryAgain({ onRetry }: { readonly onRetry: Retry }): ReactElement {
   const [triedAt, setTriedAt] = useState<number | null>(null);
   const retry = (): void | Promise<void> => {

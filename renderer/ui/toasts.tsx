@@ -1,6 +1,6 @@
 /**
- * Toasts (called notes in the code) at the edge of the window. Each either confirms an action and offers Undo, or
- * reports what failed and why.
+ * Toasts (called notes in the code), shown at the top or bottom of the app. A toast either confirms an action and
+ * offers Undo, or reports what failed and why.
  */
 import { X } from 'lucide-react';
 import type { LucideIcon } from 'lucide-react';
@@ -51,8 +51,9 @@ export function clearNotes(): void {
 }
 
 /**
- * If the gap is too narrow, a toast covers the last facts. If it wrapped instead, it would cover the dock's tabs.
- * A browser without CSS anchors uses the whole width.
+ * Positions toasts in the gap in the middle of the status bar. If the gap is too narrow, a toast extends to the left
+ * over the status text, because wrapping would make it cover the dock's tabs. In browsers without CSS anchor
+ * positioning, toasts use the full width.
  */
 const inStatusGap = {
   left: 'min(anchor(--status-gap left), anchor(--status-gap right) - 510px)',
@@ -60,9 +61,9 @@ const inStatusGap = {
 };
 
 /**
- * Toasts appear at the given edge of the surrounding element. At the bottom they use the empty middle of the status
- * bar, where they hide neither its facts nor a button of the screen. They stay at its right end, so that Undo doesn't
- * move when the facts change.
+ * Shows toasts at the given edge of the surrounding element. At the bottom, they appear in the gap in the middle of the
+ * status bar, so they cover neither status text nor buttons. They are right-aligned in that gap, so that Undo doesn't
+ * move when the status text changes.
  */
 export function Notes({ edge }: { readonly edge: 'top' | 'bottom' }): ReactElement {
   return (

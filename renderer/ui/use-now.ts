@@ -51,7 +51,7 @@ export function useWallNow(stepMs: 100 | 250 | 1000): number {
   return useSyncExternalStore(ticker.subscribe, ticker.look);
 }
 
-/** The time that the window shows in history view. `at` is null in the live view. */
+/** The time that the UI shows in history view. `at` is null in the live view. */
 export interface HeldTime {
   readonly subscribe: (listener: () => void) => () => void;
   readonly getState: () => { readonly at: number | null };
@@ -71,7 +71,7 @@ export function useHeldTime(): number | null {
 }
 
 /**
- * The time that the content refers to: the wall clock, updated at fixed intervals, or the time selected in history
+ * The time that the UI should treat as now: the wall clock, updated at fixed intervals, or the time selected in history
  * view.
  */
 export function useNow(stepMs: 100 | 250 | 1000): number {

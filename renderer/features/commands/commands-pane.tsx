@@ -8,7 +8,7 @@ import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { EmptyPanel } from '../../ui/panels.tsx';
 
-/** Lists every change made in the window as the equivalent command line, oldest first. */
+/** Lists every change made in the UI as the equivalent command line, oldest first. */
 export function CommandsPane(): ReactElement {
   const commands = useHost((host) => host.commands);
   if (commands.length === 0) {

@@ -27,7 +27,7 @@ export function ConfigChanges({
   readonly text: string;
   readonly problem: ConfigCheck['problem'];
   readonly progress: Apply['progress'];
-  /** Null if the problem is not tied to a specific line. */
+  /** Shows the line that has the problem. Null if the problem is not tied to a specific line. */
   readonly onShowProblem: (() => void) | null;
 }): ReactElement | null {
   const { added, removed } = useMemo(() => textDiff(running, text), [running, text]);

@@ -61,7 +61,7 @@ export function ConfigEditor(props: ConfigEditorProps): ReactElement {
     });
     view?.focus();
   };
-  /** Changes only the value, so that the cursor stays on its line. */
+  /** Replaces only the option's value, not the whole line, so that the cursor stays on that line. */
   const fix = (entry: TomlEntry, value: string): void => {
     view?.dispatch({ changes: { from: entry.valueFrom, to: entry.to, insert: value } });
     view?.focus();

@@ -1,7 +1,7 @@
 import { EditorView } from '@codemirror/view';
 import { act, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
-// The window lazy-loads this screen. Importing it here makes it open immediately.
+// The app lazy-loads this screen. Importing it here makes it open immediately.
 import './configuration-screen.tsx';
 import { present } from '../../../member/base/assert.ts';
 import { renderLab, type RenderedLab } from '../../testing/render-lab.tsx';

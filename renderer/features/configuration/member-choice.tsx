@@ -53,7 +53,10 @@ export function MemberChoice({
   );
 }
 
-/** A draft is kept while another member is shown, so each tab checks its own draft. */
+/**
+ * One member's tab. Unsaved edits are kept when the user switches to another member, so each tab validates its own
+ * member's draft and shows an icon if it has an error.
+ */
 function MemberTab({ name, file }: { readonly name: string; readonly file: string }): ReactElement {
   const { isNarrow } = useFrame();
   const isLost = useWorld((world) => world.connection === 'lost');

@@ -14,7 +14,7 @@ export function defaultText(field: Field<unknown>): string {
   return text === '""' ? 'empty' : text;
 }
 
-/** The heading for the effects of raising the value. */
+/** The heading above the text that explains what happens if an option is increased or turned on. */
 export function tradeOffTitle(kind: FieldKind): string {
   if (kind === 'bool') return 'If you turn this on';
   return kind === 'int' || kind === 'float' || kind === 'duration' ? 'If you increase this' : 'If you set this higher';

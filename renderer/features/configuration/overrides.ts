@@ -9,7 +9,7 @@ import { showNote } from '../../ui/toasts.tsx';
 import { shownValue } from './option-words.ts';
 
 export interface ShownOverride {
-  /** The override's label, such as `smtp.host`, or `slack "ops"` if a whole element was added. */
+  /** The override's label, such as `smtp.host`, or `slack "ops"` if a whole entry was added to a repeatable section. */
   readonly title: string;
   readonly value: string | null;
   /** The API path under `/config`. Sending `json` to this path undoes the override. */
@@ -28,7 +28,8 @@ export function overridesIn(values: Values): readonly ShownOverride[] {
     const named = values[`${section}.${index}.${elementKey ?? ''}`];
     const element = repeats && named !== undefined ? String(JSON.parse(named.text)) : '';
     const place = `/config/${section}`;
-    // If the element's name was set through the API, the whole element was added that way.
+    // An element is one entry of a repeatable section, such as one `[[slack]]`. If its name was set through the API,
+    // the whole element was added that way.
     if (named?.source === 'override') {
       const title = `${section} "${element}"`;
       shown.set(title, { title, value: null, path: place, json: { remove: [element] } });

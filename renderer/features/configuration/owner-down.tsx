@@ -10,7 +10,10 @@ interface OwnerDownProps {
   readonly members: number;
 }
 
-/** One bar for each delay: how long an alert waits when its first owner has crashed. */
+/**
+ * Draws one bar for each value in `delays`. The bar shows how late an alert is delivered if its first owner has
+ * crashed.
+ */
 export function OwnerDown({ values, delays, members }: OwnerDownProps): ReactElement {
   const bars = [...new Set(delays)].flatMap((delay) => {
     const settings = settingsFrom((path) => (path === settingPaths.delayMs ? delay : values[path]?.text));

@@ -20,6 +20,7 @@ export function useCheck(name: string, text: string | null): ConfigCheck | null 
       clearTimeout(timer);
     };
   }, [bridge, name, text]);
-  // The old message stays while the user types, so that the lines below do not jump.
+  // Keep the previous result while the user types. Otherwise the error message would disappear and come back, and the
+  // content below it would jump.
   return text === null ? null : (checked?.check ?? null);
 }

@@ -1,4 +1,7 @@
-/** Connects to a remote cluster in three steps: address, access details, and this window's permissions. */
+/**
+ * Connects to a remote cluster in three steps: its address, the access details, and what the app is allowed to do
+ * there.
+ */
 import { Check, KeyRound, TriangleAlert } from 'lucide-react';
 import { useState, type ReactElement, type ReactNode } from 'react';
 import type { ConnectionSettings } from '../../../electron/contract/connections.ts';
@@ -155,7 +158,7 @@ function useWizard(edited: ConnectionSettings | null, onClose: () => void) {
     }
     if (read.length === 0) return setProblem({ title: 'Enter the address of a member.', original: null });
     const next = withAddresses(draft, read);
-    // Show the addresses without their credentials in the input field.
+    // Remove any credentials from the addresses shown in the input field.
     setText(next.settings.urls.join(' '));
     setDraft(next);
     await tryIt(next);

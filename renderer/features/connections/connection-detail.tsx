@@ -1,5 +1,5 @@
 /**
- * Shows a connection's details: which members it reaches, where it fails, and what this window is allowed to do on the
+ * Shows a connection's details: which members it reaches, where it fails, and what the app is allowed to do on the
  * cluster.
  */
 import { AppWindow, CircleX, FlaskConical, Pencil, RefreshCw, Trash2, TriangleAlert } from 'lucide-react';

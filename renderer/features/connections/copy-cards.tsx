@@ -10,7 +10,7 @@ import { Icon } from '../../ui/icon.tsx';
 
 interface CopyCardsProps {
   readonly from: string;
-  /** Empty for a new lab. */
+  /** The name of the lab that gets the copy. Empty if the copy goes into a new lab. */
   readonly into: string;
   readonly onInto: (lab: string) => void;
 }

@@ -115,7 +115,10 @@ function useCopy(from: string) {
     error,
     isBusy,
     done,
-    /** Repeats a failed read. If the copy itself failed, the list returns with the user's selection. */
+    /**
+     * Clears the error. If loading the cluster's definitions failed, they are requested again. If copying failed, the
+     * list reappears with the user's selection intact.
+     */
     again: (): void => setError(null),
     choose: (items: readonly Item[], isOn: boolean): void => {
       const next = new Set(chosen);

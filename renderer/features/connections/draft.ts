@@ -39,7 +39,10 @@ interface ReadAddress {
   readonly password: string | null;
 }
 
-/** Sets the draft's addresses. A connection can have several, to reach members that are unaware of each other. */
+/**
+ * Sets the draft's addresses. A connection can have several, so that it can reach members that don't know about each
+ * other.
+ */
 export function withAddresses(draft: Draft, addresses: readonly ReadAddress[]): Draft {
   const login = addresses.find(({ user, password }) => user !== null || password !== null);
   const name = draft.settings.name === '' ? suggestedName(addresses[0]?.url ?? '') : draft.settings.name;
@@ -67,7 +70,7 @@ function suggestedName(url: string): string {
   return parts.length > 3 ? (parts[1] ?? hostname) : (parts[0] ?? hostname);
 }
 
-/** Whether at least one member passed every step of the probe. */
+/** Whether the connection test (the probe) passed all its steps for at least one member. */
 export function isReached({ reach }: ConnectionState): boolean {
   return reach.some(({ report }) => report !== null && report.cause === null);
 }

@@ -1,4 +1,4 @@
-/** Shows how one member of a connection was last probed, and what is known about it. */
+/** Shows the latest connection test for one member of a remote cluster, and what is known about that member. */
 import { PanelRightClose, RefreshCw } from 'lucide-react';
 import type { ReactElement } from 'react';
 import type { ProbeReport } from '../../../electron/contract/connections.ts';

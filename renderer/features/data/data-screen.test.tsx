@@ -1,6 +1,6 @@
 import { fireEvent, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
-// The window lazy-loads these views. Importing them here makes them open immediately.
+// The app lazy-loads these views. Importing them here makes them open immediately.
 import './generator-view.tsx';
 import './influx-view.tsx';
 import './lines-view.tsx';

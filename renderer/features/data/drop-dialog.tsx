@@ -9,7 +9,10 @@ import { Dialog } from '../../ui/dialog.tsx';
 import { ErrorPanel } from '../../ui/panels.tsx';
 import { dropInflux } from './influx-subscriptions.ts';
 
-/** Shows the statements and asks for confirmation, because a dropped subscription is not recreated automatically. */
+/**
+ * Shows the InfluxQL statements that will drop the subscriptions, and asks for confirmation, because a dropped
+ * subscription is not recreated automatically.
+ */
 export function DropDialog({
   subscriptions,
   onClose,

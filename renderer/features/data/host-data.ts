@@ -1,4 +1,4 @@
-/** Pure functions that compute one host's past, current and upcoming sample data. */
+/** Pure functions that compute the past, current and upcoming sample data for one simulated host, such as web-03. */
 import {
   flapSeconds,
   idleAt,
@@ -31,7 +31,8 @@ const going: Readonly<Record<Incident, string>> = { hot: 'hot', gap: 'silent', f
 const coming: Readonly<Record<Incident, string>> = { hot: 'runs hot', gap: 'goes silent', flapping: 'starts flapping' };
 
 /**
- * Describes the shape of a host's data: `steady`, `hot for 12 s more`, `goes silent in 42 s` or `changes every 6 s`.
+ * Describes what a host's data is doing or will do next, such as `steady`, `hot for another 12 s`, `goes silent in 42
+ * s` or `changes every 6 s`.
  */
 export function shapeWords({ spans }: DataHost, second: number): string {
   const span = currentSpan(spans, second);
@@ -42,13 +43,13 @@ export function shapeWords({ spans }: DataHost, second: number): string {
 }
 
 export interface HostLine {
-  /** CPU usage in per cent, one value for each second of the window. Null where there is no data. */
+  /** CPU usage in per cent, one value for each second of the chart's time range. Null where there is no data. */
   readonly values: readonly (number | null)[];
   /** Periods in which the host sent nothing, as indices in `values`. */
   readonly gaps: readonly { readonly from: number; readonly to: number }[];
 }
 
-/** The data from `pastSeconds` before this second to `nextSeconds` after it. */
+/** The host's data from `pastSeconds` before the time `second` to `nextSeconds` after it. */
 export function hostLine({ host, spans }: DataHost, writing: readonly Span[], second: number): HostLine {
   const first = second - pastSeconds;
   const isPaused = writing.at(-1)?.until !== null;

@@ -85,8 +85,8 @@ export function HostPlot({ host, writing, second, limit, alerts, onPlan }: HostP
 }
 
 /**
- * Adjacent values usually differ only by noise, so only every third is drawn, plus any that changes by more than
- * `jump`.
+ * Adjacent values usually differ only by noise, so only every third value is drawn, plus any value that changes by more
+ * than `jump`.
  */
 const drawnEvery = 3;
 const jump = 15;

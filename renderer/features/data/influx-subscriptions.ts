@@ -8,7 +8,10 @@ import type { LabHandle } from '../../shared/lab-context.tsx';
 import { counted, inWords, capital } from '../../state/words.ts';
 
 export interface InfluxState {
-  /** Null means the lab's InfluxDB. The URL may contain credentials, which are never shown again. */
+  /**
+   * The InfluxDB's URL, or null for the lab's own InfluxDB. It may contain credentials, which are never displayed once
+   * entered.
+   */
   readonly url: string | null;
   readonly answer: RequestOutput<'data.subscriptions'> | null;
   readonly error: HostError | null;

@@ -121,7 +121,8 @@ interface RowProps {
   readonly host: string;
   readonly idle: number;
   /**
-   * The member names, separated by spaces. Unlike a new array, an equal string lets React skip re-rendering the row.
+   * The member names, separated by spaces. React compares strings by value, so it can skip re-rendering an unchanged
+   * row. An array would count as changed each time.
    */
   readonly members: string;
   readonly arrived: string;

@@ -129,7 +129,7 @@ export default function LinesView(): ReactElement {
 
 interface LinesSideProps {
   readonly lines: readonly CheckedLine[];
-  /** Members that can receive lines. */
+  /** The running members, to which the user can send line protocol. */
   readonly running: readonly string[];
   readonly tasks: readonly ListedTask[];
 }

@@ -24,7 +24,9 @@ interface WouldHappenProps {
 
 const pauseMs = 400;
 
-/** Runs the enabled tasks on the lines in a web worker. Nothing is sent. */
+/**
+ * Previews what the enabled tasks would do with the entered lines. The tasks run in a web worker, and nothing is sent.
+ */
 export function WouldHappen({ lines, place, pace, tasks }: WouldHappenProps): ReactElement {
   const readers = tasks.filter(
     ({ type, status, dbrps }) =>

@@ -1,6 +1,6 @@
 import { fireEvent, screen, within } from '@testing-library/react';
 import { expect, test, vi } from 'vitest';
-// The window lazy-loads this view. Importing it here makes it open immediately.
+// The app lazy-loads this view. Importing it here makes it open immediately.
 import './differences-view.tsx';
 import { present } from '../../../member/base/assert.ts';
 import { renderLab, type RenderedLab } from '../../testing/render-lab.tsx';

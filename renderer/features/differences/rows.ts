@@ -29,7 +29,10 @@ export function isDifference(cell: Cell | undefined): boolean {
   return cell === 'differs' || cell === 'missing';
 }
 
-/** Says who has which version. `odd` has the removed lines of the diff, and `like` has the added ones. */
+/**
+ * Says which members have which version. In the diff, the − lines are from the member `odd`, and the + lines are from
+ * the member `like`.
+ */
 export function differenceText({ kind, texts }: ComparedItem, odd: string, like: string | undefined): string {
   if (like === undefined) return `Only some members have this ${kind}.`;
   const alike = Object.keys(texts).filter((member) => texts[member] === texts[like]);

@@ -22,7 +22,10 @@ export function WatchScenario(): ReactElement | null {
   );
 }
 
-/** This screen closes when the lab runs, so the wait can't live in a component. A cancelled or failed start ends it. */
+/**
+ * Starts the lab, waits until it is running, then plays the scenario. The waiting happens outside React, because the
+ * first-start screen unmounts once the lab is running. If the start fails or is cancelled, nothing is played.
+ */
 async function watch(lab: LabHandle, scenario: string): Promise<void> {
   const actions = actionsOf(lab);
   goTo('topology');

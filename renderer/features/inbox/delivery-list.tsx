@@ -30,7 +30,7 @@ interface DeliveryListProps {
   readonly unseen: number;
   readonly onShowNew: () => void;
   readonly onScrolled: (isAtTop: boolean) => void;
-  /** Called when the user presses Enter to move the focus to the delivery's body. */
+  /** Called when the user presses Enter. It should move the focus to the delivery's body. */
   readonly onEnter: () => void;
 }
 
@@ -207,7 +207,8 @@ function Row({
 }
 
 /**
- * The name of the member that sent the delivery. Other Kapacitor implementations don't include it in their deliveries.
+ * The name of the member that sent the delivery. Falls back to "a member", because other Kapacitor implementations
+ * don't identify the sender.
  */
 export function senderOf({ member }: InboxDelivery, host: HostState): string {
   return member === null ? 'a member' : nameOf(host.members, member);

@@ -105,7 +105,7 @@ function Choice({
   );
 }
 
-/** The live log or, while the window is showing history, the full log for the last hour. */
+/** The live log or, in history view, the full log for the last hour. */
 function useLines(): LogState {
   const { bridge, feed } = useLab();
   const live = useStore(logsOf(bridge));

@@ -1,6 +1,6 @@
 import { act, fireEvent, screen } from '@testing-library/react';
 import { beforeEach, expect, test } from 'vitest';
-// The window lazy-loads this screen. Importing it here makes it open immediately.
+// The app lazy-loads this screen. Importing it here makes it open immediately.
 import './new-task-screen.tsx';
 import type { ListedTask } from '../../shared/api/tasks.ts';
 import { changeNewTask, discardNewTask, openNewTask, openVariables } from '../../shared/rules/new-task.ts';

@@ -148,7 +148,7 @@ function WatchFields({ rule, set, known }: PartProps & { readonly known: readonl
  */
 export function placeOf(known: KnownMeasurement): Pick<Rule, 'db' | 'rp' | 'measurement' | 'field' | 'only' | 'each'> {
   const tags = [...known.tags];
-  // Telegraf marks the sum of all cores with this tag value. It also sends each core separately.
+  // Telegraf reports each CPU core separately, plus a total for all cores, which it tags `cpu-total`.
   const total = tags.find(([, values]) => values.length > 1 && values.includes('cpu-total'));
   const group = tags.find(([tag]) => tag === 'host') ?? tags.find(([tag]) => tag !== total?.[0]);
   return {

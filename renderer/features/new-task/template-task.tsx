@@ -133,7 +133,7 @@ function TemplateBody({ task, template, templates }: TemplateBodyProps): ReactEl
   );
 }
 
-/** Shows each value at the end of the line that declares its variable. */
+/** The notes that show each variable's value at the end of the script line that declares it. */
 function notesOf(rows: readonly TemplateRow[]): ReadonlyMap<number, LineNote> {
   return new Map(
     rows.map(({ line, text, isMissing, isChanged }) => [

@@ -8,8 +8,8 @@ import { numberText, spaced } from './rule-words.ts';
 interface Typed<T> {
   readonly text: string;
   /**
-   * The field's value after `text` was typed. If the value has since been changed from outside, `text` is no longer
-   * shown.
+   * The value that the field had right after `text` was typed. If something else has changed the value since, the field
+   * shows the new value instead of `text`.
    */
   readonly value: T;
 }
@@ -59,8 +59,8 @@ function readDuration(text: string): { readonly value: string } | { readonly err
 }
 
 /**
- * Returns half of a duration, so that windows overlap. If half is not a whole number of seconds, returns the duration
- * unchanged.
+ * Returns half of a duration. Used as a `window` node's `every`, so that consecutive windows overlap. If half is not a
+ * whole number of seconds, returns the duration unchanged.
  */
 export function halfOf(duration: string): string {
   const parsed = parseDuration(duration);

@@ -19,7 +19,10 @@ const influxQl = StreamLanguage.define({
   },
 });
 
-/** Tab must move on to the next field. The usual way out of the editor is Escape, which would close the dialog. */
+/**
+ * Makes Tab move to the next field. Normally the user presses Escape to leave the editor, but here that would close the
+ * dialog.
+ */
 function letTabLeave(view: EditorView | null): void {
   view?.setTabFocusMode(true);
 }

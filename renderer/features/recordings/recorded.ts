@@ -62,7 +62,7 @@ export interface RecordedFacts {
   /** The timestamps of the earliest and latest points. */
   readonly from: number;
   readonly to: number;
-  /** The stream's databases, such as `telegraf.autogen`. */
+  /** The databases that a stream recording contains points for, each with its retention policy: `telegraf.autogen`. */
   readonly places: readonly string[];
 }
 

@@ -192,8 +192,8 @@ function ReplayBar({ recorded, tasks, task, onTask, speed, onSpeed, playhead }: 
 }
 
 /**
- * Starts a replay on the member. Unlike a replay in the window, it appears in `kapacitor list replays` and sends real
- * alerts.
+ * Starts a replay on the member. Unlike a replay that runs inside the app, it appears in `kapacitor list replays` and
+ * sends real alerts.
  */
 function SendToo({
   recorded: { member, id },

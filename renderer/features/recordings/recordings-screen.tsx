@@ -1,4 +1,4 @@
-/** A view of the Tasks screen that lists all members' recordings and shows how a script behaves on each. */
+/** The Recordings view on the Tasks screen. It lists all members' recordings and shows how a script behaves on each. */
 import { CircleDot, Database, Film, PanelRightOpen } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import { useMemberApi } from '../../shared/api/member-api.ts';
@@ -146,7 +146,10 @@ interface Write {
   readonly lines: string;
 }
 
-/** The lab writes once per second. Consecutive writes to the same database and retention policy are merged here. */
+/**
+ * Merges consecutive writes to the same database and retention policy. There are many, because the lab writes every
+ * second.
+ */
 function joined(writes: readonly Write[]): readonly Write[] {
   const all: Write[] = [];
   for (const write of writes) {

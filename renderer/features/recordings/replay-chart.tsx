@@ -139,7 +139,10 @@ function Mark({ alert, lane, scale, change }: MarkProps): ReactElement {
 
 const wordWidth = 44;
 
-/** Writes *lost* or *gained* under the marks. Marks that are close together share one word. */
+/**
+ * Labels the alerts that only one script version raises as *lost* or *gained*. Alerts that are close together share one
+ * label.
+ */
 function ChangeWords({
   rows,
   scale,

@@ -16,7 +16,7 @@ function problemOf(id: string, { of, result }: RolloutCheck): string {
   return result === 'error' ? `${id} does not compile` : `${id} was not compiled`;
 }
 
-/** The `away` parameter names an unresponsive member, or is null. */
+/** `away` is the name of a member that is not responding, or null if all are responding. */
 export function checkSummary(changes: readonly RolloutChange[], away: string | null): readonly CheckLine[] {
   const linesOf = (of: keyof typeof passed): readonly CheckLine[] => {
     const found = changes.flatMap(({ id, checks }) =>

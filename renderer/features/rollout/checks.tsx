@@ -1,4 +1,6 @@
-/** Shows the pre-rollout checks: a summary for all changes, and the problems with an individual change. */
+/**
+ * Shows the results of the pre-rollout checks: a summary of all changes, and any problems with an individual change.
+ */
 import { Check, TriangleAlert } from 'lucide-react';
 import type { ReactElement } from 'react';
 import type { RolloutChange } from '../../../electron/contract/connections.ts';

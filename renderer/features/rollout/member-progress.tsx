@@ -73,8 +73,8 @@ const radius = 46;
 const round = 2 * Math.PI * radius;
 
 /**
- * A member's ring. After the member has been changed, an outer arc counts down the time for which the rollout keeps
- * watching its health.
+ * A member's ring. Once the member has been updated, the rollout watches its health for a while. An outer arc shows the
+ * time remaining.
  */
 function Dial({
   number,

@@ -30,7 +30,8 @@ const sharedMarks: Readonly<Record<RolloutState['status'], string>> = {
   done: 'changed on all members at once',
   'rolling-back': 'as before',
   'rolled-back': 'as before',
-  // No status is shown here. The text next to the failure reason says whether the new handlers are still in place.
+  // If the rollout is stuck, show only a dash. The text next to the failure reason says whether the new handlers are
+  // still in place.
   stuck: '–',
 };
 

@@ -27,7 +27,7 @@ interface Compared {
   readonly error: string | null;
 }
 
-/** Compares this lab with the cluster in the current tab. If `lab` is null, nothing is compared. */
+/** Compares the given lab with the cluster in the current tab. If `lab` is null, nothing is compared. */
 export function useRollout(lab: string | null): Rollout {
   const { bridge, feed } = useLab();
   const [compared, setCompared] = useState<Compared | null>(null);

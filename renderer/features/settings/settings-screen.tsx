@@ -244,7 +244,7 @@ function AskingFirst(): ReactElement {
   );
 }
 
-/** Each lab and connection has its own settings, so these lines lead to the list of them. */
+/** Each lab and connection has its own settings, so these rows only have buttons to list, create or edit them. */
 function Clusters(): ReactElement | null {
   const tabs = useTabs();
   const list = useTabsState((state) => state.list);

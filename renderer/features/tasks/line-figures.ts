@@ -10,7 +10,10 @@ const levels = [
   ['.crit(', 'crits_triggered'],
 ] as const;
 
-/** Empty if the script's nodes differ from the running task's, because the counts would be misleading. */
+/**
+ * The count to show on each script line. Empty if the script's nodes differ from the running task's, because the counts
+ * would be misleading.
+ */
 export function lineFigures(
   { nodes }: Pipeline,
   nodesOfScript: ScriptNodes,

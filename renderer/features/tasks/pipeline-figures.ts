@@ -5,9 +5,9 @@ import type { ScriptNodes } from '../../shared/tickscript/script-nodes.ts';
 import { figure, listed, percent } from '../../state/words.ts';
 
 export interface PipelineNode {
-  /** For example `http_out5`. */
+  /** The node's unique name in the pipeline, such as `http_out5`. */
   readonly name: string;
-  /** The name in the script, such as `httpOut`. */
+  /** The node's name as written in the script, such as `httpOut`. */
   readonly title: string;
   readonly stats: NodeStats;
 }
@@ -37,7 +37,8 @@ export function pipelineOf(details: readonly TaskDetail[]): Pipeline {
     const ofNodes = all?.['node-stats'] ?? {};
     const drawn = edgesOf(dot);
     for (const name of new Set([...drawn.flatMap(({ from, to }) => [from, to]), ...Object.keys(ofNodes)])) {
-      // A batch task has statistics for `batch0`, but its graph begins at the queries.
+      // Skip a batch task's root node, `batch0`. It has statistics but is not in the graph, which begins at the query
+      // nodes.
       if (name === 'batch0' && !dot.includes('batch0')) continue;
       stats.set(name, [...(stats.get(name) ?? []), ofNodes[name] ?? {}]);
     }

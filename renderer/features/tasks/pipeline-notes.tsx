@@ -28,7 +28,8 @@ export function PipelineNotes({ row, live, script, isEdited, onNode }: PipelineN
   const isExplained = useTryChoice(({ kind }) => kind === 'recent') && !isEdited;
   const { pipeline, arriving, growth } = live;
   const isAskedWhy = isSilent(pipeline) && !isExplained;
-  // The statistics belong to the running script, so an edited script can't explain them.
+  // The hints combine node statistics with the script's text. The statistics come from the running script, so show no
+  // hints once the text has been edited.
   const [hint] = (isEdited || isAskedWhy ? [] : pipeline.nodes).flatMap((node) => {
     const text = filterHint(node, script);
     return text === null ? [] : [{ node: node.name, title: node.title, text }];

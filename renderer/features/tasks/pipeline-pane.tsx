@@ -182,7 +182,7 @@ function NodeFigures({
   held,
 }: {
   readonly node: PipelineNode;
-  /** How many points the node keeps in memory, if it is a window. */
+  /** For a `window` node: how many points it keeps in memory. */
   readonly held: number | null;
 }): ReactElement {
   const { errors = 0, avg_exec_time_ns: ns = 0, working_cardinality: series = 0, collected, emitted } = stats;

@@ -58,7 +58,7 @@ const icons: Readonly<Record<string, LucideIcon>> = {
 };
 const functions = /^(count|distinct|mean|median|mode|spread|sum|first|last|min|max|stddev|percentile|top|bottom)$/;
 
-/** Space below the last nodes for the arrow to a topic. */
+/** Space below the bottom row of nodes, for the arrow from an alert node to its topic. */
 const topicHeight = 26;
 
 export function PipelinePicture(props: PipelinePictureProps): ReactElement {

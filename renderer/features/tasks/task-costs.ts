@@ -1,4 +1,4 @@
-/** Determines a node's resource usage, and when it is too high (feature S20). */
+/** Works out a pipeline node's resource usage, and warns if it is too high (feature S20). */
 import { parseDuration } from '../../../member/tick/text/duration.ts';
 import type { ScriptNode } from '../../shared/tickscript/script-nodes.ts';
 import { figure } from '../../state/words.ts';
@@ -40,7 +40,7 @@ export function growthOf(readings: readonly SeriesReading[], node: string): numb
   return grows ? ((last.count - first.count) * 60_000) / (last.atMs - first.atMs) : null;
 }
 
-/** How many points a window keeps in memory. Null for other nodes. */
+/** How many points a `window` node keeps in memory. Null for other nodes. */
 export function heldPoints(script: ScriptNode | undefined, pointsPerSecond: number | null): number | null {
   if (script?.call.name !== 'window') return null;
   const valueOf = (property: string) => script.properties.find(({ name }) => name === property)?.args[0];

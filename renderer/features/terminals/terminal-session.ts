@@ -145,7 +145,10 @@ export class TerminalSession {
   }
 }
 
-/** xterm measures in window pixels, so it can't be zoomed like the rest of the page. Its font is scaled instead. */
+/**
+ * The text size setting zooms the page with CSS. xterm's measurements don't allow for that zoom, so the terminal is
+ * left unzoomed and its font is scaled instead.
+ */
 function fontSize(): number {
   return 12 * (Number(document.documentElement.style.getPropertyValue('--zoom')) || 1);
 }

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 
 export type RangeName = '15 s' | '2 min' | '15 min' | '1 h';
 
-/** The length of the visible range, and how much of it is in the future. */
+/** For each zoom level: the length of the visible range, and the fraction of it that lies in the future. */
 export const ranges: Readonly<Record<RangeName, { readonly ms: number; readonly aheadPart: number }>> = {
   '15 s': { ms: 16_300, aheadPart: 0.264 },
   '2 min': { ms: 132_000, aheadPart: 0.125 },

@@ -27,8 +27,8 @@ const looks: Readonly<Record<SpanLook, Look>> = {
 };
 
 /**
- * Draws the timeline's marks. Bars are clipped at the current time. Points and labels are not, so they have their own
- * layer.
+ * Draws one layer of the timeline's marks. There are two layers because bars are clipped at the current time, while
+ * points and labels must not be.
  */
 export function Marks({
   marks,

@@ -4,8 +4,8 @@ import { rangeNames, ranges, rangeStore } from './range.ts';
 import { labelColumn } from './timeline-grid.tsx';
 
 /**
- * Scrubs to the time under the pointer while the button is held down. `timeAt` converts an x position in a drawing of
- * this width to a time. Alerts on the timeline remain clickable.
+ * Scrubs to the time under the pointer while the mouse button is held down. `timeAt` converts an x position (0 to
+ * `width`) to a time. Alerts on the timeline remain clickable.
  */
 export function useScrub(width: number, timeAt: (x: number) => number): (event: PointerEvent<SVGSVGElement>) => void {
   const { replay } = useLab().feed;

@@ -111,7 +111,8 @@ function TypedField({
 }: OptionFieldProps & { readonly hint: string | undefined }): ReactElement {
   const written = textFor(shape, value);
   const [typed, setTyped] = useState({ text: written, from: written });
-  // If the YAML was changed elsewhere, ignore what was typed here.
+  // If this option has since been changed elsewhere, such as in the YAML editor, show that value instead of the typed
+  // text.
   const text = typed.from === written ? typed.text : written;
   const change = (next: string): void => {
     const read = valueOf(shape, next);

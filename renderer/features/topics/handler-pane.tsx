@@ -46,8 +46,8 @@ export function HandlerPane({ editing, others, events }: HandlerPaneProps): Reac
     <section
       aria-label={`Handler ${name}`}
       onKeyDown={(event) => {
-        // Escape returns to the list, unless a menu or autocomplete has already handled it. In the editor, Escape
-        // instead lets the next Tab move focus to the controls below.
+        // Escape moves the focus back to the handler list, unless a menu or autocomplete has already handled the key.
+        // The editor is an exception: there, the user presses Escape and then Tab to reach the controls below it.
         const isInText = event.target instanceof Element && event.target.closest('.cm-editor') !== null;
         if (event.key === 'Escape' && !event.defaultPrevented && !isInText)
           document.querySelector<HTMLElement>(chosenRow)?.focus();

@@ -115,7 +115,10 @@ export function withValue(text: string, path: readonly string[], value: JsonValu
   return document.toString(written).trimEnd();
 }
 
-/** Changes the kind and removes options specific to the old kind, which members would reject. */
+/**
+ * Changes the handler's kind, such as from `slack` to `post`. Removes the options that only the old kind has, because
+ * members would reject them.
+ */
 export function withKind(text: string, kind: string): string {
   const before = parseDocument(text).get('kind');
   const optionsOf = (name: unknown): readonly string[] =>

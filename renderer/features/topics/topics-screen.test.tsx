@@ -1,8 +1,8 @@
 import { fireEvent, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { renderLab, type RenderedLab } from '../../testing/render-lab.tsx';
-// The window lazy-loads this screen. Importing it here makes it open immediately. The test can't wait for it to load,
-// because its clock is frozen.
+// The app lazy-loads this screen. Importing it here makes it open immediately. The test can't wait for it to load,
+// because the test's clock is frozen.
 import './topics-screen.tsx';
 
 async function openTopics(scene: string): Promise<RenderedLab> {

@@ -190,8 +190,8 @@ function Body({ data, rows, topic, editing }: BodyProps): ReactElement {
 }
 
 /**
- * All handlers, including unsaved changes to the one being edited, so that the table of which handler receives which
- * event updates with every edit.
+ * All handlers, including unsaved changes to the one being edited. This lets the table that shows who receives each
+ * event update with every edit.
  */
 function withEdited({ handlers }: TopicData, { choice, valid }: Editing): ReadonlyMap<string, readonly HandlerSpec[]> {
   if (choice === null || valid === null) return handlers;
@@ -203,8 +203,8 @@ function withEdited({ handlers }: TopicData, { choice, valid }: Editing): Readon
 }
 
 /**
- * Shows which member currently handles the topic's events. If the queried member is not responding, also shows how old
- * this information is.
+ * Shows which member currently handles the topic's events. If the topic's state could not be refreshed, also shows how
+ * old it is.
  */
 function TopicHead({ topic }: { readonly topic: TopicRow }): ReactElement {
   const host = useHost((state) => state);

@@ -19,7 +19,7 @@ export interface Choice {
   readonly id: string | null;
 }
 
-/** Why a change was rejected. The message comes either from the member or from the window. */
+/** Why a change was rejected. The message comes either from the member or from the app's own validation. */
 export interface Refusal {
   readonly did: 'created' | 'saved' | 'deleted';
   readonly message: string;
@@ -175,7 +175,8 @@ interface Target extends Pick<Editing, 'address'> {
 
 function define({ api, member, address }: Target, saved: HandlerSpec | null, handler: HandlerSpec) {
   const { topic, id, kind, options, match } = handler;
-  // The command line can't rename a handler, so the equivalent command also deletes the old handler.
+  // The UI shows the equivalent CLI command. The CLI can't rename a handler, so for a rename that command defines the
+  // new handler and then deletes the old one.
   const cleanUp =
     saved === null || saved.id === id ? [] : [kapacitorCommand(address, 'delete', 'topic-handlers', topic, saved.id)];
   return api.change(member, {

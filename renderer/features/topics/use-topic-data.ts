@@ -30,7 +30,10 @@ export interface TopicData {
   readonly handlers: ReadonlyMap<string, readonly HandlerSpec[]>;
   /** The member that the data is read from. Null if no member responds. */
   readonly member: string | null;
-  /** The ID of any one task that publishes to a topic, for the empty screen to link to. Null if there is none. */
+  /**
+   * The ID of a task that publishes to some topic. The screen links to it when it has nothing to list. Null if there is
+   * no such task.
+   */
   readonly publisher: string | null;
 }
 
@@ -104,7 +107,7 @@ export function filterTopics(rows: readonly TopicRow[], text: string): readonly 
   );
 }
 
-/** The member whose ID appears in an error, such as the owner that is down. */
+/** The member whose ID appears in an error message, for example when the message says that an owner is down. */
 export function memberIn(host: HostState, message: string): HostState['members'][number] | null {
   return host.members.find(({ id }) => id !== null && message.includes(id)) ?? null;
 }

@@ -47,7 +47,7 @@ function densityOf(count: number): Density {
   return count <= 9 ? 'shapes' : 'small';
 }
 
-/** With more than twelve columns, two digits only fit sideways. */
+/** Rotates the column headings. With more than twelve columns, a two-digit member number only fits sideways. */
 const turned = 'flex w-full rotate-180 items-center leading-none [writing-mode:vertical-rl]';
 
 /**

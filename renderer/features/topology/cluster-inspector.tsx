@@ -82,7 +82,7 @@ function SplitSections(): ReactElement {
   );
 }
 
-/** In a cluster with more members than this, those that own no topic share one line. */
+/** If the cluster has more members than this, the members that don't own the topic are summarised in one line. */
 const manyMembers = 4;
 
 function TopicSection(): ReactElement | null {

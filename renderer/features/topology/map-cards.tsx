@@ -39,7 +39,7 @@ export function DataCard(props: CardProps): ReactElement {
   );
 }
 
-/** A card with the available information about a remote cluster's data source or receivers. */
+/** A card with fixed text that represents a remote cluster's data source or its alert receivers. */
 function PlainCard({
   at,
   icon,
@@ -167,7 +167,7 @@ function lastDelivery(alerts: readonly { readonly deliveries: readonly { readonl
     .reduce((latest, alert) => Math.max(latest, ...alert.deliveries.map((delivery) => delivery.at)), 0);
 }
 
-/** Shown when the cluster has only one member. It has two empty slots and a button to add members. */
+/** Shown when the cluster has only one member. Says that no other member can take over, and offers to add one. */
 export function LonelyNote({ at }: { readonly at: Point }): ReactElement {
   const actions = useActions();
   const canAdd = useCanBreak();

@@ -203,8 +203,8 @@ function FaultLine({
   const middle = model.places.center.y;
   const isOurs = model.links.some((link) => link.hasFault);
   const ink = isOurs ? 'var(--kl-fault)' : 'var(--kl-suspect-fill)';
-  // The dividing line has a gap in the middle for a fault icon. With three members it needs neither, because each link
-  // has its own icon.
+  // The line between the sides has a gap in the middle for a fault icon. With three members, the gap and the icon are
+  // left out, because each link has its own icon.
   const d = isPair
     ? `M${x} ${right.y + 4}V${bottom - 128}`
     : `M${x} ${top + 10}V${middle - 18}M${x} ${middle + 18}V${bottom - 10}`;

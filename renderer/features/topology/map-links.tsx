@@ -90,7 +90,9 @@ function draftOf(drag: Drag | null, link: LinkFacts): 'both' | 'there' | 'back' 
   return drag.isFar && (link.a === drag.name || link.b === drag.name) ? 'both' : null;
 }
 
-/** The link under the pointer, after the hover delay. */
+/**
+ * Returns the key of the link under the pointer once the pointer has been on it for `hoverDelayMs`. Null until then.
+ */
 function useRested(key: string | null): string | null {
   const [rested, setRested] = useState<string | null>(null);
   useEffect(() => {

@@ -83,7 +83,7 @@ function Countdown({ from, until }: { readonly from: number; readonly until: num
 }
 
 function ProcessNote({ member }: { readonly member: LabMember }): ReactElement | null {
-  // Faults that were set through the lab are already shown by the badge.
+  // Faults injected by the lab need no explanation here, because the member's badge already shows them.
   if (member.reason === null || member.byFault) return null;
   return (
     <Section title="Why this member isn't running">

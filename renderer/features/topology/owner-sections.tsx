@@ -1,4 +1,7 @@
-/** Shows step by step what an owner does with an event while it waits or after it has taken over. */
+/**
+ * Inspector sections for an owner that is waiting to take over an event, or has just taken one over. They show each
+ * step that it takes.
+ */
 import type { ReactElement } from 'react';
 import { useWorld } from '../../shared/lab-context.tsx';
 import { useTopicScene } from '../../shared/map/use-topic-scene.ts';

@@ -109,7 +109,7 @@ function TopologyActions({ isLow }: { readonly isLow: boolean }): ReactElement {
   );
 }
 
-/** Starts all members, which is the only useful action while none is running. */
+/** A button that starts all members. While no member is running, this is the only useful action. */
 function StartAll(): ReactElement {
   const count = useHost((host) => host.members.length);
   const names = useHost((host) => host.members.map((member) => member.name).join('\n'));

@@ -7,7 +7,7 @@ import { CopyButton } from '../../ui/copy-button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { ErrorPanel, LoadingPanel } from '../../ui/panels.tsx';
 
-/** Shows the whole report before anything is written. */
+/** Lets the user read the whole troubleshooting report before it is saved. */
 export function ReportDialog({ onClose }: { readonly onClose: () => void }): ReactElement {
   const { bridge } = useLab();
   const [text, setText] = useState<string | null>(null);

@@ -1,4 +1,4 @@
-/** The command palette. It searches all of the window's actions and shows the equivalent command line for each. */
+/** The command palette. It searches all of the app's actions and shows the equivalent command line for each. */
 import { Command } from 'cmdk';
 import { Search } from 'lucide-react';
 import { Dialog } from 'radix-ui';

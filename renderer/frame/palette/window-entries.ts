@@ -1,4 +1,4 @@
-/** Palette entries that affect only the window, not a cluster. */
+/** Command palette entries that affect only the UI, not a cluster. */
 import { Clock, Keyboard, Link2, PanelBottom, PanelRight, Presentation, Settings, SunMoon } from 'lucide-react';
 import { appLink } from '../../../electron/contract/app-link.ts';
 import { session, toggleDock, togglePresenter, type Session } from '../../shared/session.ts';

@@ -1,6 +1,6 @@
 /**
- * Asks for confirmation before a production cluster is changed, or wherever the user wants to be asked. If one action
- * changes several members, the user confirms only once.
+ * Asks for confirmation before a production cluster is changed. Callers can also require confirmation for other
+ * clusters. If one action changes several members, the user confirms only once.
  */
 import { createStore } from 'zustand/vanilla';
 import type { HostState } from '../../../electron/contract/state.ts';
@@ -23,8 +23,8 @@ export const askedChanges = createStore<Asked | null>(() => null);
 let waiting: ((isConfirmed: boolean) => void)[] = [];
 
 /**
- * Asks the user to confirm changes to a production cluster, and returns the cluster's name as `confirmed` for the host.
- * Returns an empty object if no confirmation is needed, or null if the user cancels.
+ * Asks the user to confirm changes. For a production cluster, returns `{ confirmed: <cluster name> }`, which the caller
+ * passes on to the host. For other clusters, returns an empty object. Returns null if the user cancels.
  */
 export async function confirmation(
   host: HostState | null,

@@ -60,7 +60,10 @@ export function memberApi(bridge: Pick<LabBridge, 'request'>, hostOf: () => Host
   };
 }
 
-/** Whether the changes end by deleting or disabling a definition. A reload ends by enabling its task again. */
+/**
+ * Whether the last change deletes or disables a definition. Only the last one counts, because a reload disables its
+ * task but then enables it again.
+ */
 function isDestructive(changes: readonly ApiChange[]): boolean {
   const last = changes.at(-1);
   if (last === undefined || last.path.startsWith('/recordings/')) return false;

@@ -1,6 +1,4 @@
-/**
- * Callbacks that refetch data from the members. They all run as soon as the window has changed something on a member.
- */
+/** Callbacks that refetch data from the members. They all run as soon as the app has changed something on a member. */
 const readers = new Set<() => void>();
 
 /** Calls `read` after each change, until the returned function is called. */

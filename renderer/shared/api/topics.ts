@@ -20,7 +20,7 @@ const handlerList = z.object({
 });
 
 export interface TopicHandlers {
-  /** Sorted by ID. Each handler has its own queue, so they don't block each other. Null until the first response. */
+  /** Sorted by ID. This is not an execution order: each handler has its own queue. Null until the first response. */
   readonly handlers: readonly HandlerSpec[] | null;
   readonly readAt: number | null;
   readonly error: string | null;

@@ -1,4 +1,4 @@
-/** Extracts the message that a request's recipient will see. */
+/** Extracts the message from a delivery, as its recipient would see it: a chat message, an email or an incident. */
 import type { InboxDelivery } from '../../../electron/contract/inbox.ts';
 import { handlerKind } from '../../../member/handlers/registry.ts';
 

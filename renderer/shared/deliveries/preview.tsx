@@ -1,6 +1,5 @@
 /**
- * Shows a delivery as its recipient sees it: a simplified mock-up of the receiving app, in the window's own grey
- * palette.
+ * Shows a delivery as its recipient sees it: a simplified mock-up of the receiving app, in this app's own grey palette.
  */
 import { Bell, Hash, Siren } from 'lucide-react';
 import { useMemo, type ReactElement, type ReactNode } from 'react';

@@ -5,7 +5,7 @@ export function readableNumber(text: string): string {
   return /^-?\d+\.\d{10,}$/.test(text) ? String(Number(Number(text).toPrecision(12))) : text;
 }
 
-/** Kapacitor escapes these characters in an alert's details, because they are meant for HTML mail. */
+/** Kapacitor escapes these characters in an alert's details, because the details are meant for HTML email. */
 const escapes: Readonly<Record<string, string>> = {
   '&#34;': '"',
   '&#39;': "'",

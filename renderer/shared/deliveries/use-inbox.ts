@@ -37,8 +37,8 @@ export function useInbox(): InboxRead {
       timer = setTimeout(() => void read(), everyMs);
     };
     const stop = onChange(() => {
-      // The user has changed something. That may have brought back deliveries that were hidden by emptying the inbox,
-      // so refetch everything.
+      // The user has changed something, and may have restored deliveries that were hidden when the inbox was emptied.
+      // Refetch everything.
       last = 0;
       void read();
     });

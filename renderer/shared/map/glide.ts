@@ -6,7 +6,10 @@ import { isMotionReduced } from '../appearance.ts';
 import type { Point } from '../../state/map-geometry.ts';
 
 const moveMs = 240;
-/** Recorded positions older than this belong to an earlier transition and are ignored. */
+/**
+ * How long the positions saved by `leavePlaces` stay valid. Older ones come from an earlier switch between maps and are
+ * ignored.
+ */
 const freshMs = 200;
 
 let left: { readonly at: number; readonly places: ReadonlyMap<string, Point> } | null = null;

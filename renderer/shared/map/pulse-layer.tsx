@@ -1,8 +1,8 @@
 /**
- * Draws probes and acks as dots that move along their lanes, and rumours about a member as rings. Everything is drawn
- * on one canvas, without React. Above twelve pulses per second, or with reduced motion, the lane glows briefly instead.
- * No frames are drawn while nothing is moving. Drawing puts no extra load on the members, because they report these
- * events even if nobody is watching.
+ * Draws probes and acks as dots that move between members, and rumours (gossip about a member) as rings. Both are
+ * called pulses. Everything is drawn on one canvas, without React. Above twelve pulses per second, or with reduced
+ * motion, a pulse's whole path glows briefly instead. No frames are drawn while nothing is moving. Drawing puts no
+ * extra load on the members, because they report these events even if nobody is watching.
  */
 import { useEffect, useRef, type ReactElement } from 'react';
 import type { ObservationNotice } from '../../../electron/contract/notices.ts';

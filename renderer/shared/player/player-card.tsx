@@ -238,7 +238,8 @@ export function usePlayer(run: ScenarioRun): Player {
     const onKey = (event: KeyboardEvent): void => {
       if (
         isLeaving ||
-        // A menu has already handled this key, and may have closed since.
+        // Skip keys that a menu has already handled. The check for open menus below would miss a menu that this key has
+        // just closed.
         event.defaultPrevented ||
         isTyping(event.target) ||
         event.ctrlKey ||
@@ -250,8 +251,8 @@ export function usePlayer(run: ScenarioRun): Player {
       const isOnControl =
         event.target instanceof HTMLElement &&
         event.target.closest('button, a, [role="button"], [role="option"]') !== null &&
-        // Controls on the map don't count. A member there keeps the focus after its menu closes, and Space must still
-        // advance the scenario.
+        // Controls on the map are excluded. A member on the map keeps the focus after its menu closes, and Space must
+        // still advance the scenario.
         event.target.closest('[data-stage]') === null;
       const remote = session.getState().isPresenting ? remoteKeys[event.key] : undefined;
       if (remote === 'repeat') void player.repeat();

@@ -25,7 +25,10 @@ export interface NewTask {
    * then, the script is generated from `rule`.
    */
   readonly script: string | null;
-  /** The user's own script, if a change in the form has replaced it. It can be restored. */
+  /**
+   * The script that the user had edited by hand before a change in the form overwrote it. It is kept so that the user
+   * can restore it.
+   */
   readonly replaced: string | null;
   /** The script for a task written from scratch, without a rule or template. */
   readonly own: string;

@@ -132,7 +132,7 @@ describe('any rule', () => {
         const script = scriptOf(rule);
         expect(parseScript(script)).toMatchObject({ ok: true });
         expect(ruleOf(script, rule)).toEqual(rule);
-        // Parsing the script without knowing the rule and then regenerating it must produce the same script.
+        // Parse the script again without passing in the original rule. The result must still generate the same script.
         const read = ruleOf(script, freshRule);
         expect(read === null ? null : scriptOf(read)).toBe(script);
       }),
@@ -143,7 +143,10 @@ describe('any rule', () => {
 
 const startNs = 1_600_000_000_000_000_000n;
 
-/** One point per second for each host. A missing value leaves a gap. */
+/**
+ * Returns the alerts that the rule fires on one point per second from each host. Where `valueAt` returns undefined, the
+ * data has a gap.
+ */
 function firedBy(
   rule: Rule,
   seconds: number,

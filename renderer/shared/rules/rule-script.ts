@@ -100,8 +100,9 @@ ${where}${groups}`;
 }
 
 /**
- * Clock-aligned windows are the same on all members, regardless of when their tasks started. Chronograf aligns windows
- * too. Relative rules need alignment, because only values with the same timestamp can be joined.
+ * Generates the `window` node and the aggregation after it. Clock-aligned windows are the same on all members,
+ * regardless of when their tasks started. Chronograf aligns windows too. Relative rules, which compare a value with an
+ * earlier one, need alignment because only values with the same timestamp can be joined.
  */
 function calculated({ over, every, take, field }: Rule, isAligned: boolean): string {
   return `    |window()
@@ -141,7 +142,10 @@ function reference(name: string): string {
 
 // ---- reading ----
 
-/** Extracts as much of a rule as it can. `ruleOf` then checks that the script contains nothing else. */
+/**
+ * Reads as many of a rule's settings from the script as it can. `ruleOf` then checks that the script contains nothing
+ * else.
+ */
 function readRule(statements: readonly StatementNode[], base: Rule): Rule {
   const calls = statements.flatMap(callsIn);
   const argsOf = (name: string): readonly Node[] | undefined => calls.find((call) => call.name === name)?.args;
@@ -191,7 +195,7 @@ function titleOf([first]: readonly StatementNode[]): string {
   return node?.comment?.lines.join('\n') ?? '';
 }
 
-/** The filter of the `from` node, which comes before the alert's own conditions. */
+/** Reads the tag filter from the `from` node. It is the script's first `.where()` property. */
 function filterOf(calls: readonly CallNode[]): Rule['only'] {
   const call = calls.find(({ name, callKind }) => name === 'where' && callKind === 'property');
   const [lambda] = call?.args ?? [];

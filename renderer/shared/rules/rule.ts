@@ -39,7 +39,7 @@ export interface Rule {
    * handwritten script.
    */
   readonly isAligned: boolean;
-  /** Used by threshold rules. */
+  /** Used by threshold rules: the threshold for each level. */
   readonly limits: Readonly<Record<RuleLevel, Limit>>;
   /** Used by relative rules: how much the value must change. Null means that the rule does not have this level. */
   readonly changes: Readonly<Record<RuleLevel, number | null>>;

@@ -54,7 +54,8 @@ function rowOf(name: string, variable: ScriptVar, typed: string | undefined, lin
   const preset = variable.value === null && type !== 'star' ? null : textOf(variable);
   const text = typed ?? preset ?? '';
   const isChanged = typed !== undefined && typed !== preset;
-  // An empty string can be intentional, but only if the user entered it explicitly.
+  // An empty field counts as missing, except for a string variable that has a default or that the user has deliberately
+  // cleared.
   const isMissing = text === '' && (type !== 'string' || (preset === null && typed === undefined));
   const read = isMissing ? null : readText(type, text);
   return {

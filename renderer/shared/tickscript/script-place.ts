@@ -34,7 +34,7 @@ const token = new RegExp(
   'gu',
 );
 
-/** `text` is everything before the cursor. */
+/** Determines what kind of code the cursor is in. `text` is everything before the cursor. */
 export function placeAtEnd(text: string): ScriptPlace {
   const calls: (OpenCall & { isLambda: boolean })[] = [];
   let kind: ScriptPlace['kind'] = 'code';

@@ -21,7 +21,7 @@ export interface SilentTask {
 }
 
 export interface Silence {
-  /** For example `from1`. */
+  /** The node's unique name in the pipeline, such as `from1`. */
   readonly node: string;
   /**
    * The kind of node, as the script spells it. The user sees it followed by `text`, as in "alert" + "has not fired".

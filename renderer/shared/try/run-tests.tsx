@@ -1,4 +1,6 @@
-/** Runs the saved tests for the lab's scripts, and shows which alerts differ (script-tests.md). */
+/**
+ * Runs the saved tests for the lab's scripts, and shows which alerts differ from the expected ones (script-tests.md).
+ */
 import { Check, CircleX, ListChecks } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import type { Answer } from '../../../electron/contract/bridge.ts';

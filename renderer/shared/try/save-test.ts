@@ -5,7 +5,10 @@ import { newTestFiles, type NewTest } from '../../../member/tasks/script-tests/n
 import { alertsIn, testLimits } from '../../../member/tasks/script-tests/run-test.ts';
 import { tryScript } from './try-script.ts';
 
-/** The maximum size of a test. Sending a larger message would close the connection to the host. */
+/**
+ * The maximum total length of a test's files, in characters. They are sent to the host in one message, and a larger
+ * message would close the connection.
+ */
 const longestTest = 3_500_000;
 
 export interface SavedTest {

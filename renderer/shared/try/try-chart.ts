@@ -19,7 +19,7 @@ export interface TryChart {
  */
 const shownSeries = 40;
 
-/** Null if no alert checks a numeric value. */
+/** Builds the chart for a trial run. Returns null if no alert node checks a numeric value. */
 export function tryChart(shown: PreviewShown): TryChart | null {
   const events = firedEvents(shown);
   const drawn = shown.curves.filter(({ lines }) => lines.length > 0);

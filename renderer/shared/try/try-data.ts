@@ -25,7 +25,7 @@ export interface TryData {
   readonly isCut?: boolean;
 }
 
-/** The window runs scripts on at most this many points from a recording. */
+/** The app runs scripts on at most this many points from a recording. */
 export const mostPoints = 100_000;
 export const cutNotice = `Only the first ${figure(mostPoints)} points of this recording are used.`;
 
@@ -103,7 +103,8 @@ export function useTryData(source: TrySource | null): TryDataState {
       }
       if (of.kind === 'recent') timer = setTimeout(() => void read(), refreshMs);
     };
-    // This data can be large, so it is only read again early after a failure.
+    // When the user changes something on a member, refetch only if the last read failed, because this data can be
+    // large.
     const stop = onChange(() => void (hasFailed && read()));
     void read();
     return () => {

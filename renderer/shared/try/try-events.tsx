@@ -8,7 +8,7 @@ import { Time } from '../time.tsx';
 import { msOf } from './try-chart.ts';
 import { valueText } from './try-words.ts';
 
-/** A node may write a line for every point, so only this many are shown. */
+/** The maximum number of outgoing writes and requests to show per node. A node may produce one for every point. */
 const shownEffects = 20;
 
 export function TryEvents({ of: shown }: { readonly of: PreviewShown }): ReactElement {

@@ -36,7 +36,7 @@ export interface TryPanelProps {
   readonly dbrps: readonly Dbrp[];
   /** The script's variables, in the format used by the members' API. */
   readonly vars?: ListedTask['vars'];
-  /** A node that is selected elsewhere, such as `mean4`. Its points are shown first. */
+  /** The node that the user has selected outside this panel, such as `mean4`. The Points view starts with this node. */
   readonly node?: string | null;
 }
 

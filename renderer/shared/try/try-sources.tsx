@@ -1,4 +1,4 @@
-/** Input fields for running a trial on something other than the lab's recent data. */
+/** Input fields for trying out a script on pasted lines or a recording, instead of on the lab's recent data. */
 import { useMemo, type ReactElement } from 'react';
 import { z } from 'zod';
 import { classes } from '../../ui/class-names.ts';

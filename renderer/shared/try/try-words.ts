@@ -12,7 +12,9 @@ export interface TrySentence {
 
 const listedLevels = 4;
 
-/** Without `hasLevels`, the sentence only counts the events, so that it fits a small window. */
+/**
+ * If `hasLevels` is false, the sentence gives the number of events but not their levels, so that it fits in less space.
+ */
 export function trySentence(outcome: PreviewOutcome, { hasLevels = true } = {}): TrySentence {
   if (outcome.kind === 'refused') {
     const rest = outcome.of === 'data' ? `The data can't be read: ${outcome.message}` : outcome.message;

@@ -1,4 +1,4 @@
-/** Syntax colours, for editors and for code that is only shown. */
+/** Syntax colours, for editors and for read-only code. */
 import type { Language } from '@codemirror/language';
 import { highlightTree, tagHighlighter, tags } from '@lezer/highlight';
 

@@ -109,7 +109,10 @@ export function predict(settings: ClusterSettings, members: number): Prediction 
 
 export type Measured = Omit<Prediction, 'owners' | 'suspectedAfterMs' | 'latestDeliveryMs' | 'copiesPerEvent'>;
 
-/** Uses the median of several crashes, because the time until the next probe is random. */
+/**
+ * Summarises a measurement. The times to detect a crash and to deliver are medians over several crashes, because the
+ * delay between a crash and the next probe is random.
+ */
 export function measuredValues({ crashes, traffic }: Measurement, { syncIntervalMs }: ClusterSettings): Measured {
   const deliveries = crashes.flatMap(({ deliveredAfterMs }) => deliveredAfterMs ?? []);
   return {

@@ -20,7 +20,10 @@ const steps: Readonly<Record<Exclude<SettingName, 'redundancy'>, readonly number
   syncIntervalMs: [1_000, 2_000, 5_000, 10_000, 20_000, 30_000, 60_000, 120_000],
 };
 
-/** The values that a slider can select. They always include the current value. */
+/**
+ * The values that a slider offers, including the current one. For redundancy, the last value is 0, which means all
+ * members.
+ */
 function positions(name: SettingName, running: number, members: number): readonly number[] {
   if (name === 'redundancy') return [...Array.from({ length: members - 1 }, (_, index) => index + 1), 0];
   return [...new Set([...steps[name], running])].toSorted((a, b) => a - b);
