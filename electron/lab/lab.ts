@@ -4,7 +4,7 @@
  * equivalent command line.
  */
 import { ok, type Result } from '../../member/base/result.ts';
-import type { HostState, LabMember, ScenarioResult } from '../contract/state.ts';
+import type { LabMember, ScenarioResult } from '../contract/state.ts';
 import type { LogLine } from '../contract/notices.ts';
 import type { InboxPage } from '../contract/inbox.ts';
 import type { Incident } from '../contract/sample-data.ts';
@@ -45,22 +45,7 @@ import { StateStore } from '../clusters/state-store.ts';
 import { dropStatement, dropSubscription, subscriptionsTo } from './data/subscriptions.ts';
 import { memberState } from '../clusters/member-state.ts';
 import { sendTestAlert } from './alerts/test-alert.ts';
-
-export interface LabSetup {
-  readonly options: PlanOptions;
-  readonly programs: Programs;
-  readonly host: HostState['host'];
-  readonly scenarios: HostState['scenarios'];
-  /** The folder that records which lab was used last. Null in tests of a single lab. */
-  readonly home: string | null;
-  /**
-   * Locks the folder, making this process its only supervisor until the lock is released. If the folder already has a
-   * supervisor, the error names that process.
-   */
-  readonly claim: ((dir: string) => Promise<Result<Release, string>>) | null;
-}
-
-export type Release = () => Promise<void>;
+import type { LabSetup, Release } from './lab-setup.ts';
 
 const portRetries = 3;
 
