@@ -82,7 +82,7 @@ function NothingShown({ name, wasRunning }: { readonly name: string; readonly wa
           action={replay.isFilm ? undefined : <ReturnToLive />}
         >
           {wasRunning
-            ? 'Topology, Alerts, the timeline and the logs also show the past.'
+            ? 'To see the past, use Topology, Alerts, the timeline or the logs.'
             : 'Nothing was recorded at that time.'}
         </EmptyPanel>
       </div>

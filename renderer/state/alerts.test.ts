@@ -45,14 +45,14 @@ describe('lists what each member did', () => {
   test('names who reported the event and whose copy was dropped', () => {
     const rows = alertRows(host, emptyHistory, takenOver).map(({ member, did }) => [member, did]);
     expect(rows).toEqual([
-      [third, `Published the event, to ${first}, ${second}`],
+      [third, `Published the event to ${first}, ${second}`],
       [second, 'Published the event and began a 2 s wait'],
       [first, 'Did not respond'],
       [second, `Dropped ${third}'s copy as a duplicate`],
-      [second, `Took over, after 2 s, ${first} silent`],
+      [second, `Took over after 2 s, ${first} silent`],
       [second, 'Finished handler inbox: post, 11 ms'],
       [second, 'Handled the event, 2.01 s'],
-      [first, `Learned that the event had been handled, by ${second}`],
+      [first, `Learned that the event had been handled by ${second}`],
       [first, `Dropped ${third}'s copy: the event had already been handled`],
     ]);
   });
@@ -135,7 +135,7 @@ test('an event from old data counts from when it was published', () => {
     steps: [aStep('published', third, now), aStep('handled', first, now + 20, { rank: 0 })],
   });
   expect(sentenceOf(old)).toBe(
-    'Delivered once, by kapacitor-1, 38 ms after it was published. Its data is from 14 Mar 2024, 09:15:00.',
+    'Delivered once, by kapacitor-1, 38 ms after it was published. The data that raised it is from 14 Mar 2024, 09:15:00.',
   );
   expect(alertRows(host, emptyHistory, old).map(({ after }) => after)).toEqual(['0 ms', '20 ms']);
   const picture = lifeOfAlert(host, emptyHistory, old, 858, now + 60_000);

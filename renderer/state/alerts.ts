@@ -133,7 +133,7 @@ export function alertSentence(host: HostState, history: History, alert: AlertRec
     case 'lost':
       return ['Not delivered. None of its owners handled it.'];
     case 'unchanged':
-      return ['Not sent again: its topic already had this level or a later event.'];
+      return ['Not sent again: the topic already had this alert at the same level, or a newer event for it.'];
     case 'unsent': {
       const handlers = host.topics.find((topic) => topic.topic === alert.topic)?.handlers ?? 0;
       return [
@@ -169,14 +169,19 @@ function deliveredSentence(host: HostState, history: History, alert: AlertRecord
   const since = start === alert.at ? 'the event' : 'it was published';
   const delay = alert.latencyMs;
   const after = delay === null ? '' : `, ${measured(delay)} after ${since}`;
-  const old = start === alert.at ? '' : `Its data is from ${dayAndTime(alert.at, start)}. `;
+  const old = start === alert.at ? '' : `The data that raised it is from ${dayAndTime(alert.at, start)}. `;
   const head: readonly StoryPart[] = [
     `Delivered ${timesWord(Math.max(1, alert.deliveries.length))}`,
     ...by,
     `${after}. ${old}`,
   ];
   if (alert.outcome === 'duplicate')
-    return [...head, `A second delivery is expected in this case: ${alert.cause ?? 'the cause was not recorded'}.`];
+    return [
+      ...head,
+      alert.cause === null
+        ? 'The cause of the duplicate was not recorded.'
+        : `This duplicate is expected: ${alert.cause}.`,
+    ];
   return [...head, ...silentOwners(host, history, alert)];
 }
 
@@ -332,16 +337,18 @@ function stepWords(
 ): Pick<AlertRow, 'did' | 'outcome' | 'tone'> {
   const note = step.note === '' ? '' : `: ${step.note}`;
   const aside = step.note === '' ? '' : `, ${step.note}`;
+  // Some notes continue the sentence, such as `from kapacitor-2` or `after 2 s`.
+  const phrase = step.note === '' ? '' : ` ${step.note}`;
   const wait = `began a ${duration((rank ?? 1) * delayMs)} wait`;
   switch (step.did) {
     case 'published':
       if (waits) return { did: `Published the event and ${wait}`, outcome: 'held', tone: 'plain' };
       return isRepeat
         ? { did: 'Published the same event', outcome: 'same event', tone: 'plain' }
-        : { did: `Published the event${aside}`, outcome: 'published', tone: 'plain' };
+        : { did: `Published the event${phrase}`, outcome: 'published', tone: 'plain' };
     case 'received':
       return {
-        did: waits ? `Received the event and ${wait}` : `Received the event${aside}`,
+        did: waits ? `Received the event and ${wait}` : `Received the event${phrase}`,
         outcome: 'held',
         tone: 'plain',
       };
@@ -352,9 +359,9 @@ function stepWords(
         tone: 'plain',
       };
     case 'asking':
-      return { did: `Asked the other owners first${note}`, outcome: 'asked', tone: 'plain' };
+      return { did: askedText(step.note), outcome: 'asked', tone: 'plain' };
     case 'took-over':
-      return { did: `Took over${aside}`, outcome: 'took over', tone: 'warning' };
+      return { did: `Took over${phrase}`, outcome: 'took over', tone: 'warning' };
     case 'handled':
       return { did: `Handled the event${aside}`, outcome: 'handled', tone: 'good' };
     case 'attempted':
@@ -362,7 +369,7 @@ function stepWords(
     case 'failed':
       return { did: `Handler ${step.note}`, outcome: 'failed', tone: 'bad' };
     case 'told':
-      return { did: `Learned that the event had been handled${aside}`, outcome: 'notified', tone: 'plain' };
+      return { did: `Learned that the event had been handled${phrase}`, outcome: 'notified', tone: 'plain' };
     case 'dropped':
       return { did: droppedText(step.note), outcome: 'dropped', tone: 'plain' };
     case 'inline':
@@ -370,6 +377,12 @@ function stepWords(
     case 'inhibited':
       return { did: `Suppressed by an inhibit rule${note}`, outcome: 'inhibited', tone: 'plain' };
   }
+}
+
+/** Parses a note such as `kapacitor-1 and kapacitor-3: its copy was old`, which says who was asked and why. */
+function askedText(note: string): string {
+  const [, owners = 'the other owners', reason = ''] = /^([^:]+): (.*)$/.exec(note) ?? [];
+  return `Asked ${owners} whether the event was already handled${reason === '' ? '' : `, because ${reason}`}`;
 }
 
 /** Parses a note such as `from kapacitor-3: reason`. If there is no reason, the copy was a duplicate. */

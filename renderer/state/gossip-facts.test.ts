@@ -56,11 +56,11 @@ test('explains a suspicion in order of time, and ignores further probes', () => 
     notice(three, 4_600, 'status', 2, { status: 'dead', previous: 'suspect' }),
   );
   expect(facts.why[two]?.map((line) => line.text)).toEqual([
-    `${three} probed it, got no reply, and asked ${one}`,
+    `${three} probed it, got no reply, and asked ${one} to try`,
     `${three} got no reply through other members either`,
     `${three} suspects it`,
-    `${one} heard the suspicion from ${three}`,
-    `${three}: ${one} confirms, so the timeout is shorter`,
+    `${one} learned that ${three} suspects this member`,
+    `${one} suspects it too, so ${three} will declare it dead sooner`,
     `${three} declared it dead`,
   ]);
 });

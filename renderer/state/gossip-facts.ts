@@ -104,7 +104,7 @@ function take(
       return tell(suspectedText(observer, nameOf(members, readText(observation, 'from') ?? observer)), true);
     case 'suspicion-confirmed':
       return tell(
-        `${observer}: ${nameOf(members, readText(observation, 'from') ?? '')} confirms, so the timeout is shorter`,
+        `${nameOf(members, readText(observation, 'from') ?? '')} suspects it too, so ${observer} will declare it dead sooner`,
       );
     case 'refuted':
       draft.refuted[target] = { incarnation: readNumber(observation, 'incarnation') ?? 0, at };
@@ -183,7 +183,7 @@ function aliveAgain(draft: Draft, target: string, observation: ObservationNotice
 function indirectText(observer: string, relays: readonly string[]): string {
   return relays.length === 0
     ? `${observer} probed it, got no reply, and had no other member to ask`
-    : `${observer} probed it, got no reply, and asked ${relays.join(' and ')}`;
+    : `${observer} probed it, got no reply, and asked ${relays.join(' and ')} to try`;
 }
 
 function failedText(observer: string, lines: readonly WhyLine[]): string {
@@ -194,5 +194,5 @@ function failedText(observer: string, lines: readonly WhyLine[]): string {
 }
 
 function suspectedText(observer: string, from: string): string {
-  return from === observer ? `${observer} ${suspects}` : `${observer} heard the suspicion from ${from}`;
+  return from === observer ? `${observer} ${suspects}` : `${observer} learned that ${from} suspects this member`;
 }

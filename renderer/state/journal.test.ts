@@ -42,9 +42,9 @@ test('tells a crash in few lines: faults, what members noticed, and what arrived
     journalAround({ film, host, history }, 5_000, hasRoutine).map(({ at, text }) => `${at} ${text}`);
   expect(told(false)).toEqual([
     '2000 Crash kapacitor-2',
-    '3000 No reply from kapacitor-2; asks 3',
+    '3000 No reply from kapacitor-2; asks 3 to probe it',
     '4000 Suspects kapacitor-2',
-    '4200 Suspects kapacitor-2, heard from 1',
+    '4200 Learns that 1 suspects kapacitor-2',
     '8000 Declares kapacitor-2 dead',
     '8900 Takes over CRITICAL web-03',
     '9000 CRITICAL web-03 arrived from 3',

@@ -52,19 +52,20 @@ const tellers: Readonly<Record<string, Teller>> = {
     isRoutine: true,
   }),
   'probe-indirect': ({ about, names }) => ({
-    text: names('relays') === '' ? `No reply from ${about}` : `No reply from ${about}; asks ${names('relays')}`,
+    text:
+      names('relays') === '' ? `No reply from ${about}` : `No reply from ${about}; asks ${names('relays')} to probe it`,
   }),
   'probe-failed': ({ about }) => ({ text: `No reply from ${about} through other members either` }),
   suspected: ({ about, observer, name }) => ({
-    text: name('from') === observer ? `Suspects ${about}` : `Suspects ${about}, heard from ${numberOf(name('from'))}`,
+    text: name('from') === observer ? `Suspects ${about}` : `Learns that ${numberOf(name('from'))} suspects ${about}`,
     isStrong: true,
   }),
   'suspicion-confirmed': ({ about, name }) => ({ text: `${numberOf(name('from'))} suspects ${about} too` }),
   refuted: ({ about, observer, number }) => ({
     text:
       about === observer
-        ? `Refutes the suspicion, incarnation ${number('incarnation')}`
-        : `${about} refutes the suspicion, incarnation ${number('incarnation')}`,
+        ? `Announces that it is still alive (incarnation ${number('incarnation')})`
+        : `${about} announces that it is still alive (incarnation ${number('incarnation')})`,
     isStrong: true,
   }),
   status: ({ about, text }) => {
@@ -72,7 +73,7 @@ const tellers: Readonly<Record<string, Teller>> = {
     if (text('status') === 'dead') return { text: `Declares ${about} dead`, isStrong: true };
     return { text: `Sees ${about} ${text('status') === 'left' ? 'leave' : 'alive'}`, isStrong: true };
   },
-  forgotten: ({ about }) => ({ text: `Forgets ${about}` }),
+  forgotten: ({ about }) => ({ text: `Drops ${about} from its member list` }),
   'cluster-state': ({ text }) => ({ text: `Is ${text('state')}`, isStrong: true }),
   'member-added': ({ about }) => ({ text: `Adds ${about} to the cluster`, isStrong: true }),
   'member-removed': ({ about }) => ({ text: `Removes ${about} from the cluster`, isStrong: true }),
@@ -83,7 +84,7 @@ const tellers: Readonly<Record<string, Teller>> = {
     isRoutine: true,
   }),
   'owner-waiting': ({ event, number }) => ({ text: `Holds ${event} for ${duration(number('waitMs'))}` }),
-  'owner-asking': ({ event, names }) => ({ text: `Asks ${names('of')} about ${event}` }),
+  'owner-asking': ({ event, names }) => ({ text: `Asks ${names('of')} whether ${event} was already handled` }),
   'owner-took-over': ({ event }) => ({ text: `Takes over ${event}`, isStrong: true }),
   handled: ({ event }) => ({ text: `Handles ${event}`, isStrong: true }),
   'delivered-twice': ({ event }) => ({ text: `${event} was handled twice`, isStrong: true }),
@@ -95,7 +96,7 @@ const tellers: Readonly<Record<string, Teller>> = {
     text: `Hears from ${numberOf(name('by'))} that ${event} is handled`,
     isRoutine: true,
   }),
-  'duplicate-dropped': ({ event }) => ({ text: `Drops a copy of ${event}`, isRoutine: true }),
+  'duplicate-dropped': ({ event }) => ({ text: `Drops a duplicate of ${event}`, isRoutine: true }),
   'inline-handled': ({ event }) => ({ text: `Handles ${event} inline` }),
   inhibited: ({ event }) => ({ text: `${event} is inhibited` }),
   'task-started': ({ text }) => ({ text: `Starts task ${text('task')}` }),

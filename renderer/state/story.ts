@@ -455,11 +455,10 @@ function nobodySuspected(link: LinkFacts, members: readonly MemberFacts[]): stri
     .map((member) => member.name);
   const isCut = link.there.state === 'cut' || link.back.state === 'cut';
   if (!isCut || relays.length === 0) return 'No member is suspected.';
-  const relay =
-    relays.length > 2
-      ? `${capital(inWords(relays.length))} others relay`
-      : `${listed(relays)} ${relays.length === 1 ? 'relays' : 'relay'}`;
-  return `${relay} the probes, so no member is suspected.`;
+  const who = relays.length > 2 ? `${capital(inWords(relays.length))} others` : listed(relays);
+  return relays.length === 1
+    ? `${who} relays the probes, so no member is suspected.`
+    : `${who} relay the probes, so no member is suspected.`;
 }
 
 function justJoined({ host, now }: Scene): Story | null {

@@ -45,7 +45,7 @@ describe('given ten events within a quarter of an hour', () => {
       ['14 ms', 'kapacitor-2', 'rank 0', 'Received the event', 'held'],
       ['15 ms', 'kapacitor-2', 'rank 0', 'Handled the event', 'handled'],
       ['38 ms', 'kapacitor-2', 'rank 0', 'Finished handler pager: POST /t/cpu-alerts, 200 in 21 ms', 'delivered'],
-      ['40 ms', 'kapacitor-3', 'rank 1', 'Learned that the event had been handled, by kapacitor-2', 'notified'],
+      ['40 ms', 'kapacitor-3', 'rank 1', 'Learned that the event had been handled by kapacitor-2', 'notified'],
       ['41 ms', 'kapacitor-3', 'rank 1', 'Dropped its copy as a duplicate', 'dropped'],
     ]);
   });

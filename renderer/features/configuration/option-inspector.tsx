@@ -132,7 +132,7 @@ function Option({
           <dd>{config.locked.includes(path) ? 'Managed by the lab.' : allowedText(field)}</dd>
           <Others name={name} path={path} configs={configs} />
           <dt>Takes effect</dt>
-          <dd>after a restart, about 1 s</dd>
+          <dd>after a restart, which takes about 1 s</dd>
         </dl>
       </Part>
       {optionSecrets(path, written).length > 0 && (

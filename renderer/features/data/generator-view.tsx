@@ -41,7 +41,7 @@ function NoGenerator(): ReactElement {
           title="The data comes from your InfluxDB"
           action={<Button onClick={() => goTo('data', 'influxdb')}>Show subscriptions</Button>}
         >
-          Sample data is turned off to keep it out of your own data.
+          Sample data is turned off so that it does not mix with your own data.
         </EmptyPanel>
       )}
     </>

@@ -242,7 +242,7 @@ function PlaceRows({ place }: { readonly place: Place }): ReactElement {
             <Icon of={isOpen ? ChevronDown : ChevronRight} size={13} />
             <span className="mono text-ink-1">{place.name}</span>
             {counted(place.subscriptions.length, 'subscription')}
-            {place.isFine && <span className="ml-auto">all received</span>}
+            {place.isFine && <span className="ml-auto">all working</span>}
           </button>
         </div>
       </div>

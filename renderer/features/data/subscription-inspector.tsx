@@ -58,7 +58,7 @@ export function SubscriptionInspector({
       <SideSection title="Why">
         <p className="text-xs text-ink-1">{reason}</p>
       </SideSection>
-      <SideSection title="What it does">
+      <SideSection title="Effect">
         <p className="text-xs text-ink-1">{effects[state]}</p>
         {sent !== null && (
           <p className="num mt-1.5 text-xs text-ink-2">

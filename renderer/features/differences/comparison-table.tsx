@@ -136,7 +136,7 @@ export function ComparisonTable(props: ComparisonTableProps): ReactElement {
         ))}
       </div>
       <div className="flex h-11 shrink-0 items-center border-t border-line-1 pr-2 pl-5 text-xs text-ink-3">
-        = same, – not defined there
+        = means the same, – means not defined on that member
         <span className="ml-auto">
           <SwitchButton label="Only differences" on={isShort} onChange={setShort}>
             Only differences

@@ -135,7 +135,7 @@ function Body({
               icon={Equal}
               title={comparison.unread.length === 0 ? 'All members match' : 'Some members could not be compared'}
             >
-              {`No differences in ${rows.length + comparison.equalOptions} items on ${counted(readable.length, 'member')}.`}
+              {`Compared ${rows.length + comparison.equalOptions} items on ${counted(readable.length, 'member')} and found no differences.`}
             </EmptyPanel>
           )}
         </div>

@@ -168,7 +168,7 @@ function Progress(): ReactElement {
           ? capital(lab.error.message)
           : isStopping
             ? 'The members leave one at a time. Their data is kept, so you can restart the lab here.'
-            : 'Each line below is a real process. The map shows what the members themselves report.'}
+            : 'The steps below start real processes. The map shows what the members themselves report.'}
       </p>
       {!isStopping && (
         <ol aria-label="Startup steps" className="rounded-md bg-raised shadow-line">

@@ -161,7 +161,7 @@ function GroupHead({ group, place }: { readonly group: EventGroup; readonly plac
       <SeverityGlyph of={group.level} size={13} />
       <span className="overflow-hidden font-[550] text-ellipsis whitespace-nowrap">{group.event}</span>
       {group.repeated === 'twice' && <Chip tone="suspect">delivered twice</Chip>}
-      {group.repeated === 'inline' && <Chip>one per member</Chip>}
+      {group.repeated === 'inline' && <Chip>sent by each member</Chip>}
       <Time at={group.at} format={groupTime} className="num ml-auto whitespace-nowrap text-ink-3" />
     </div>
   );

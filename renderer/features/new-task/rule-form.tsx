@@ -10,7 +10,7 @@ import {
   type RuleLevel,
 } from '../../shared/rules/rule.ts';
 import { useHost } from '../../shared/lab-context.tsx';
-import { capital, counted, listed } from '../../state/words.ts';
+import { counted, listed } from '../../state/words.ts';
 import { classes } from '../../ui/class-names.ts';
 import { CheckField, Field, SelectField, TextField } from '../../ui/fields.tsx';
 import { SeverityGlyph } from '../../ui/glyphs.tsx';
@@ -282,7 +282,7 @@ function TopicField({
       ? 'Without a topic, nobody is notified.'
       : handlers === 0
         ? 'This topic has no handlers yet, so nobody is notified.'
-        : `${capital(counted(handlers, 'handler'))}, called once for each event.`;
+        : `This topic passes each event to ${counted(handlers, 'handler')}.`;
   return (
     <Field label="Topic" hint={hint}>
       {(parts) => (

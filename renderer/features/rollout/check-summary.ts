@@ -13,7 +13,7 @@ const passed = {
 
 function problemOf(id: string, { of, result }: RolloutCheck): string {
   if (of === 'database') return `The database for ${id} may not exist`;
-  return result === 'error' ? `${id} does not compile` : `${id} was not compiled`;
+  return result === 'error' ? `${id} does not compile` : `The script for ${id} could not be checked`;
 }
 
 /** `away` is the name of a member that is not responding, or null if all are responding. */
@@ -37,7 +37,7 @@ export function checkSummary(changes: readonly RolloutChange[], away: string | n
       .filter(({ checks }) => checks.some(({ of, result }) => of === 'merge' && result === 'error'))
       .map(({ id, isAlsoChangedThere }) => ({
         isGood: false,
-        text: isAlsoChangedThere ? `${id} was also changed in the cluster` : `${id} is blocked`,
+        text: isAlsoChangedThere ? `${id} was also changed in the cluster` : `${id} can’t be rolled out`,
       })),
   ];
 }

@@ -59,7 +59,7 @@ export function LastHour({ versions }: { readonly versions: NonNullable<RolloutC
       <div className="flex flex-wrap items-center gap-x-3 gap-y-2">
         <h2 className="font-semibold whitespace-nowrap">The last hour</h2>
         <span className="min-w-48 flex-1 text-xs text-ink-3">
-          Reads the points from {name}’s InfluxDB. Nothing is sent.
+          The test reads points from {name}’s InfluxDB and sends no alerts.
         </span>
         <Button icon={History} isOff={isBusy} className="ml-auto" onClick={play}>
           {isBusy ? 'Testing' : 'Test both versions'}
@@ -90,7 +90,7 @@ function Outcome({
 }): ReactElement | null {
   if (typeof before === 'string' || typeof after === 'string') return null;
   const isSame = before.isWhole && after.isWhole && before.times.length === after.times.length;
-  const strong = `${countText(after)}${isSame ? ', as many as now' : ` instead of ${countText(before)}`}.`;
+  const strong = `${countText(after)}${isSame ? ', the same number as without it' : ` instead of ${countText(before)}`}.`;
   return (
     <p role="status" className="mt-2">
       <Sentence parts={[`With this change, ${name} would have raised `, { strong }]} />

@@ -42,7 +42,7 @@ function OldFile({ member, kind, id, topic, text }: RolloutState['oldFiles'][num
         {id} <span className="text-ink-3">{kind}</span>
       </span>
       {text === null ? (
-        <span className="shrink-0 text-ink-2">is new, so delete it</span>
+        <span className="shrink-0 text-ink-2">did not exist before; delete it</span>
       ) : (
         <Button
           icon={Download}

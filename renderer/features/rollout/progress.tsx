@@ -131,7 +131,7 @@ function sentence({ status, reason, members, items }: RolloutState, name: string
       return `Paused.${isNext}`;
     case 'done':
       return items.some(({ skipped }) => skipped.length > 0)
-        ? `Applied ${counted(items.length, 'change')} to ${name}. Some were skipped on some members.`
+        ? `Applied ${counted(items.length, 'change')} to ${name}. Each member got only the changes that apply to it.`
         : `Applied ${counted(items.length, 'change')} to all members of ${name}.`;
     case 'rolling-back':
       return `${reason ?? ''} All changes are being rolled back.`;

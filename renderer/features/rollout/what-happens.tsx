@@ -35,7 +35,7 @@ export function WhatHappens({ changes }: { readonly changes: readonly RolloutCha
             </li>
           ))}
         </ol>
-        <p className="mt-2 text-ink-2">Handlers change last, on all members at once.</p>
+        <p className="mt-2 text-ink-2">Handlers are updated last, on all members at once.</p>
       </section>
       <WhenRolledBack />
     </aside>
@@ -48,7 +48,7 @@ export function WhenRolledBack(): ReactElement {
       <h2 className="mb-2 text-ink-3">All changes are rolled back if an updated member</h2>
       <ul className="grid list-disc gap-1 pl-4 text-ink-2">
         <li>does not respond for 10 s</li>
-        <li>reports an error in a task that had none</li>
+        <li>reports an error in a task that ran without errors before</li>
         <li>raises more than 20 alerts within a minute</li>
       </ul>
     </section>

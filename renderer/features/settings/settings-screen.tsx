@@ -232,7 +232,7 @@ function AskingFirst(): ReactElement {
     <Part name="Asking first">
       <Line
         title="Undo instead of asking"
-        text="Disables or deletes tasks, templates and handlers at once, and offers Undo for 10 s. Production always asks."
+        text="Disables or deletes tasks, templates and handlers without asking, and offers Undo for 10 s. Changes in production still need confirmation."
       >
         <SwitchButton
           label="Undo instead of asking"

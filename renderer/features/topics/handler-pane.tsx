@@ -182,12 +182,13 @@ function Note({
       <span className="min-w-0 flex-1 text-ink-2">
         {note.kind === 'no-ok' && (
           <>
-            <b className="font-[550] text-ink-1">OK events do not match</b>, so nobody learns that the problem is over.
+            <b className="font-[550] text-ink-1">This handler skips OK events</b>, so nobody is told when the problem is
+            over.
           </>
         )}
         {note.kind === 'nothing' && (
           <>
-            <b className="font-[550] text-ink-1">None of the recent events would match</b>, whatever its level.
+            <b className="font-[550] text-ink-1">None of the recent events would match</b>, at any level.
           </>
         )}
         {note.kind === 'twice' && (

@@ -73,7 +73,7 @@ function TopicFacts({ data }: { readonly data: TopicData }): ReactElement | null
   if (isNarrow || data.rows.length === 0) return null;
   return (
     <>
-      {areOriginals && <Fact>handlers on {data.member}; InfluxData’s Kapacitor does not share them</Fact>}
+      {areOriginals && <Fact>handlers on {data.member} only; InfluxData’s Kapacitor does not sync them</Fact>}
       <Fact>
         <b className="num">{figure(data.rows.length)}</b> {data.rows.length === 1 ? 'topic' : 'topics'}
       </Fact>

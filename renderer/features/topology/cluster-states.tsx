@@ -58,8 +58,10 @@ function Step({ at, children }: { readonly at: string; readonly children: ReactN
 
 export function HealSection(): ReactElement {
   return (
-    <Section title="When the partition heals" className="flex-1">
-      <p className="text-xs text-ink-2">The sides compare what they have handled. Nothing is sent again.</p>
+    <Section title="When the split is healed" className="flex-1">
+      <p className="text-xs text-ink-2">
+        The sides compare which alerts they have handled, and send none of them again.
+      </p>
     </Section>
   );
 }
@@ -119,7 +121,7 @@ export function DownSections(): ReactElement {
         </ul>
       </Section>
       {missed >= 1 && (
-        <Section title="What is being missed" className="flex-1">
+        <Section title="Missed data" className="flex-1">
           <ul className="text-xs">
             <Point icon="missed">
               About {figure(missed)} points so far.{' '}

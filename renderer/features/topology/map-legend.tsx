@@ -46,7 +46,7 @@ function LinkLines(): ReactElement {
         <svg width="22" height="10">
           <path d="M0 3H22M0 7H22" stroke="var(--kl-link)" strokeWidth="1.4" />
         </svg>
-        gossip, one lane each way
+        gossip, one line each way
       </span>
       <span>
         <svg width="24" height="10">

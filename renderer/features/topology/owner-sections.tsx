@@ -77,7 +77,7 @@ function Delivered({ alert, rank }: { readonly alert: AlertRecord; readonly rank
     <Section>
       <div className="flex items-baseline gap-2">
         <span className={large}>{measured(first.at - alert.at)}</span>
-        <span className="text-ink-2">after the event, delivered {timesWord(alert.deliveries.length)}</span>
+        <span className="text-ink-2">from event to delivery; sent {timesWord(alert.deliveries.length)}</span>
       </div>
       <Bar label={`Progress of the ${ownerWord(rank)}'s wait`} fraction={1} className="mt-2" valueText="over" />
     </Section>

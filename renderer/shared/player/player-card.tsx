@@ -167,7 +167,7 @@ export function WaitLine({
     );
   }
   const waited = Math.max(0, now - run.waitingSince);
-  const words = `${span(waited)} of up to ${span(run.limitMs).replace('.0', '')}`;
+  const words = `${span(waited)} (limit ${span(run.limitMs).replace('.0', '')})`;
   return isLarge ? (
     <>
       <StatusGlyph of="starting" size={18} />

@@ -101,7 +101,7 @@ function effectText(effect: PreviewEffect): string {
     case 'scale':
       return `scale ${effect.name} to ${effect.replicas}`;
     case 'udf':
-      return `${effect.points} points to the function ${effect.function}`;
+      return `pass ${effect.points} points to the function ${effect.function}`;
     case 'log':
       return `log ${effect.message} ${logged(effect)}`;
   }

@@ -30,7 +30,7 @@ export function WhatIfStory({
     changing === null
       ? 'Measuring. This takes about a minute.'
       : changing.process === 'crashed'
-        ? `The lab crashed ${changing.name} on purpose. Waiting for the others to notice and deliver its alert.`
+        ? `The lab crashed ${changing.name} on purpose. Waiting for the others to notice and take over the alert.`
         : `${changing.name} is restarting.`;
   return (
     <div
