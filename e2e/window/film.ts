@@ -45,7 +45,8 @@ class Film {
   }
 
   /**
-   * Sets the playback speed from this point on, in real seconds per second of film. Used to fast-forward through waits.
+   * Sets the playback speed from this point on, in real seconds per second of the animation. Used to fast-forward
+   * through waits.
    */
   setSpeed(speed: number): void {
     this.speeds.push({ from: Date.now(), speed });

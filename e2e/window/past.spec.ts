@@ -1,6 +1,6 @@
 /**
- * The app can show any moment from the last hour. It can also save that hour as a film: a recording that can be viewed
- * without the lab.
+ * The app can show any moment from the last hour. It can also save that hour as a history file (`.kapfilm`) that can be
+ * viewed without the lab.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -102,7 +102,7 @@ test('the last hour is saved as one small film without secrets, which opens with
   expect(text.includes(secret)).toBe(false);
   test.info().annotations.push({ type: 'film', description: `${film.length} bytes, ${text.length} unpacked` });
 
-  // Opens the film as if on another computer that has never run a lab.
+  // Opens the saved history file (`.kapfilm`) as if on another computer that has never run a lab.
   const elsewhere = await fresh(undefined, [file]);
   await expect(elsewhere.page.getByRole('main', { name: 'Topology, past' })).toBeVisible();
   const past = new Past(elsewhere.page);
@@ -112,8 +112,8 @@ test('the last hour is saved as one small film without secrets, which opens with
   expect(await past.beliefs()).toEqual(beliefs);
   await expect(past.returnToLive).toHaveCount(0);
 
-  // A film that was saved to share a specific moment opens with the same screen, time and selection (D12 in
-  // acceptance.md).
+  // A saved history file (`.kapfilm`) that shares a specific moment opens with the same screen, time and selection (D12
+  // in acceptance.md).
   await elsewhere.page.getByRole('tab', { name: 'All labs and connections' }).click();
   await elsewhere.page.getByLabel('Film to open').setInputFiles(shared);
   await expect(elsewhere.page.getByRole('main', { name: 'Alerts, past' })).toBeVisible();
@@ -121,7 +121,7 @@ test('the last hour is saved as one small film without secrets, which opens with
   expect(await past.at()).toBe(marked);
   await expect(shown.topology.member('kapacitor-2')).toHaveAttribute('aria-current', 'true');
 
-  // Add a huge number of log lines to the same film. The log must still scroll smoothly.
+  // Add a huge number of log lines to the same saved history file (`.kapfilm`). The log must still scroll smoothly.
   const first = text.indexOf('\n', text.indexOf('"kind":"past"')) + 1;
   const long = join(lab.home, 'long.kapfilm');
   writeFileSync(long, gzipSync(text.slice(0, first) + manyLines(at) + text.slice(first)));

@@ -1,6 +1,7 @@
 /**
  * A lab's history as text, with one JSON value per line: first a complete state, then the changes to it, along with the
- * members' observations and log lines. The lab's journal, the `film` stream and saved films all use this format.
+ * members' observations and log lines. The lab's journal, the `film` stream and saved history files (`.kapfilm`) all
+ * use this format.
  */
 import { z } from 'zod';
 import type { Difference } from './difference.ts';
@@ -19,7 +20,7 @@ const sharedMoment = z.object({
   ]),
 });
 
-/** The first line of a saved film (a recording of a lab's history). */
+/** The first line of a saved history file (`.kapfilm`). */
 export const filmTitle = z.object({
   kind: z.literal('film'),
   format: z.literal(1),
@@ -41,7 +42,7 @@ export type FilmEntry = { readonly at: number } & (
   | { readonly kind: 'now' }
 );
 
-/** A film is a recording of the lab's recent history. This is how far back it goes. */
+/** How far back the lab's recorded history goes. */
 export const filmMs = 3_600_000;
 
 export function filmLine(entry: FilmEntry | FilmTitle): string {

@@ -1,4 +1,7 @@
-/** A mark is a point in time that the user has named. Marks appear on the timeline and are included in saved films. */
+/**
+ * A mark is a point in time that the user has named. Marks appear on the timeline and are included in saved history
+ * files (`.kapfilm`).
+ */
 import { z } from 'zod';
 import { shellWord } from './shell-word.ts';
 

@@ -98,7 +98,8 @@ export const streams = {
   observations: { parameter: z.null(), notice: z.array(observationNotice) },
   /**
    * The lab's history for the last hour, then live changes, as text in the format defined in film.ts. On the app-wide
-   * link (`windowLink`), this stream instead carries the film file that the user opened, terminated by an empty string.
+   * link (`windowLink`), this stream instead carries the saved history file (`.kapfilm`) that the user opened,
+   * terminated by an empty string.
    */
   film: { parameter: z.null(), notice: z.string() },
 } as const;

@@ -306,7 +306,7 @@ export const hostState = z.object({
   commands: z.array(commandLine),
   /**
    * Points in time that the user has named. Missing for remote connections, for labs that have not started, and in
-   * films saved by older versions.
+   * history files (`.kapfilm`) saved by older versions.
    */
   marks: z.array(mark).exactOptional(),
 });
@@ -327,9 +327,7 @@ export const clusterList = z.object({
   /** The cluster that a page shows initially. */
   first: z.string(),
   clusters: z.array(clusterSummary),
-  /**
-   * The film file (a lab's saved history, for playback) that the user has opened with the app. Null if there is none.
-   */
+  /** The saved history file (`.kapfilm`) that the user has opened with the app. Null if there is none. */
   film: z.string().nullable(),
 });
 

@@ -1,7 +1,4 @@
-/**
- * Reads the films that the user opens with the app. A film is a saved history of a cluster, in a `.kapfilm` file. The
- * page validates its contents.
- */
+/** Reads the saved history files (`.kapfilm`) that the user opens with the app. The page validates their contents. */
 import { createReadStream, existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { createGunzip } from 'node:zlib';
@@ -9,8 +6,8 @@ import { err, ok, type Result } from '../../member/base/result.ts';
 import { linkScheme } from '../contract/app-link.ts';
 
 /**
- * Returns the film file named on the command line, or null. npm changes the working directory, so relative paths are
- * resolved against `INIT_CWD`, the directory in which the user ran npm.
+ * Returns the saved history file (`.kapfilm`) named on the command line, or null. npm changes the working directory, so
+ * relative paths are resolved against `INIT_CWD`, the directory in which the user ran npm.
  */
 export function filmAsked(words: readonly string[], environment = process.env): Result<string | null, string> {
   const word = words.find((each) => each.endsWith('.kapfilm') && !each.startsWith(linkScheme));
@@ -19,15 +16,15 @@ export function filmAsked(words: readonly string[], environment = process.env): 
   return existsSync(file) ? ok(file) : err(`there is no film ${file}`);
 }
 
-/** Sends the film's text, then an empty string to mark its end. */
+/** Sends the text of a saved history file (`.kapfilm`), then an empty string to mark its end. */
 export function sendFilm(file: string | null, listener: (text: string) => void): () => void {
   if (file === null) return () => undefined;
   const stream = createReadStream(file).pipe(createGunzip());
   stream.setEncoding('utf8');
   stream.on('data', (text: string) => listener(text));
   stream.on('end', () => listener(''));
-  // On a read error, send the end marker (an empty string). The page then finds the film incomplete and reports it as
-  // damaged.
+  // On a read error, send the end marker (an empty string). The page then finds the recorded history incomplete and
+  // reports it as damaged.
   stream.on('error', () => listener(''));
   return () => stream.destroy();
 }

@@ -101,7 +101,10 @@ export class RemoteCluster {
     await Promise.all([...this.members.values()].map((member) => this.tryNow(member)));
   }
 
-  /** True once each member has failed to respond, has listed the other members, or is known to have no member list. */
+  /**
+   * True once every member is either unreachable or running. For a running member, we must also know whether it has a
+   * member list.
+   */
   get isKnown(): boolean {
     const { store } = this.options;
     return [...this.members.values()].every(({ name, isForeign }) => {

@@ -60,7 +60,7 @@ function showMoment(replay: Replay, cluster: string, at: number): void {
 
 /**
  * The tab to open for a link. If the linked lab is not on this computer (a colleague's, say), looks for an open tab
- * that plays its saved history (a film). Null if there is none.
+ * that plays its saved history file (`.kapfilm`). Null if there is none.
  */
 function tabFor(tabs: ClusterTabs, cluster: string): string | null {
   const { list, tabs: open } = tabs.store.getState();

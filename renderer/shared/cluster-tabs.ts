@@ -21,7 +21,7 @@ export interface ClusterTab {
   readonly handle: LabHandle;
   /** An index into the list of colours. Tabs share a colour only if there are more tabs than colours. */
   readonly hue: number;
-  /** Whether the tab shows a saved film instead of a lab. */
+  /** Whether the tab shows a saved history file (`.kapfilm`) instead of a lab. */
   readonly isFilm: boolean;
 }
 
@@ -78,7 +78,7 @@ export class ClusterTabs {
   }
 
   /**
-   * The tabs to save, except those that play a film (a recorded lab session). Null if only the default tab is open,
+   * The tabs to save, except those that play a saved history file (`.kapfilm`). Null if only the default tab is open,
    * because the app always opens that one.
    */
   get saved(): SavedTabs | null {
@@ -96,7 +96,7 @@ export class ClusterTabs {
     const known = new Set(saved.open.filter((name) => list.clusters.some((cluster) => cluster.name === name)));
     for (const name of known) if (tabs.every((tab) => tab.name !== name)) this.add(name);
     // If `kapacitor-lab up` has started a lab since the tabs were saved, that lab's tab stays active. The same applies
-    // to a film that has just been opened.
+    // to a saved history file (`.kapfilm`) that has just been opened.
     const isJustStarted = list.clusters.some(
       ({ name, status, usedAt }) => name === list.first && status !== 'stopped' && (usedAt ?? 0) > savedAt,
     );
@@ -131,7 +131,7 @@ export class ClusterTabs {
     if (created.ok) this.open(created.value.name);
   }
 
-  /** Opens a saved film in its own tab, at the point in time that was shared. */
+  /** Opens a saved history file (`.kapfilm`) in its own tab, at the point in time that was shared. */
   showFilm({ title, film }: OpenedFilm): void {
     const { tabs } = this.store.getState();
     const names = Array.from(
@@ -216,7 +216,7 @@ export class ClusterTabs {
     this.store.setState({ tabs: [...tabs, { name, handle, hue, isFilm }] });
   }
 
-  /** Reads the film file that the app was launched with. */
+  /** Reads the saved history file (`.kapfilm`) that the app was launched with. */
   private readFilm(file: string): void {
     const reader = new FilmReader();
     const stop = this.window.subscribe('film', null, (text) => {

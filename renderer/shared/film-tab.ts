@@ -2,7 +2,7 @@ import { CircleX } from 'lucide-react';
 import type { LabBridge } from '../../electron/contract/bridge.ts';
 import { showNote } from '../ui/toasts.tsx';
 
-/** A film (a lab's history saved to a file) has no running lab behind it, so every request fails. */
+/** A saved history file (`.kapfilm`) has no running lab behind it, so every request fails. */
 export const filmBridge: LabBridge = {
   request: async () => ({
     ok: false,

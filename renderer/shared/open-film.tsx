@@ -6,7 +6,7 @@ import { FileButton } from '../ui/file-button.tsx';
 import { useTabs } from './cluster-tabs.ts';
 import { noteFilmRefused } from './film-tab.ts';
 
-/** Opens a film (a lab's history, saved as a file) in its own tab. This works on any computer and needs no lab. */
+/** Opens a saved history file (`.kapfilm`) in its own tab. This works on any computer and needs no lab. */
 export function OpenFilm(button: Pick<ButtonProps, 'look' | 'className'>): ReactElement {
   const tabs = useTabs();
   const open = async (file: File): Promise<void> => {

@@ -9,7 +9,10 @@ import { download } from './download.ts';
 import { presentHost, useLab } from './lab-context.tsx';
 import { session } from './session.ts';
 
-/** Saves the lab's last hour as a file. If `isMomentShared` is true, the film opens at the time currently shown. */
+/**
+ * Saves the lab's last hour as a history file (`.kapfilm`). If `isMomentShared` is true, the file opens at the time
+ * currently shown.
+ */
 export function useFilmSaver(): (isMomentShared?: boolean) => Promise<void> {
   const { bridge, feed } = useLab();
   return async (isMomentShared = false) => {

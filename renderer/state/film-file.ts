@@ -20,8 +20,8 @@ export interface OpenedFilm {
 }
 
 /**
- * What to leave out of a film (a lab's recorded history) if the file would be too large. The entries are tried in order
- * until the file fits. The first entry leaves out nothing.
+ * What to leave out of a saved history file (`.kapfilm`) if it would be too large. The entries are tried in order until
+ * the file fits. The first entry leaves out nothing.
  */
 const savings: readonly (readonly [without: string | null, line: RegExp | null])[] = [
   [null, null],
@@ -29,7 +29,7 @@ const savings: readonly (readonly [without: string | null, line: RegExp | null])
   ['probes and log lines', /"kind":"probe-(?:started|acked)"|^\{"at":\d+,"kind":"log"/],
 ];
 
-/** Builds the compressed film file. `text` is everything that the `film` stream has sent. */
+/** Builds the compressed history file (`.kapfilm`). `text` is everything that the `film` stream has sent. */
 export async function savedFilm(
   title: FilmTitle,
   text: string,
@@ -67,7 +67,7 @@ export async function openFilm(file: Blob): Promise<Result<OpenedFilm, string>> 
   return unpacked.end();
 }
 
-/** Reads a film's text in chunks of any length. */
+/** Reads the text of a saved history file (`.kapfilm`) in chunks of any length. */
 export class FilmReader {
   private readonly film = new Film();
   private rest = '';
@@ -81,7 +81,7 @@ export class FilmReader {
     this.lines(text.slice(0, end));
   }
 
-  /** Validates the film, because the file is untrusted. */
+  /** Validates the recorded history, because the file is untrusted. */
   end(): Result<OpenedFilm, string> {
     const { film, title } = this;
     if (title === null) return err('The file is damaged or is not a saved film.');

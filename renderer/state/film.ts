@@ -39,7 +39,7 @@ export class Film {
   private readonly kept: Kept[] = [];
   private last: Kept = nothing;
 
-  /** The earliest time that can be shown. Null while the film is empty. */
+  /** The earliest time that can be shown. Null while the recorded history is empty. */
   get from(): number | null {
     return this.entries[0]?.at ?? null;
   }

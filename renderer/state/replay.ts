@@ -1,7 +1,7 @@
 /**
  * Controls which point in time the app shows. The app starts in the live view. When the user picks a time, it loads the
- * lab's history and shows the state at that time until the user returns to the live view. A film (a history loaded from
- * a file) has no live view.
+ * lab's history and shows the state at that time until the user returns to the live view. A saved history file
+ * (`.kapfilm`) has no live view.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { startOf } from '../../electron/contract/alert-times.ts';
@@ -70,7 +70,7 @@ export class Replay {
   }
 
   /**
-   * Whether the history comes from a saved file (a film) rather than a running lab. If so, there is no live view to
+   * Whether the history comes from a saved file (`.kapfilm`) rather than a running lab. If so, there is no live view to
    * return to.
    */
   get isFilm(): boolean {
@@ -115,10 +115,7 @@ export class Replay {
     this.goTo((this.moment.getState().at ?? this.options.now()) + ms);
   }
 
-  /**
-   * Returns to the live view. A film (a history loaded from a file) has no live view, so this jumps to the film's end
-   * instead.
-   */
+  /** Returns to the live view. A saved history file (`.kapfilm`) has no live view, so this jumps to its end instead. */
   leave(): void {
     this.pause();
     if (this.isFilm) return this.goTo(this.range().to);
@@ -133,7 +130,7 @@ export class Replay {
   play(): void {
     const { at } = this.moment.getState();
     if (at === null || this.timer !== null) return;
-    // A film that has reached its end starts again from the beginning.
+    // A saved history file (`.kapfilm`) that has reached its end starts again from the beginning.
     if (this.isFilm && at >= this.range().to) this.goTo(this.range().from);
     this.moment.setState({ isPlaying: true });
     let before = this.options.now();

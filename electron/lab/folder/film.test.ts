@@ -63,10 +63,10 @@ test('the state read from the journal for any moment matches the live state at t
   const covered = seen.filter(({ at }) => at >= (film.from ?? Infinity));
   expect(covered.length).toBeGreaterThan(50);
   expect(covered.length).toBeLessThan(seen.length);
-  // Check the moments newest first, so that the film can't simply continue from the state it computed last.
+  // Check the moments newest first, so that the `Film` can't simply continue from the state it computed last.
   for (const { at, state } of covered.toReversed()) expect(film.worldAt(at).host).toEqual({ ...state, commands: [] });
 
-  // A film that starts partway through begins with the state at that time.
+  // A recorded history that starts partway through begins with the state at that time.
   const [from] = covered.slice(-20);
   const part = await filmSince(from?.at ?? 0);
   expect(part.from).toBe(from?.at);

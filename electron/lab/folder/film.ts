@@ -60,20 +60,20 @@ export function followFilm(
 
 const chunkLength = 256 * 1024;
 /**
- * Matches the journal lines that belong in a film. Excludes observations about incoming data, which make up most of
- * what busy members report.
+ * Matches the journal lines that belong in the recorded history. Excludes observations about incoming data, which make
+ * up most of what busy members report.
  */
 const shown = /^\{"at":(\d+),"kind":"(?:state|change|observation)"(?!.*"kind":"data-received")/;
 const stateful = /^\{"at":\d+,"kind":"(?:state|change)"/;
 
-/** The journal line as it appears in a film, with secrets removed. Null if the line does not belong in a film. */
+/** The journal line as it appears in the recorded history, with secrets removed. Null if it does not belong there. */
 function filmPart(journalLine: string): string | null {
   return shown.test(journalLine) ? textWithoutSecrets(journalLine) : null;
 }
 
 /**
- * Passes the history recorded so far (the film) to `onText`. To avoid missing later lines, the caller must start
- * following the journal at the same time as it calls this function.
+ * Passes the history recorded so far to `onText`. To avoid missing later lines, the caller must start following the
+ * journal at the same time as it calls this function.
  */
 export async function readFilm(sources: FilmSources, since: number, onText: (text: string) => void): Promise<void> {
   // Open all files before the first `await`, so that no line is read twice or missed.
@@ -102,7 +102,7 @@ export async function readFilm(sources: FilmSources, since: number, onText: (tex
 }
 
 /**
- * Replays older journal lines to find the state at `since`, where the film (the last hour of history) begins. Then
+ * Replays older journal lines to find the state at `since`, where the recorded history (the last hour) begins. Then
  * passes every later line to `add`.
  */
 class JournalReader {
