@@ -29,7 +29,7 @@ const commands = ({ host }: RenderedLab): readonly string[] => host.cluster.stat
 test('explains the option at the cursor: meaning, value, source, other members and price', async () => {
   const lab = await configuration();
   await write(lab, 'level = "INFO"', 'level = "INFO"');
-  expect(inspector().textContent).toMatch(/^\[logging\]levelThe least important lines/);
+  expect(inspector().textContent).toMatch(/^\[logging\]levelThe lowest level/);
   expect(inspector().textContent).toContain('Running"INFO" from the file');
   expect(inspector().textContent).toContain('Otherskapacitor-3 says "DEBUG"');
   expect(inspector().textContent).toContain('Details are missing when you look for a cause.');
