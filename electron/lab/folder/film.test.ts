@@ -141,3 +141,19 @@ test("a film contains all members' log lines in order, without secrets", async (
   ]);
   expect(readFileSync(journalFile(), 'utf8')).not.toContain('curl');
 });
+
+test('keeps the observations about alerts, except during a flood, and always keeps those about members', async () => {
+  const journal = openJournal();
+  const write = (...observations: readonly object[]): void =>
+    journal.writeNoticed(
+      observations.map(noticed).map((observation) => ({ member: 'a', observation, text: JSON.stringify(observation) })),
+    );
+  const ofAlert = (kind: string) => ({ kind, key: 'k', eventTime: '2026-11-25T14:32:09Z' });
+  journal.follow(new StateStore(aHost()));
+  write(...Array.from({ length: 1_000 }, () => ofAlert('published')), { kind: 'suspected', member: 'b' });
+  vi.advanceTimersByTime(1_000);
+  write(ofAlert('owner-took-over'));
+  journal.close();
+  const kinds = (await filmSince(0)).notices.map(({ observation }) => observation['kind']);
+  expect(kinds).toEqual([...Array.from({ length: 200 }, () => 'published'), 'suspected', 'owner-took-over']);
+});

@@ -32,6 +32,11 @@ export type JournalEntry =
 export const journalLimitBytes = 32 * 1024 * 1024;
 /** The time resolution of the recorded history. A shorter interval would write more data with no visible benefit. */
 const stateEveryMs = 100;
+/**
+ * Observations about alerts beyond this rate are not written. During a flood they would fill half of the journal and
+ * push out older history. Each alert's record still lists all of its steps.
+ */
+const alertLinesPerSecond = 200;
 
 export interface JournalOptions {
   readonly file: string;
@@ -46,6 +51,8 @@ export class Journal {
   /** The last state written to the current file, or null if there is none yet. */
   private written: HostState | null = null;
   private timer: NodeJS.Timeout | null = null;
+  /** How many observations about alerts have arrived during this second. */
+  private aboutAlerts = { second: 0, count: 0 };
   private unfollow: (() => void) | null = null;
 
   constructor(options: JournalOptions) {
@@ -59,15 +66,14 @@ export class Journal {
     this.append(entries.map((entry) => `${JSON.stringify({ at, ...entry })}\n`));
   }
 
-  /**
-   * Writes `observation` entries, reusing the JSON that the members sent. Observations about an alert are left out,
-   * because they are already stored as steps in that alert's record. In a busy lab they would take up more than half of
-   * the journal.
-   */
+  /** Writes `observation` entries, reusing the JSON that the members sent instead of serializing it again. */
   writeNoticed(noticed: readonly Noticed[]): void {
-    const start = `{"at":${Date.now()},"kind":"observation","member":`;
+    const now = Date.now();
+    const second = Math.floor(now / 1_000);
+    if (this.aboutAlerts.second !== second) this.aboutAlerts = { second, count: 0 };
+    const start = `{"at":${now},"kind":"observation","member":`;
     const lines = noticed
-      .filter(({ observation }) => !isEventObservation(observation))
+      .filter(({ observation }) => !isEventObservation(observation) || ++this.aboutAlerts.count <= alertLinesPerSecond)
       .map(({ member, text }) => `${start}${JSON.stringify(member)},"observation":${text}}\n`);
     if (lines.length > 0) this.append(lines);
   }
