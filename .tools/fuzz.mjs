@@ -169,7 +169,7 @@ async function fuzz() {
   const endMs = startMs + Number(options.minutes) * 60_000;
   const totals = {};
   const nodes = {};
-  /** Samples from the current worker. Cleared when a worker is restarted. */
+  /** Memory usage samples from the current worker. Cleared when the worker is restarted. */
   let samples = [];
   for (let from = 0; Date.now() < endMs;) {
     const answer = await ask({ kind: 'run', seed, from, count: casesPerRound, checkEvery }, budgetMs);

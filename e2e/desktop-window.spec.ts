@@ -37,7 +37,8 @@ test.beforeEach(async () => {
   writeFileSync(join(folder, 'dist/package.json'), '{"type":"commonjs"}');
   writeFileSync(join(folder, 'dist/lab/browser.js'), `console.log('${inBrowser}')`);
   const modules = join(folder, 'node_modules');
-  // The tests need an `electron` package without its downloaded binary, which this machine may already have.
+  // The tests need an `electron` package that has not downloaded its binary yet. This machine may already have the
+  // binary, so leave it out of the copy.
   cpSync(join(root, 'node_modules/electron'), join(modules, 'electron'), {
     recursive: true,
     filter: (path) => !/[\\/]electron[\\/](dist|path\.txt)$/.test(path),

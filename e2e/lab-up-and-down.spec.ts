@@ -1,4 +1,7 @@
-/** Runs the lab without a window. It must be ready in time, and leave nothing behind no matter how it exits. */
+/**
+ * Runs the lab without the UI. The lab must start within the time limit, and leave nothing behind no matter how it
+ * exits.
+ */
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { createServer } from 'node:net';

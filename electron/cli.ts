@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-/** `kapacitor-lab`: the lab without a window. Exit codes: 0 success, 1 failure, 2 invalid command line. */
+/** `kapacitor-lab`: runs the lab without the UI. Exit codes: 0 success, 1 failure, 2 invalid command line. */
 import { fileURLToPath } from 'node:url';
 import { errorStack } from '../member/base/error-text.ts';
 import { parseCommand } from './command/arguments.ts';

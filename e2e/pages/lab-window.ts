@@ -135,7 +135,10 @@ export class LabWindow {
     });
   }
 
-  /** Each sentence recorded since `keepStory` was called, with the wall-clock time at which it appeared. */
+  /**
+   * Each sentence that the status line has shown since `keepStory` was called, with the wall-clock time at which it
+   * appeared.
+   */
   private keptStory(): Promise<readonly (readonly [string, number])[]> {
     return this.page.evaluate(() => {
       const kept: unknown = Reflect.get(window, 'keptStory');
@@ -143,7 +146,10 @@ export class LabWindow {
     });
   }
 
-  /** Returns the wall-clock time (ms) at which a matching sentence appeared. Ignores sentences before `since`. */
+  /**
+   * Returns the wall-clock time (ms) at which the status line showed a matching sentence. Ignores sentences shown
+   * before `since`.
+   */
   async saidAt(sentence: RegExp, since: number, limitMs: number): Promise<number> {
     const find = async (): Promise<number> =>
       (await this.keptStory()).find(([said, at]) => at >= since && sentence.test(said))?.[1] ?? 0;
@@ -151,7 +157,7 @@ export class LabWindow {
     return find();
   }
 
-  /** Waits for a matching sentence. Any sentence shown since the call to `keepStory` counts. */
+  /** Waits for the status line to show a matching sentence. Any sentence shown since the call to `keepStory` counts. */
   async expectStory(sentence: RegExp, limitMs: number): Promise<void> {
     await expect
       .poll(async () => (await this.keptStory()).filter(([said]) => sentence.test(said)).length, {

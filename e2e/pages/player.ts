@@ -21,7 +21,10 @@ export class Player {
     await this.page.getByRole('menuitem', { name: title }).click();
   }
 
-  /** Opens the window with the speaker's notes. In the desktop app, an empty window opens and closes first. */
+  /**
+   * Opens the window with the speaker's notes. The desktop app briefly opens an empty window first, so this searches
+   * all windows for the notes.
+   */
   async openNotes(): Promise<Page> {
     await this.page.getByRole('button', { name: "Open speaker's notes" }).click();
     const isOpen = (page: Page): Promise<boolean> =>

@@ -112,8 +112,8 @@ test('the last hour is saved as one small film without secrets, which opens with
   expect(await past.beliefs()).toEqual(beliefs);
   await expect(past.returnToLive).toHaveCount(0);
 
-  // A saved history file (`.kapfilm`) that shares a specific moment opens with the same screen, time and selection (D12
-  // in acceptance.md).
+  // A history file (`.kapfilm`) that was saved to share a specific moment restores the screen, time and selection of
+  // that moment when it is opened (D12 in acceptance.md).
   await elsewhere.page.getByRole('tab', { name: 'All labs and connections' }).click();
   await elsewhere.page.getByLabel('Film to open').setInputFiles(shared);
   await expect(elsewhere.page.getByRole('main', { name: 'Alerts, past' })).toBeVisible();

@@ -104,9 +104,9 @@ export class AlertLog {
 
   /**
    * Call this regularly. It creates a record for each delivery that matches no event reported by a member. It also
-   * marks an event as lost if no owner has handled it within one `delayPerMemberMs` per owner, plus a margin. That wait
-   * starts only once all members are running and connected (`isWhole`), because a member that was away may still
-   * deliver its stored events when it returns.
+   * marks an event as lost if no owner has handled it within the number of owners × `delayPerMemberMs`, plus a margin.
+   * That wait starts only once all members are running and connected (`isWhole`), because a member that was away may
+   * still deliver its stored events when it returns.
    */
   tick(now: number, isWhole: boolean): void {
     this.wholeSince = isWhole ? (this.wholeSince ?? now) : null;

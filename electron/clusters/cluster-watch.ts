@@ -23,9 +23,9 @@ const topicsEveryMs = 1_000;
  */
 const alertsEveryMs = 200;
 /**
- * After an update with at least `alerts` alerts, the next update waits `everyMs` and holds back pending alerts that are
- * newer than `youngMs`. Otherwise the cluster map would show those as waiting until the following update, long after
- * they were delivered.
+ * Throttles updates during a flood of alerts. Once an update contains at least `flood.alerts` alerts, the next one is
+ * delayed by `everyMs` and leaves out pending alerts newer than `youngMs`. Otherwise the cluster map would show those
+ * alerts as waiting until the following update, long after they were delivered.
  */
 const flood = { alerts: 30, everyMs: 500, youngMs: 400 };
 
@@ -51,8 +51,8 @@ export interface ClusterWatchOptions {
    */
   readonly canAnswer: (name: string) => boolean;
   /**
-   * Explains why an alert was delivered twice (rule D25) when the members can't know the cause, such as a fault that
-   * the lab injected.
+   * Explains why an alert was delivered twice (rule D25). It covers causes that the members can't know about, such as a
+   * fault that the lab injected.
    */
   readonly causeOf: (record: AlertRecord) => string | null;
   /** Called with each batch of observations. */
@@ -118,8 +118,8 @@ export class ClusterWatch {
   }
 
   /**
-   * Records that an alert arrived. The watcher can't see this itself, so the program that receives the cluster's alerts
-   * must call this.
+   * Records that an alert reached its recipient. The watcher can't see deliveries itself, so the program that receives
+   * the cluster's alerts must call this.
    */
   delivered(delivery: InboxDelivery): void {
     this.alerts.deliver(delivery);

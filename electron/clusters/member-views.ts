@@ -57,8 +57,9 @@ export function withObservation(member: LabMember, observation: StampedObservati
       );
     }
     case 'forgotten':
-      // Gossip forgets a dead member after 30 s, but the cluster still lists it. So only strangers, whose views have
-      // their ID as the name, are dropped here. For all others, the next read of the list decides.
+      // Gossip forgets a dead member after 30 s, but the cluster still lists it, so its view must stay. The filter
+      // compares a view's name with a member ID, so it drops only members that the app doesn't know, which use their ID
+      // as their name. Known members stay until they disappear from the member list.
       return { ...member, views: member.views.filter((view) => view.member !== observation.member) };
     case 'cluster-state':
       return { ...member, clusterState: observation.state, clusterId: observation.clusterId };

@@ -10,8 +10,9 @@ const flushMs = 20;
 /** Minimum time between two batches, so that a page redraws at most ten times a second. */
 const pauseMs = 100;
 /**
- * A batch with at least `changes` changes counts as a flood. After one, routine changes are held back for `pauseMs`.
- * Nobody can read a list that updates faster than that, and a slow page would fall further and further behind.
+ * A batch counts as a flood if its size is at least `flood.changes`. After a flood, routine changes are held back for
+ * `flood.pauseMs`. Nobody can read a list that updates faster than that, and a slow page would fall further and further
+ * behind.
  */
 const flood = { changes: 30, pauseMs: 1_000 };
 const hiddenFlushMs = 1_000;
@@ -30,7 +31,7 @@ interface Following extends Follower {
   seq: number;
   /** When the last batch was sent. */
   sentAt: number;
-  /** Whether the last batch was large enough to count as a flood. */
+  /** Whether the last batch had at least `flood.changes` changes. */
   isFlooded: boolean;
   next: { readonly dueAt: number; readonly timer: NodeJS.Timeout } | null;
 }
@@ -147,8 +148,8 @@ function merged(changes: readonly Change[]): Change[] {
 }
 
 /**
- * Called when the whole alert list is replaced. A later change to an alert must not be merged into one from before the
- * replacement, which would then overwrite it.
+ * Called when a change replaces the whole alert list. Later changes to single alerts must stay after it in the batch.
+ * If they were merged into earlier changes, the new list would overwrite them.
  */
 function forgetAlerts(places: Map<string, number>): void {
   for (const key of places.keys()) if (key.startsWith('alert')) places.delete(key);

@@ -24,7 +24,7 @@ import { runSave } from './profile-commands.ts';
 export interface ClientSurroundings {
   readonly home: string;
   /**
-   * The lab folder from the environment. The lab's own terminals set this variable, so that commands target that lab.
+   * The value of `KAPACITOR_LAB_DIR`. A lab sets it in its own terminals, so that commands typed there target that lab.
    */
   readonly labDirVariable: string | undefined;
   readonly output: Output;

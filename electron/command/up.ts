@@ -181,8 +181,8 @@ function isDetachedChild(): boolean {
 const ownWords = (): readonly string[] => process.argv.slice(2).filter((word) => !/^--?detach$/.test(word));
 
 /**
- * Runs `kapacitor-lab up` with these arguments in a background process that outlives this one. Resolves with the exit
- * code when its lab is ready, or when it has failed.
+ * Runs `kapacitor-lab up` with these arguments in a background process that outlives this one. Resolves once the lab is
+ * ready or has failed to start. The result is the exit code that this process should use.
  */
 export function startDetached(
   folder: LabFolder,

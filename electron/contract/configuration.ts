@@ -62,7 +62,7 @@ export const alignedItem = z.object({ kind: itemKind, id: z.string(), error: z.s
 /** A setting as written in TOML. A null value means the default. */
 export const tomlChange = z.object({ path: z.string().min(1), value: z.string().nullable() });
 
-/** How the lab behaved with particular settings. */
+/** The result of measuring the lab's gossip traffic and failover times with one set of settings. */
 export const measurement = z.object({
   at: z.number(),
   members: z.number().int(),
@@ -70,14 +70,20 @@ export const measurement = z.object({
   settings: z.record(z.string(), z.string()),
   /** Gossip traffic per member while the cluster is idle. */
   traffic: z.object({ packetsPerSecond: z.number(), packetBytesPerSecond: z.number(), bytesPerSync: z.number() }),
-  /** One entry for each crash. The first owner of a topic is crashed several times, each time just before an alert. */
+  /**
+   * One entry for each crash. The measurement crashes a topic's first owner several times, each time just before an
+   * alert.
+   */
   crashes: z.array(
     z.object({
       /** Time until all other members had declared the owner dead. */
       deadAfterMs: z.number(),
       /** Time until another owner had delivered the alert. Null if the topic has no other owner. */
       deliveredAfterMs: z.number().nullable(),
-      /** Time between the first and the last member suspecting the owner. Null if there is only one other member. */
+      /**
+       * How long the suspicion took to spread: from when the first member suspected the crashed owner until the last
+       * one did. Null if there is only one other member.
+       */
       newsAfterMs: z.number().nullable(),
     }),
   ),

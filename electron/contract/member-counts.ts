@@ -1,4 +1,7 @@
-/** Reads the totals from a member's statistics. Kapacitor 1.5.4 reports the same totals. */
+/**
+ * Reads the total numbers of points received and alerts collected from a member's statistics. Kapacitor 1.5.4 reports
+ * these statistics too.
+ */
 import { z } from 'zod';
 
 const count = z.number().default(0);

@@ -101,7 +101,7 @@ const troubleFacts = z.object({
   /** Total duration of all checks. */
   tookMs: z.number(),
   checks: z.array(z.object({ name: z.string(), isFine: z.boolean(), text: z.string() })),
-  /** Recent errors, exits and starts, newest first, with their original text. */
+  /** Recent errors, process exits and process starts, newest first, with their original text. */
   events: z.array(
     z.object({ at: z.number(), name: z.string(), kind: z.enum(['error', 'exit', 'start']), text: z.string() }),
   ),
@@ -224,8 +224,8 @@ export const requests = {
     false,
   ),
   /**
-   * Drops the subscriptions in the lab's InfluxDB that send only to this address. Refused if a member of the lab uses
-   * the address.
+   * Drops the subscriptions in the lab's InfluxDB whose only destination is this address. Refused if a member of the
+   * lab uses the address.
    */
   'data.unsubscribe': call(
     z.object({ destination: z.string().min(1).max(2_048) }),
@@ -250,7 +250,7 @@ export const requests = {
   /** A GET request to one member's HTTP API. */
   'api.read': call(z.object({ member: memberName, path: apiPath }), apiAnswer, false),
   /**
-   * Any other request to one member's HTTP API. `command` is the equivalent terminal command, which is shown and
+   * A request other than GET to one member's HTTP API. `command` is the equivalent terminal command, which is shown and
    * recorded.
    */
   'api.change': call(
@@ -309,7 +309,7 @@ export const requests = {
   'inbox.catch': call(z.object({ isOn: z.boolean() }), nothing, true),
   /** With `isEmpty: true`, hides all deliveries received so far. With `false`, shows them again. */
   'inbox.empty': call(z.object({ isEmpty: z.boolean() }), nothing, true),
-  /** Lists the changes made in a lab since it was copied from this cluster. Sends only GET requests. */
+  /** Lists the changes made in a lab since this cluster's definitions were copied into it. Sends only GET requests. */
   'rollout.compare': call(
     z.object({ lab: z.string().min(1).max(64) }),
     z.object({ changes: z.array(rolloutChange) }),
@@ -334,7 +334,7 @@ export const requests = {
   'trouble.read': call(nothing, troubleFacts, false),
   /** Returns the text of a troubleshooting report, with secrets removed. Writes nothing to disk. */
   'trouble.report': call(nothing, z.object({ text: z.string() }), false),
-  /** Saves the report that `trouble.report` last returned in the lab's folder. */
+  /** Writes the latest report from `trouble.report` to the lab's folder. */
   'trouble.save': call(nothing, z.object({ file: z.string() }), false),
   /** Writes a test's files to the lab's `tests` folder. Existing files with the same names are overwritten. */
   'tests.save': call(
@@ -442,7 +442,7 @@ export type HostCalls = { readonly [R in RequestName]: (input: RequestInput<R>) 
 export type WindowCalls = Pick<HostCalls, WindowCallName>;
 export type ClusterCalls = Omit<HostCalls, WindowCallName>;
 
-/** The page shows the message, and uses the code to suggest a next step. */
+/** Identifies the kind of error. The UI shows the error's message, and uses this code to suggest a next step. */
 export const errorCode = z.enum([
   'invalid-input',
   'not-found',

@@ -124,7 +124,7 @@ function hostLines(host: string, index: number, second: number, incident: Incide
   return line('cpu-total', total) + perCore.map((idle, core) => line(cores[core] ?? 'cpu', idle)).join('');
 }
 
-/** Idle CPU for a hot host: 2 to 7%. */
+/** Idle CPU for a host under heavy load (a `hot` incident): 2 to 7%. */
 function hotIdle(host: number, core: number, second: number): number {
   return 2 + 5 * noise(host, core, second);
 }

@@ -73,7 +73,7 @@ export function socketBridge({ open, later }: SocketBridgeOptions): SocketBridge
     const { cluster, text } = readChannelText(whole);
     const channel = channels.get(cluster);
     if (text !== null) return channel?.wire.receive(text);
-    // The cluster's host has disconnected. Keep retrying until it is back.
+    // The host process that serves this cluster has disconnected. Keep retrying until it is back.
     channel?.turn(false);
     later(() => {
       if (socket !== null && channel?.isConnected === false) channel.turn(true);

@@ -246,7 +246,7 @@ export const scenarioSummary = z.object({
   description: z.string(),
   steps: z.number(),
   aboutMs: z.number(),
-  /** The result of the latest run on this lab. */
+  /** The result of this scenario's latest run in this lab. */
   last: scenarioResult.nullable(),
 });
 
@@ -267,8 +267,8 @@ export const lab = z.object({
 export const connectionState = z.object({
   settings: connectionSettings,
   /**
-   * For each member: its last probe report, and when the next probe is due. `nextTryAt` is null while the member is
-   * responding.
+   * For each member: the result of the last connection check, and when the next check is due. `nextTryAt` is null while
+   * the member is responding.
    */
   reach: z.array(
     z.object({ member: z.string(), url: z.string(), report: probeReport.nullable(), nextTryAt: z.number().nullable() }),

@@ -13,7 +13,7 @@ export type ClientMessage =
   | { readonly kind: 'request'; readonly id: number; readonly name: string; readonly input: unknown }
   | { readonly kind: 'subscribe'; readonly id: number; readonly stream: string; readonly parameter: unknown }
   | { readonly kind: 'unsubscribe'; readonly id: number }
-  /** A hidden page gets the state at most once a second. */
+  /** Tells the host whether the page is visible. A hidden page gets the state at most once a second. */
   | { readonly kind: 'visible'; readonly visible: boolean };
 
 export type HostMessage =

@@ -1,4 +1,7 @@
-/** Lists the labs on this computer for the page: those opened by this process and those in the user's lab home. */
+/**
+ * Lists the labs on this computer for the UI: those opened by this process, and those in the folder where the user's
+ * labs are stored.
+ */
 import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { ClusterList, ClusterSummary } from '../contract/state.ts';

@@ -105,8 +105,8 @@ export class ConnectionDoor implements WireServer {
   }
 
   /**
-   * Rolls back any unfinished rollout, then disconnects all pages. When they reconnect, they get the updated connection
-   * or find that it was removed.
+   * Rolls back any unfinished rollout, then disconnects all pages. When they reconnect, they get the connection's new
+   * settings, or find that the user has removed the connection.
    */
   async close(): Promise<void> {
     const { settings, onTrouble } = this.options;

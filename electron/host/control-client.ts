@@ -52,7 +52,7 @@ export async function connectControl(dir: string): Promise<ControlClient | null>
   };
 }
 
-/** Whether the process that wrote this file is still running. */
+/** Whether the supervisor process that wrote the given control file is still running. */
 export async function isSupervised(file: ControlFile): Promise<boolean> {
   const opened = await reach(file);
   opened?.socket.end();
@@ -106,7 +106,7 @@ function reach(file: ControlFile): Promise<OpenSocket | null> {
       resolve(opened);
     };
     const timer = setTimeout(() => give(null), connectLimitMs);
-    // If the supervisor that wrote this file was killed, nobody is listening on the socket any more.
+    // If the supervisor that wrote the control file was killed, nobody is listening on the socket any more.
     socket.on('error', () => give(null));
     socket.on('close', () => give(null));
     socket.on('connect', () => socket.write(`${file.token}\n`));

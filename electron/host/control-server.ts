@@ -18,7 +18,7 @@ import { wireServer, type WireConnection, type WireServer } from './wire-server.
 export interface ControlActions {
   /** Stops the lab and shuts down the host. The socket closes once both are done. */
   quit(): void;
-  /** Creates a new link to the page. Null if this host does not serve the page. */
+  /** Creates a new URL for opening the UI in a browser. Null if this host does not serve the UI to browsers. */
   link(): string | null;
   /** Plays a scenario to completion, given either a bundled scenario's name or a file's contents. */
   scenario(input: { readonly name: string; readonly text: string | null }): Promise<Result<void, string>>;

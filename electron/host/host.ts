@@ -22,7 +22,7 @@ import { testCalls } from './test-calls.ts';
 export interface HostOptions extends ServeOptions {
   readonly lab: Lab;
   readonly player: ScenarioPlayer;
-  /** The folder in which new labs can be created. Null if the user chose this lab's folder. */
+  /** The folder in which new labs can be created. Null if the user specified a custom folder for this lab. */
   readonly home: string | null;
 }
 

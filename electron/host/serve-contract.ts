@@ -1,6 +1,6 @@
 /**
- * The host's side of the contract, for the given calls and streams. Every input is validated before use, and every
- * failure is returned as a value.
+ * Serves the given calls and streams to the UI, as defined in electron/contract. Every input is validated before use,
+ * and every failure is returned as a value.
  */
 import { errorStack } from '../../member/base/error-text.ts';
 import type { Answer } from '../contract/bridge.ts';

@@ -16,7 +16,7 @@ export interface TerminalRequest {
   /** The member's API URL, such as `http://127.0.0.1:19092`. */
   readonly api: string;
   readonly binFolder: string;
-  /** The shell's working directory. It contains the samples. */
+  /** The shell's working directory. It contains the lab's sample files. */
   readonly labFolder: string;
   readonly columns: number;
   readonly rows: number;

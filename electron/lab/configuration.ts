@@ -64,7 +64,7 @@ export async function checkConfig(plan: Plan, name: string, text: string): Promi
   return ok({ problem: null, warnings: [...warnings] });
 }
 
-/** The command line that has the same effect as replacing the file. */
+/** The command line that has the same effect as replacing the member's kapacitor.conf with `text`. */
 export async function applyCommand(plan: Plan, name: string, text: string): Promise<string> {
   const changes = tomlChanges((await readMemberConfig(plan, name)) ?? '', text);
   // If no option has changed (only comments, for example), the closest command is to open the file in an editor.
@@ -142,7 +142,10 @@ function lists(views: readonly { readonly member: string; readonly status: strin
   return views.some(({ member, status }) => member === name && status === 'alive');
 }
 
-/** Updates the plan's redundancy and delay per member from the members' configuration files, if all members agree. */
+/**
+ * Copies the `redundancy` and `delay-per-member` options from the members' configuration files into the lab's plan, if
+ * all members have the same values.
+ */
 async function followFiles(context: LabContext): Promise<void> {
   const { plan } = context;
   const found = new Set<string>();

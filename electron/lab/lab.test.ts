@@ -243,8 +243,8 @@ describe('a lab with fake members', () => {
     });
     expect(lab.plan.keepsAlerts).toBe(false);
     await lab.startMember('kapacitor-1');
-    // The addresses contain the lab's secret as a password. The importing process may run in a container, and a member
-    // can't otherwise tell which user is calling from there.
+    // The addresses contain the lab's secret as a password. The importing process may run in a container, where the
+    // operating system can't tell the member which user is calling.
     const members = lab.store.state.members.map(({ name, api }) => ({
       name,
       api: expect.stringMatching(new RegExp(`^${api.replace('http://', 'http://lab:[\\w-]{43}@')}$`)),

@@ -342,8 +342,8 @@ export class Lab {
   }
 
   /**
-   * Drops the InfluxDB subscriptions whose only destination is this address, and returns their number. Fails if the
-   * address belongs to one of the lab's members.
+   * Drops the InfluxDB subscriptions whose only destination is this address, and returns how many were dropped. Fails
+   * if the address belongs to one of the lab's members.
    */
   async unsubscribe(destination: string): Promise<Result<number, LabError>> {
     const influx = influxUrl(this.plan);
@@ -472,7 +472,8 @@ export class Lab {
   }
 
   /**
-   * Changes `member` to match the member named in `like`. If `only` lists no items, changes everything that differs.
+   * Changes the member `order.member` to match the member `order.like`. `order.only` lists the items to change. If it
+   * is empty, everything that differs is changed.
    */
   align(order: AlignOrder): Promise<Result<AlignedItem[], LabError>> {
     const { member, like, only } = order;

@@ -94,7 +94,7 @@ export class ConnectionBook {
   }
 }
 
-/** Reads an exported file. */
+/** Parses the text of a file of exported connections. */
 export function readConnections(text: string): Result<readonly ConnectionSettings[], string> {
   const read = bookSchema.safeParse(jsonOf(text));
   if (read.success) return ok(read.data.connections);

@@ -102,8 +102,8 @@ export class RemoteCluster {
   }
 
   /**
-   * True once every member is either unreachable or running. For a running member, we must also know whether it has a
-   * member list.
+   * True once every member's state is known: either it is unreachable, or it is running and we know whether its API
+   * provides a member list.
    */
   get isKnown(): boolean {
     const { store } = this.options;

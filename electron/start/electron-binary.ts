@@ -48,8 +48,8 @@ function isInstalled(folder: string): boolean {
 async function install(folder: string, runner: string, output: NodeJS.WriteStream): Promise<string | null> {
   let copy: string | null = null;
   try {
-    // The copy is created next to the package, so that the installer finds the same dependencies and its output can be
-    // moved into place with a simple rename.
+    // Create the temporary copy next to the `electron` package, so that the installer finds the same dependencies and
+    // its output can be moved into place with a simple rename.
     copy = mkdtempSync(join(dirname(folder), '.electron-'));
     cpSync(folder, copy, { recursive: true, filter: (path) => path !== join(folder, 'dist') });
     const problem = await runInstaller(join(copy, 'install.js'), runner, output);

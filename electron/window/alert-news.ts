@@ -13,7 +13,7 @@ const pastMs = 5_000;
 export class AlertNews {
   /** The latest event for each alert. */
   private readonly latest = new Map<string, { readonly at: number; readonly level: LevelName }>();
-  /** When any member was first seen running. No notifications are shown until `pastMs` after that. */
+  /** When a running member was first seen. No notifications are shown for the first `pastMs` after that. */
   private answeredAt: number | null = null;
 
   /** Returns the alerts that should trigger a notification, worst first. */

@@ -12,7 +12,7 @@ export function registerAppScheme(): void {
   ]);
 }
 
-/** Call this once the app is ready. */
+/** Call this after the app has become ready. */
 export function servePage(folder: string): void {
   protocol.handle('lab', async (request) => {
     const url = new URL(request.url);

@@ -9,7 +9,7 @@ import { delimiter, join } from 'node:path';
 import { writeWhole } from '../lab/folder/lab-files.ts';
 import { isLauncher, type Launcher } from '../lab/processes/launchers.ts';
 
-/** This folder is on the user's PATH on every system except macOS. */
+/** Returns the folder for the command-line programs. It is normally on the user's PATH, except on macOS. */
 export function commandFolder(environment = process.env): string {
   return process.platform === 'win32'
     ? join(environment['LOCALAPPDATA'] ?? join(homedir(), 'AppData/Local'), 'Microsoft/WindowsApps')

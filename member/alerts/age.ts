@@ -1,7 +1,7 @@
 /**
- * Calculates an age from a wall-clock timestamp. The monotonic clock measures the time this member was running, and the
- * wall clock is used only for downtime (rule D17). This keeps ages correct if the clock is set forward while the member
- * is running.
+ * Calculates an age from a wall-clock timestamp. If the clock is set forward while the member is running, the skipped
+ * time is subtracted. In effect, running time is measured by the monotonic clock, and only downtime by the wall clock
+ * (rule D17).
  */
 import type { Millis } from '../base/deadline.ts';
 import type { Outgoing } from './outgoing.ts';

@@ -75,8 +75,8 @@ export interface MemberSeen {
 
 export type AlertsEvent =
   /**
-   * One of this member's tasks publishes an event, either to a shared topic or to the task's own topic, opened with
-   * `open-inline`.
+   * One of this member's tasks has published an event, either to a shared topic or to the task's own topic (see
+   * `open-inline`).
    */
   | { readonly kind: 'publish'; readonly publication: Publication }
   /**

@@ -144,8 +144,8 @@ function readClocks(state: AlertsState, out: Outgoing, { nowMs, wallMs }: Now): 
 function noteStall(context: HandlingContext): void {
   const { state } = context;
   state.doubtUntilMs = state.nowMs + state.view.delayPerMemberMs;
-  // A peer that was dead or had stopped may have returned during the pause and sent alerts. Reset the time it was lost
-  // to now, so that levels confirmed before the pause are no longer trusted.
+  // A peer that was dead or had stopped may have come back and sent alerts while this member was stalled. Treat the
+  // peer as if it had only just gone, so that alert levels confirmed before the stall are no longer trusted.
   for (const peer of state.peers.values()) {
     if (peer.goneMs !== null) peer.goneMs = state.nowMs;
     peer.silence = null;
@@ -271,7 +271,8 @@ function handleHere(
 ): void {
   const { state, out } = context;
   const topic = ensureTopic(state, publication.topic);
-  // If the event ID is new to the topic, the event's own previous level is used, as in Kapacitor 1.5.4.
+  // If the topic has no state for this event ID yet, use the previous level that came with the event, as Kapacitor
+  // 1.5.4 does.
   const previousLevel = topic.events.get(publication.event)?.level ?? givenLevel;
   const key = eventKey(publication, trail.ordinal);
   // In a cluster, events from a replay do not change the shared state (rule D22).

@@ -21,7 +21,7 @@ export function wait(context: HandlingContext, pending: Pending, waitMs: Millis)
   const { state, out } = context;
   pending.phase = 'waiting';
   wakePending(state, pending, state.nowMs + waitMs);
-  // Report only the first wait. It is repeated for as long as another owner says it is working on the event.
+  // Report only the first wait. This member waits again each time another owner says it is working on the event.
   if (!pending.hasYielded)
     out.observe({ kind: 'owner-waiting', ...eventRef(pending.key, pending.publication), rank: pending.rank, waitMs });
 }
@@ -130,8 +130,8 @@ function stateOf(state: AlertsState, key: string): AskedState {
     return { key, state: 'waiting', rank: pending.rank };
   if (pending?.phase === 'handling' && hasProgress(state, pending.publication.topic))
     return { key, state: 'handling', rank: pending.rank };
-  // The member that asked may now handle the event. If a copy arrives here a little later, this member must not handle
-  // it without asking first.
+  // After this response, the member that asked may handle the event. So if a copy arrives here a little later, this
+  // member must ask the other owners before handling it.
   state.disclaimed.set(key, state.nowMs);
   return { key, state: 'unknown' };
 }

@@ -41,8 +41,8 @@ export function handle(context: HandlingContext, pending: Pending, cause: Handli
     pending.phase = 'waiting';
     return undefined;
   }
-  // The cause says why this member handles the event. If this member is the topic's first owner, an event forwarded
-  // from another topic keeps the cause that it had in that topic.
+  // `cause` says why this member handles the event. If the reason is just that it is the topic's first owner, and the
+  // event was forwarded from another topic, keep the cause from that other topic.
   pending.cause = cause === 'first-owner' ? trail.cause : cause;
   const topic = ensureTopic(state, publication.topic);
   const staleness = staleOutcome(state, topic, pending);
@@ -52,8 +52,8 @@ export function handle(context: HandlingContext, pending: Pending, cause: Handli
   const before = registerOfGroup(topic, publication.event, group);
   const isRepeated = before?.key === key;
   const previousLevel = isRepeated ? before.previousLevel : (newest?.level ?? 'OK');
-  // If this event arrived late or is being processed again, other owners may have sent newer events since. So the event
-  // does not prove that its level is still current.
+  // If this event arrived late or is being processed again, other owners may have sent newer events since. Such an
+  // event therefore does not confirm that the alert is still at this level.
   const isFresh = pending.askFirst === null || pending.askFirst === 'same-level';
   const confirmedMs = isFresh ? state.nowMs : null;
   const facts = { member: state.options.self, key, previousLevel, updatedWallMs: state.wallMs, group, confirmedMs };
@@ -99,8 +99,8 @@ function staleOutcome(state: AlertsState, topic: Topic, pending: Pending): 'late
 }
 
 /**
- * Whether `last`, the newest level that this member knows of, may be out of date. It may be if an owner did not
- * respond, because that owner may have sent another level since, or if an earlier event is still pending here. In that
+ * Whether `last`, the newest level that this member knows of, may be out of date. There are two possible reasons: an
+ * owner that did not respond may have sent another level since, or an earlier event is still pending here. In either
  * case this event is sent even though it repeats the level, because a duplicate delivery is better than a missed one.
  */
 function mayHaveChanged(state: AlertsState, pending: Pending, last: Register): boolean {
@@ -177,8 +177,9 @@ function forgetCompletion({ state, out }: Pick<HandlingContext, 'state' | 'out'>
 }
 
 /**
- * Each topic has one hash per minute, covering the events completed in that minute. `sign` 1 adds this event's key to
- * its hash, and -1 removes it. Call this whenever an entry is added to or deleted from `state.completed`.
+ * Each topic has one hash per minute, covering the events completed in that minute. This adds the event's key to that
+ * hash if `sign` is 1, and removes it if `sign` is -1. Call this whenever an entry is added to or deleted from
+ * `state.completed`.
  */
 export function hashCompletion(state: AlertsState, { topic, key, atWallMs }: Completion, sign: 1 | -1): void {
   let minutes = state.completedHashes.get(topic);
@@ -206,8 +207,9 @@ export function widenCompletion(context: HandlingContext, completion: Completion
   const added = owners.filter((id) => !completion.owners.includes(id));
   const wider = added.length === 0 ? completion : { ...completion, owners: [...completion.owners, ...added].sort() };
   state.completed.set(completion.key, wider);
-  // Store the completion again even if it is unchanged, because its first write may not be on disk yet. The new copy is
-  // only acknowledged after this write, so the completion is certain to be on disk by then.
+  // Store the completion again even if it is unchanged, because its first write may not be on disk yet. The copy of the
+  // event that has just arrived is acknowledged only after this write, so the completion is certain to be on disk by
+  // then.
   out.write('alert-completed', completion.key, wider);
   for (const id of added) {
     const peer = state.peers.get(id);

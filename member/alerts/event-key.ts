@@ -3,7 +3,7 @@ import { textHash } from './murmur3.ts';
 import type { EventFacts, EventRef } from '../base/observation.ts';
 import type { Publication } from './publication.ts';
 
-/** The longest key, in UTF-8 bytes, that is stored unchanged. The store allows 1024 bytes. */
+/** Keys longer than this many UTF-8 bytes are shortened with a hash, because the store allows at most 1024 bytes. */
 const longestKeyBytes = 1000;
 const encoder = new TextEncoder();
 

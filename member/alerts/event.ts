@@ -75,7 +75,7 @@ export type Matcher = (context: MatchContext) => Result<boolean, string>;
 /** What the core does when this handler gets an event. */
 export type HandlerEffect =
   /**
-   * The core asks the executor to send the event. The result comes back to the core as an input of kind `attempted`.
+   * The alerts core requests that the event be sent. It later receives the result as an input with `kind: 'attempted'`.
    */
   | { readonly kind: 'send' }
   /** Forwards the event to other topics. */

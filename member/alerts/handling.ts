@@ -253,7 +253,7 @@ export function hasProgress({ handlers, nowMs, view }: AlertsState, topic: strin
   return runtimes.every(({ running, movedMs }) => running === null || nowMs - movedMs < view.delayPerMemberMs);
 }
 
-/** Called when the executor has finished an attempt. */
+/** Called when a handler's attempt to send an event has finished, successfully or not. */
 export function attemptEnded(
   context: HandlingContext,
   attempt: number,

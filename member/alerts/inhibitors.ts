@@ -7,8 +7,8 @@ import { ownOf } from '../base/own-members.ts';
 export interface Inhibitor {
   readonly category: string;
   /**
-   * The tag values that an event must have to be suppressed. They come from the group that caused the inhibition. A tag
-   * that the group lacks is an empty string, as in Kapacitor 1.5.4.
+   * The tag values that an event must have to be suppressed. They come from the group whose alert does the inhibiting.
+   * If that group lacks a tag, the value is an empty string, as in Kapacitor 1.5.4.
    */
   readonly tags: Readonly<Record<string, string>>;
   isInhibiting: boolean;

@@ -190,7 +190,10 @@ export const peerAnswer = messageOneOf(
 
 const leaps = list(shape({ fromWallMs: number, toWallMs: number }));
 
-/** Validates a stored completion, register or copy. Rows in an older format are rejected. */
+/**
+ * These validate rows read from the store: a completion (the record that an event was handled), a register (the state
+ * of an event ID), or a received copy of an event. Rows in an older format are rejected.
+ */
 export const isStoredCompletion = (value: unknown): value is Completion => completion(value, 'row') === null;
 export const isStoredRegister = (value: unknown): value is WireRegister => register(value, 'row') === null;
 export const isStoredCopy = (value: unknown): value is PublicationCopy => copy(value, 'row') === null;

@@ -33,7 +33,10 @@ export type PublicationCopy = {
   readonly publication: WirePublication;
 };
 
-/** Sent to all other members by the owner that handled the events. Each responds once the completions are on disk. */
+/**
+ * Tells all other members that an owner has finished with these events. Each member responds once it has written these
+ * completion records to disk.
+ */
 export type CompletionsRequest = {
   readonly kind: 'completions';
   readonly completions: readonly (Completion & { readonly register: WireRegister | null })[];
@@ -49,9 +52,7 @@ export type Completion = {
   readonly rank: number;
   readonly outcome: 'handled' | 'no-change' | 'late';
   readonly cause: HandlingCause;
-  /**
-   * The owner's wall clock when the event was completed. The completion's age is measured from this time (rule D17).
-   */
+  /** When the owner finished with the event, by its wall clock. This record expires based on that time (rule D17). */
   readonly atWallMs: number;
   /** All owners listed in any copy of the event (rule D20). */
   readonly owners: readonly MemberId[];
@@ -135,8 +136,8 @@ export type AskAnswer = {
 export type AskedState =
   | { readonly key: string; readonly state: 'complete'; readonly completion: Completion }
   /**
-   * The peer has the event and is an owner with the given rank. `handling` means that an attempt is running, or that
-   * the event is queued for a handler that is making progress.
+   * The peer has the event and is an owner with the given rank. `handling` means that a delivery attempt is running, or
+   * that the event is queued for a handler that is making progress.
    */
   | { readonly key: string; readonly state: 'waiting' | 'handling'; readonly rank: number }
   | { readonly key: string; readonly state: 'unknown' };
@@ -165,7 +166,7 @@ export type WireRegister = {
   readonly member: string;
   /** The event's deduplication key. Empty on a member that has never been in a cluster. */
   readonly key: string;
-  /** The level that this event ID had before the event. */
+  /** The previous level for this event ID. */
   readonly previousLevel: Level;
   /**
    * The wall-clock time when the event was handled. A topic deletion removes this state only if the event was handled

@@ -4,7 +4,7 @@ import { murmur3 } from './murmur3.ts';
 export interface RankedOwner {
   readonly id: MemberId;
   readonly rank: number;
-  /** The hash of topic and member, which determines the rank. */
+  /** The hash of the topic and the member ID, which determines the rank. */
   readonly hash: number;
 }
 

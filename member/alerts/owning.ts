@@ -1,7 +1,7 @@
 /**
- * Owner logic (rules D18 to D20 in resources/docs/cluster.md). The rank 0 owner handles an event immediately, while the
- * other owners wait for its completion. If no completion arrives, they check with each other and take over if no owner
- * is working on the event.
+ * How a topic's owners handle events (rules D18 to D20 in resources/docs/cluster.md). The first owner (rank 0) handles
+ * an event immediately, while the others wait for it to report completion. If no report arrives, they check with each
+ * other and take over if no owner is working on the event.
  */
 import type { MemberId } from '../base/ids.ts';
 import { ageMs } from './age.ts';
@@ -30,8 +30,8 @@ export function receiveCopy(context: HandlingContext, copy: ReceivedCopy, from: 
   if (held !== undefined) {
     out.observe({ kind: 'duplicate-dropped', ...eventRef(key, publication), from, reason: 'same-event' });
     for (const id of copy.owners) held.union.add(id);
-    // Store the pending event again even if it is unchanged, because its first write may not be on disk yet. This copy
-    // is only acknowledged after this write, so the event is certain to be on disk by then.
+    // Store the pending event again even if it is unchanged, because the earlier write may not be on disk yet. The
+    // duplicate is acknowledged only after the new write, so the event is certain to be on disk by then.
     persistPending(out, held);
     return true;
   }

@@ -29,7 +29,7 @@ const askBatchLimit = 1_000;
  */
 const tellLimit = 10_000;
 const firstBackoffMs = 100;
-/** The lowest link speed that a cluster supports: 200 kB/s. */
+/** The slowest supported network speed between members: 200 kB/s. */
 const slowestBytesPerMs = 200;
 const mostHalvings = 8;
 
@@ -118,8 +118,8 @@ function takeBatch<Entry>(
 function sendPublications(state: AlertsState, out: Outgoing, peer: Peer): void {
   const sequences: number[] = [];
   const copies: PublicationCopy[] = [];
-  // A copy's age counts from when the event was first published, even if the copy is being resent. What matters is how
-  // long other owners have had to take over the event (rule D19).
+  // A copy's age is measured from when the event was first published, even if the copy is being resent. The age tells
+  // the receiver how much time the other owners have had to take over the event (rule D19).
   let oldestMs = 0;
   const { entries, bytes } = takeBatch(peer, peer.publications, (sequence) => state.outbox.get(sequence)?.bytes ?? 0);
   for (const sequence of entries) {
@@ -188,7 +188,9 @@ function sendCompletions(state: AlertsState, out: Outgoing, peer: Peer): void {
   );
 }
 
-/** The state (`Register`) that the completed event stored in its topic. Null if a later event has overwritten it. */
+/**
+ * The topic's stored state (`Register`) for an event that has been handled. Null if a later event has overwritten it.
+ */
 function registerOfCompleted(state: AlertsState, completion: Completion | undefined): Register | null {
   const topic = completion === undefined ? undefined : state.topics.get(completion.topic);
   if (topic === undefined || completion === undefined) return null;
@@ -244,8 +246,8 @@ export function noteSilence(state: AlertsState, peer: Peer): void {
 export function isReachable({ view, nowMs }: AlertsState, { silence, goneMs }: Peer): boolean {
   const { delayPerMemberMs } = view;
   const hasFailedForLong = silence !== null && silence.untilMs - silence.sinceMs >= delayPerMemberMs / 4;
-  // Only recent failures count. A failed call is retried within three times `delayPerMemberMs`, as long as there is
-  // something to send. So an older failure means that we have stopped calling, and the peer may be reachable again.
+  // Only recent failures count. As long as there is something to send, a failed call is retried within 3 ×
+  // `delayPerMemberMs`. So an older failure means that we have stopped calling, and the peer may be reachable again.
   if (hasFailedForLong && nowMs - silence.untilMs < 3 * delayPerMemberMs) return false;
   return goneMs === null;
 }

@@ -9,8 +9,8 @@ import { askedEvent } from './topics.ts';
 import { toWirePublication } from './wire.ts';
 
 /**
- * Creates the pending entry for a received copy of an event. After a restart, pass `facts.union`: all the owners that
- * were listed in copies received before the restart.
+ * Creates the pending entry for a received copy of an event. Each copy lists the topic's owners. When restoring an
+ * entry after a restart, pass the owners from all previously received copies in `facts.union`.
  */
 export function newPending(
   state: AlertsState,

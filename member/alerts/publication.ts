@@ -14,8 +14,8 @@ export interface DataSeries {
   readonly name: string;
   readonly tags: Readonly<Record<string, string>>;
   /**
-   * `time` comes first, then the field names in byte order. For a batch, the names also include any tags that belong to
-   * the points rather than to the whole batch.
+   * `time` comes first, then the field names, sorted bytewise. For a batch, the names also include any tags that belong
+   * to the points rather than to the whole batch.
    */
   readonly columns: readonly string[];
   /** Column 0 holds nanosecond timestamps as bigints. They are printed in RFC 3339 format. */
@@ -32,7 +32,10 @@ export interface Publication {
   readonly message: string;
   readonly details: string;
   readonly series: readonly DataSeries[];
-  /** Measurement and group tags. They are part of the event's identity (rule D15). */
+  /**
+   * `name` is the measurement, and `group` identifies the group by its tags. Both are part of the event's identity
+   * (rule D15).
+   */
   readonly name: string;
   readonly group: string;
   readonly tags: Readonly<Record<string, string>>;

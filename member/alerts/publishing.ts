@@ -66,7 +66,7 @@ export function publishShared(
   out.observe({ kind: 'published', ...eventRef(key, publication), ...eventFacts(publication), owners });
   const self = state.options.self;
   // If earlier events are still waiting for room in this member's pending queue, this one must wait behind them,
-  // because changes to one event ID must stay in order.
+  // because events with the same ID must stay in order.
   const takesItNow = owners.includes(self) && state.ownPublications.length === 0 && hasRoom(state);
   const targets = takesItNow ? owners.filter((id) => id !== self) : owners;
   if (targets.length > 0) {
@@ -160,9 +160,9 @@ export function acknowledged(state: AlertsState, out: Outgoing, from: MemberId, 
 }
 
 /**
- * Called when the set of owners changes. If an owner was removed before acknowledging an entry, the entry is also sent
- * to the topic's current owners. It keeps its original owner list, so that new owners can see that they were not on
- * that list (rule D20).
+ * Called when the set of owners changes. If an owner was removed before acknowledging an outbox entry, the entry is
+ * also sent to the topic's current owners. The entry keeps its original owner list, so that a new owner can tell that
+ * it was added later (rule D20).
  */
 export function reassignOutbox(state: AlertsState, out: Outgoing): void {
   const present = new Set(state.view.members.map(({ id }) => id));

@@ -39,8 +39,8 @@ function valueBytes(value: unknown): number {
 }
 
 /**
- * If an event is too large to send to other members, removes its data and shortens long messages. The alert is still
- * delivered, and its details say what happened.
+ * If an event is too large to send to other members, removes its data and shortens its message and details. The alert
+ * is still delivered, with a note in its details saying that it was shortened.
  */
 export function fitForCluster(publication: Publication): Publication {
   const bytes = publicationBytes(publication);

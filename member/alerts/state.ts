@@ -113,7 +113,7 @@ export interface Topic {
   /** Number of events at each level. The topic's own level is calculated from these. */
   readonly levelCounts: [number, number, number, number];
   collected: number;
-  /** Cached hash of all registers. Null after a change. */
+  /** Cached hash of all event states (registers). Null after a change. */
   hash: string | null;
 }
 
@@ -138,8 +138,8 @@ export interface Register {
 }
 
 /**
- * A publication's history. `via` lists the topics that it has already passed through. `ordinal` tells it apart from
- * otherwise identical events (rule D15).
+ * How a published event reached its topic. `via` lists the topics that it has already passed through. `ordinal` is a
+ * sequence number that distinguishes otherwise identical events (rule D15).
  */
 export interface Trail {
   readonly ordinal: string;
@@ -225,7 +225,10 @@ export interface Pending {
    */
   attemptsLeft: number;
   hasStarted: boolean;
-  /** Incremented to withdraw the event from the handlers' queues: queue entries with a lower `round` are skipped. */
+  /**
+   * Incrementing this withdraws the event from the handlers' queues, because queue entries with a lower `round` are
+   * skipped.
+   */
   round: number;
 }
 
@@ -236,7 +239,7 @@ export interface HandlerRuntime {
   running: RunningAttempt | null;
   /** When this handler last began or finished a delivery attempt. */
   movedMs: Millis;
-  /** Events collected by an `aggregate` handler since its last interval. They are lost if the member stops. */
+  /** Events that an `aggregate` handler has collected in the current interval. They are lost if the member stops. */
   readonly gathered: Publication[];
 }
 

@@ -240,8 +240,8 @@ export function syncFailed({ state }: HandlingContext, peer: Peer): void {
 }
 
 /**
- * Applies a topic deletion made on any member at the given time. Returns true if the deletion was not already known
- * (rule D23).
+ * Applies a topic deletion, which may have been made on this member or another one. Returns false if this deletion, or
+ * a later one, was already known (rule D23).
  */
 export function applyDeletion({ state, out }: HandlingContext, deletion: TopicDeletion): boolean {
   const { topic, atWallMs } = deletion;

@@ -48,7 +48,7 @@ export function uncount(topic: Topic, register: Register): void {
   topic.hash = null;
 }
 
-/** When an event ID has been removed from the topic, this drops the states that `otherGroups` still holds for it. */
+/** Drops the entries in `otherGroups` whose event ID has been removed from the topic. */
 export function dropOtherGroups(topic: Topic, out: Outgoing | null): void {
   for (const [row, { event }] of topic.otherGroups) {
     if (topic.events.has(event)) continue;
@@ -62,7 +62,7 @@ function index(level: Level): 0 | 1 | 2 | 3 {
   return levelRank(level) as 0 | 1 | 2 | 3;
 }
 
-/** Compares registers by event time, then level, then member (rule D23). Positive if `a` wins. */
+/** Compares two event states (registers) by event time, then level, then member (rule D23). Positive if `a` wins. */
 export function compareRegisters(a: Register, b: Register): number {
   if (a.timeNs !== b.timeNs) return a.timeNs > b.timeNs ? 1 : -1;
   if (a.level !== b.level) return levelRank(a.level) - levelRank(b.level);
@@ -72,8 +72,8 @@ export function compareRegisters(a: Register, b: Register): number {
 }
 
 /**
- * Returns the last register for this event ID and group, or undefined if there is none. Registers with an unknown group
- * are ignored.
+ * Returns the latest state (register) for this event ID and group, or undefined if there is none. States with an
+ * unknown group are ignored.
  */
 export function registerOfGroup(topic: Topic, event: string, group: string): Register | undefined {
   const newest = topic.events.get(event);
@@ -81,7 +81,10 @@ export function registerOfGroup(topic: Topic, event: string, group: string): Reg
   return topic.otherGroups.get(rowKey(topic, event, group))?.register;
 }
 
-/** Stores a register if it is newer than the known one for its event ID and group. Returns true if it was stored. */
+/**
+ * Stores an event state (register) if it is newer than the known one for its event ID and group. Returns true if it was
+ * stored.
+ */
 export function mergeRegister(
   state: AlertsState,
   out: Outgoing,

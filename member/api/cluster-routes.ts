@@ -11,7 +11,9 @@ export interface ClusterMemberView {
   readonly roles: readonly string[];
   readonly status: MemberStatus;
   readonly incarnation: number;
-  /** When the responding member first saw this member in its current status, in RFC 3339 format. */
+  /**
+   * When this member entered its current status, as seen by the member that answers the request. In RFC 3339 format.
+   */
   readonly since: string;
 }
 

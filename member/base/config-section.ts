@@ -27,8 +27,8 @@ interface SectionOptions {
 }
 
 /**
- * As in Kapacitor 1.5.4, defaults are not applied when a section has several elements, so each element must set all the
- * options that it needs.
+ * Options for a repeating section (`[[name]]`). As in Kapacitor 1.5.4, defaults are not applied when the file has
+ * several such elements, so each element must set all the options that it needs.
  */
 interface RepeatingOptions extends SectionOptions {
   readonly builtIn?: Readonly<Record<string, string | boolean>>;

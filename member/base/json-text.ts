@@ -8,7 +8,7 @@ const special = /["\\<>&\u2028\u2029\ud800-\udfff]|\p{Cc}/u;
  */
 const seldom = /[\u2028\u2029]|\p{Cc}|\p{Cs}/gu;
 
-/** Returns the string in quotes. */
+/** Encodes the text as a JSON string, including the quotes. */
 export function jsonText(text: string): string {
   return special.test(text) ? `"${escapeText(text)}"` : `"${text}"`;
 }

@@ -176,8 +176,8 @@ export type TaskObservation =
     };
 
 /**
- * Why an owner handled an event: as the first owner, or for one of the reasons that permit a second delivery (rule
- * D25).
+ * Why an owner handled an event. Normally it is because it is the first owner. The other values name the situations in
+ * which an event may be delivered twice (rule D25).
  */
 export type HandlingCause = 'first-owner' | 'delay-ran-out' | 'owner-failed' | 'membership-change';
 

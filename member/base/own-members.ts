@@ -10,7 +10,7 @@ export function setOwn<Value>(record: Record<string, Value>, name: string, value
   else record[name] = value;
 }
 
-/** Returns the record's own value for this key. */
+/** Returns the value for this key, ignoring inherited properties such as `constructor`. */
 export function ownOf<Value>(record: Readonly<Record<string, Value>>, name: string): Value | undefined {
   return Object.hasOwn(record, name) ? record[name] : undefined;
 }

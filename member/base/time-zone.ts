@@ -13,9 +13,9 @@ const daySeconds = 86_400;
 const stepSeconds = 900;
 
 /**
- * This machine's time zone. `readNames` is called lazily and returns the zone's current abbreviations by offset. If it
- * returns none, the JavaScript runtime's limited set of abbreviations is used instead. Lambdas need the offset for
- * every point, so it is cached for the whole day that contains the requested time.
+ * This machine's time zone. `readNames` is called lazily and returns a map from UTC offset to abbreviation, such as
+ * 3600 to `CET`. If the map is empty, the JavaScript runtime's limited set of abbreviations is used instead. Lambdas
+ * need the offset for every point, so it is cached for the whole day that contains the requested time.
  */
 export function localZone(readNames: () => ReadonlyMap<number, string> = () => new Map()): TimeZone {
   let names: ReadonlyMap<number, string> | undefined;

@@ -110,13 +110,13 @@ const longestText = 4 * 1024 * 1024;
 /** Strings shorter than this are too cheap to be worth charging to the work budget. */
 const shortText = 1024;
 
-/** Charges the work budget for a string created by a user's expression, and returns the string. */
+/** Charges the cost of a string created by a user's expression to the work budget, and returns the string. */
 export function countText(text: string): string {
   if (text.length > shortText) countTextOf(text.length);
   return text;
 }
 
-/** Charges the work budget for a string before it is created. */
+/** Charges the cost of a string of this length to the work budget. Call this before creating the string. */
 export function countTextOf(length: number): void {
   if (length > longestText)
     throw new TooMuchWork(

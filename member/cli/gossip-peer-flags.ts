@@ -16,7 +16,7 @@ export interface GossipPeerFlags {
   readonly join: readonly string[];
   /** 0 means that a failed join is not retried. */
   readonly joinRetryMs: number;
-  /** The first key is used for encryption. */
+  /** The encryption keys. Outgoing messages are encrypted with the first one. */
   readonly keys: readonly Uint8Array[];
   readonly meta: Uint8Array;
   readonly userState: Uint8Array;

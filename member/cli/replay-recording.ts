@@ -1,7 +1,8 @@
 #!/usr/bin/env node
 /**
  * Runs one or two versions of a script on recorded data and prints the alerts. `kapacitor-lab replay` runs this as a
- * separate program, because only the member code includes the engine. It reads a `ReplayJob` from standard input.
+ * separate program, because the engine that runs scripts is part of the member, not the lab. It reads a `ReplayJob`
+ * from standard input.
  */
 import { text } from 'node:stream/consumers';
 import { errorText } from '../base/error-text.ts';

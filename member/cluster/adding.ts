@@ -53,8 +53,8 @@ export class Adder {
   }
 
   /**
-   * Whether an invitation to this new member is in flight. If so, only the result of that call can determine whether
-   * the invitation was accepted.
+   * Whether an invitation to this new member is in flight. If so, only the response to that invitation may decide
+   * whether it was accepted.
    */
   isInviting(member: MemberId): boolean {
     return [...this.#addings].some((adding) => adding.member === member && adding.phase === 'invite');
@@ -304,7 +304,8 @@ export class Adder {
   #failed(adding: Adding, failure: RpcFailure): void {
     if (failure.kind === 'refused' && adding.phase === 'sync') {
       this.#keeper.refused(adding.member, failure.refusal);
-      // If the refusal revealed that this member was removed from the cluster, the operation has already ended.
+      // The refusal may have revealed that this member was itself removed from the cluster. In that case, `refused` has
+      // already aborted the operation.
       if (this.#addings.has(adding)) this.#hello(adding);
       return;
     }

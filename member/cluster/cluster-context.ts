@@ -37,7 +37,7 @@ export class ClusterContext {
   readonly departed: Map<string, Departure>;
   readonly invitations = new Map<MemberId, Invitation>();
   identity: Identity;
-  /** The cluster that this process most recently left. Files holding that cluster's data have its ID in their names. */
+  /** The cluster that this process most recently left. Its ID appears in the names of the files that hold its data. */
   departure: { readonly clusterId: ClusterId; readonly epoch: number } | undefined;
   /** The address that this member advertised in its previous run. Undefined on first start. */
   formerRpc: string | undefined;
@@ -122,7 +122,7 @@ export class ClusterContext {
     return { ...addresses, roles, versions, redundancy, delayPerMemberMs, mayOwn };
   }
 
-  /** The key currently in use. */
+  /** The cluster key that this member currently uses for sending. */
   get sendingKey(): ClusterKey {
     const { key, keys } = this.identity;
     return present(

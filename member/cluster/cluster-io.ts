@@ -30,9 +30,9 @@ export interface ClusterOptions {
   /** A secret that both the adding member and the new member must know (rule D28). Empty means none. */
   readonly joinSecret: string;
   /**
-   * Describes what is worth protecting on this member, such as `it has tasks`, or returns null if there is nothing.
-   * Whoever adds the member to another cluster gains access to all of it. So without a join secret, outsiders may add
-   * it only if this returns null.
+   * Says why this member needs protection, such as `it has tasks`, or returns null if it holds nothing worth
+   * protecting. Whoever adds the member to another cluster gains access to everything on it. So without a join secret,
+   * outsiders may add it only if this returns null.
    */
   readonly belongings: () => string | null;
   /** Returns a keyed hash as text. It can't be forged without the key. */
@@ -114,7 +114,7 @@ export type ClusterEvent =
   | { readonly kind: 'gossip-event'; readonly event: GossipEvent }
   /** The result of `join-gossip`. */
   | { readonly kind: 'gossip-joined'; readonly member: MemberId; readonly isReached: boolean }
-  /** The alerts core has the current state of the topics, so this member may own topics (rule D20). */
+  /** The alerts core has finished syncing the topics' state, so this member may now own topics (rule D20). */
   | { readonly kind: 'topics-synced' };
 
 export type ClusterOutput =

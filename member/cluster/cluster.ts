@@ -228,7 +228,7 @@ export class Cluster implements Core<ClusterEvent, ClusterOutput> {
     return { kind: 'departed', clusterId: credentials.clusterId, member: self, epoch: departure.epoch };
   }
 
-  /** Returns the reason to reject a gossip record, or null (rule D29). */
+  /** Returns the reason to reject a member that was announced through gossip, or null to accept it (rule D29). */
   vetoGossip(offered: OfferedMember): string | null {
     const { identity, membership, options } = this.#context;
     const metadata = decodeMetadata(offered.meta);

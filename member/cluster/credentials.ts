@@ -1,7 +1,7 @@
 import type { ClusterId, MemberId } from '../base/ids.ts';
 import type { VersionRange } from './versions.ts';
 
-/** The credentials that a member sends with every call to another member (rule D28). */
+/** The credentials with which a member authenticates every call to another member (rule D28). */
 export interface Credentials {
   readonly clusterId: ClusterId;
   /** The secret for one of the cluster's keys. It is never sent; the connection proves that the caller knows it. */
@@ -26,7 +26,7 @@ export type Refusal =
       readonly epoch: number;
       readonly by: MemberId;
     }
-  /** The called member has itself left the caller's cluster. `epoch` is the epoch of the membership that ended. */
+  /** The called member is the one that has left the caller's cluster. `epoch` is its membership epoch when it left. */
   | { readonly kind: 'departed'; readonly clusterId: ClusterId; readonly member: MemberId; readonly epoch: number }
   | {
       readonly kind: 'versions';

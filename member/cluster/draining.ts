@@ -15,7 +15,7 @@ const leaseMs = 5_000;
 
 export class Drainer {
   readonly #context: ClusterContext;
-  /** When draining ends and the member may own topics again. `never` means that it is not draining. */
+  /** The time at which draining ends and the member may own topics again. `never` means that it is not draining. */
   #untilMs: Millis = never;
   #mayOwnAgain = false;
 

@@ -16,7 +16,7 @@ import { handlerNames } from './membership-keeper.ts';
 import type { ClusterResponse } from './messages.ts';
 import type { RpcFailure } from './rpc-port.ts';
 
-/** A change in progress. */
+/** A handler change that is in progress. */
 export interface HandlerChanging {
   readonly request: number;
   readonly change: HandlerChange;

@@ -11,7 +11,7 @@ export interface HandlerEntry {
   readonly stamp: Stamp;
   /** Null if deleted. The entry is then a tombstone (rule D12). */
   readonly definition: HandlerDefinition | null;
-  /** The members that have stored the tombstone, as `id@epoch`. Empty for existing handlers. */
+  /** The members that have stored the tombstone, as `id@epoch`. Empty if the handler has not been deleted. */
   readonly acks: readonly string[];
 }
 

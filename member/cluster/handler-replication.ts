@@ -49,7 +49,7 @@ export class HandlerReplication {
     if (record === undefined) return;
     if (handlers.digest() !== theirDigest) return this.#compare(member, record.rpc);
     this.#rounds.delete(member);
-    // The peer has the same entries, so it has stored all tombstones.
+    // The hashes match, so the peer has stored every tombstone that this member has.
     const tombstones = handlers.tombstones();
     if (tombstones.length === 0) return;
     this.#keeper.acknowledge(
@@ -65,8 +65,8 @@ export class HandlerReplication {
     const collected = summary
       .filter((item) => item.isDeleted && item.acks.includes(own) && handlers.get(item.key) === undefined)
       // The peer still has a tombstone that this member acknowledged but no longer has. Normally this member dropped it
-      // on purpose. But a restore from backup could also have lost it, along with all newer tombstones. `droppable`
-      // rules that out: it accepts a tombstone only if this member still has enough newer ones.
+      // on purpose, but it could also have been lost in a restore from backup. A restore would have lost all newer
+      // tombstones too, so `droppable` accepts a tombstone only if this member still has enough newer ones.
       .filter(handlers.droppable())
       .map(({ key }) => key);
     for (const item of summary) if (item.isDeleted) this.#acknowledgeSame(item.key, item);

@@ -46,7 +46,8 @@ export class HandlerTable {
   }
 
   /**
-   * Hashes the entries. Acknowledgements of tombstones are ignored, so members with the same entries get the same hash.
+   * Hashes the entries, so that members can compare their tables. The hash leaves out which members have acknowledged a
+   * tombstone, so members with the same entries always get the same hash.
    */
   digest(): string {
     this.#digest ??= digest(

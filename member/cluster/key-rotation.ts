@@ -46,7 +46,8 @@ export class KeyRotation {
   }
 
   /**
-   * Stores the offered keys that are newer than the key we send with. Older keys are retired and must not come back.
+   * Stores the keys that a peer has offered, if they are newer than the key we use for sending. Older keys have been
+   * retired and must never be accepted again.
    */
   take(offered: readonly ClusterKey[]): void {
     const { identity } = this.#context;

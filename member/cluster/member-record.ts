@@ -16,10 +16,13 @@ export interface MemberProfile {
   readonly mayOwn: boolean;
 }
 
-/** A durable membership. If there are two records for a member, the one with the greater (epoch, revision) wins. */
+/**
+ * The persisted record of a member. If there are two records for a member, the one with the higher `epoch` wins, then
+ * the one with the higher `revision`.
+ */
 export interface MemberRecord extends MemberProfile {
   readonly id: MemberId;
-  /** Increases each time this member starts a new membership, in any cluster. */
+  /** Increases each time this member joins or creates a cluster. */
   readonly epoch: number;
   /** Increases with each change to the profile. Only the member itself changes it. */
   readonly revision: number;
@@ -27,8 +30,8 @@ export interface MemberRecord extends MemberProfile {
 }
 
 /**
- * Records that a membership has ended. It also ends any earlier memberships of the same member. The record is kept
- * forever (rule D10).
+ * Records that a member was removed from the cluster. The removal applies to this `epoch` and all earlier ones. The
+ * record is kept forever (rule D10).
  */
 export interface RemovedRecord {
   readonly id: MemberId;

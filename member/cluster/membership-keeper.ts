@@ -1,4 +1,4 @@
-/** Updates the durable membership and handles all side effects of a change. */
+/** Updates the stored list of cluster members and handles all side effects of a change. */
 import { clusterId, randomUuid, type MemberId } from '../base/ids.ts';
 import type { Result } from '../base/result.ts';
 import type { ClusterContext } from './cluster-context.ts';
@@ -46,8 +46,8 @@ export class MembershipKeeper {
     }
     for (const removal of change.removed) this.#removed(removal, before.get(removal.id));
     for (const record of change.added) this.#added(record);
-    // The peer sent a later revision of this member's own record than the one stored here. Check whether another member
-    // uses the same ID, and publish an even later revision with the current details.
+    // The peer sent a newer revision of this member's own record than the one stored here. Check whether another member
+    // uses the same ID, and publish an even newer revision with this member's current details.
     if (context.selfRecord().revision !== revision) {
       this.#namesake.ask(context.selfRecord().rpc);
       context.reviseSelf(context.profile(context.selfRecord().mayOwn));
@@ -257,7 +257,7 @@ export class MembershipKeeper {
     if (invitation !== undefined && invitation.epoch <= removal.epoch) this.dropInvitation(removal.id);
     if (record === undefined || record.epoch > removal.epoch) return;
     context.observe({ kind: 'member-removed', member: removal.id, by: removal.by });
-    // The same message may have re-added the member. If so, the row for its new membership must be kept.
+    // The message that reported the removal may also have re-added the member. If so, keep its new record in the store.
     if (context.membership.get(removal.id) !== undefined) return;
     context.write(deletion('cluster-members', removal.id), deletion('cluster-statuses', removal.id));
   }

@@ -12,15 +12,15 @@ export interface MembershipChange {
   /** New members, and members that returned with a higher epoch. */
   readonly added: readonly MemberRecord[];
   readonly updated: readonly MemberRecord[];
-  /** Newly discovered removals, including those of unknown members. */
+  /** Removals that this member has just learned of, even if it never knew the removed member. */
   readonly removed: readonly RemovedRecord[];
   /** Removed members that have now acknowledged their removal. */
   readonly told: readonly RemovedRecord[];
 }
 
 /**
- * A member adds `epoch * epochWeight + revision` to `ownersVersion`. The revision is capped below this weight, so a
- * higher epoch always gives a higher version.
+ * Each member's record contributes `epoch * epochWeight + revision` to the sum in `ownersVersion`. The revision is
+ * capped below this weight, so a higher epoch always gives a higher version.
  */
 const epochWeight = 65_536;
 

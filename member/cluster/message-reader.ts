@@ -32,7 +32,7 @@ import type { MemberRecord, MembershipState, RemovedRecord } from './member-reco
 import type { ClusterRequest, ClusterResponse, InviteReply } from './messages.ts';
 import type { VersionRange, VersionRanges } from './versions.ts';
 
-/** Maximum number of members and removals in one message. No real cluster comes close. */
+/** Maximum number of member records and removal records in one message. No real cluster comes close. */
 const memberLimit = 16_384;
 const handlerLimit = 100_000;
 const maxEpoch = 2 ** 31;
@@ -126,7 +126,7 @@ const clusterKeys = list(
 /** The request's kind is not part of the message, because each kind has its own RPC method. */
 export const clusterRequests = messages<ClusterRequest>({
   hello: { member: [1, uuid], clusterId: [2, uuid], versions: [3, versions], rpc: [4, callerAddress] },
-  // Don't reuse field numbers 3 and 5: protocol version 1 used them for a single key and for the join secret.
+  // Don't reuse field numbers 3 and 5: protocol version 1 used them for the cluster key and the join secret.
   invite: {
     adder: [1, uuid],
     clusterId: [2, uuid],

@@ -55,7 +55,7 @@ export interface InviteRequest {
   readonly keys: readonly ClusterKey[];
   /** ID of the key in use. */
   readonly sendingKey: string;
-  /** The epoch of the new membership. */
+  /** The epoch that the invited member gets if it joins (see `HelloReply.epoch`). */
   readonly epoch: number;
   readonly versions: VersionRanges;
   readonly membership: MembershipState;

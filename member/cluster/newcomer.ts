@@ -16,7 +16,8 @@ import { describeVersionMismatch, findVersionMismatch } from './versions.ts';
 const epochStep = 1_000;
 
 /**
- * If a member has no join secret and nothing to protect, anyone may add it to a cluster for this long after startup.
+ * If a member has no join secret and nothing to protect (such as topic handlers), anyone may add it to a cluster for
+ * this long after startup.
  */
 const openForMs = 3_600_000;
 
@@ -76,8 +77,8 @@ export class Newcomer {
   }
 
   /**
-   * Tells the inviting member whether this member accepted its invitation with the given epoch. If not, the epoch is
-   * recorded as used, so that the invitation is rejected if it still arrives later.
+   * Tells the inviting member whether this member accepted the invitation identified by `request.epoch`. If not, the
+   * epoch is recorded as used, so that the invitation is rejected if it arrives late.
    */
   settle(token: number, request: SettleRequest): void {
     const context = this.#context;
@@ -117,8 +118,8 @@ export class Newcomer {
 
   /**
    * Returns the reason why this member needs a join secret before it can be added to a cluster, such as `it has topic
-   * handlers`. Without a secret, any outsider could add it to their own cluster. Returns null if it has a secret, is
-   * unreachable from outside, or has nothing to protect (rule D28).
+   * handlers`. Without a secret, any outsider could add the member to their own cluster. Returns null if the member has
+   * a secret, is unreachable from outside, or has nothing to protect (rule D28).
    */
   #belongings(): string | null {
     const { options, handlers, upMs } = this.#context;

@@ -49,8 +49,8 @@ export class StatusBoard {
   }
 
   /**
-   * Marks a member as dead after a call to it has failed, unless gossip is tracking that member. Returns true if the
-   * status has changed.
+   * Marks a member as dead after a call to it has failed. If gossip is tracking the member, does nothing, because
+   * gossip decides its status. Returns true if the status has changed.
    */
   unreachable(id: MemberId, wallMs: number): boolean {
     const before = this.#seen.get(id);

@@ -33,7 +33,7 @@ export interface Identity {
   readonly lastEpoch: number;
 }
 
-/** The end of this member's membership in a cluster that it has left. */
+/** A record that this member has left a cluster. */
 export interface Departure {
   readonly epoch: number;
   /**

@@ -97,8 +97,8 @@ function applyList(
 
 /**
  * Sets string entries in a table from environment variables. For example, `KAPACITOR_HTTPPOST_0_HEADERS_x` sets the
- * entry `x` in `headers`. A user-defined key like `x` must already be in the configuration file, and the variable must
- * spell it the same way. A predefined key (`field.keys`) is upper-cased in the variable's name.
+ * entry `x` in `headers`. A user-defined key like `x` must already be in the configuration file, and the variable's
+ * name must use the same case. A predefined key (`field.keys`) is upper-cased in the variable's name.
  */
 function applyMap(
   table: RawConfig,

@@ -169,7 +169,7 @@ function readAll(raw: RawConfig, warnings: string[]): Result<MemberConfig, strin
 interface TableSchema {
   readonly place: string;
   readonly fields: Fields;
-  /** The value of an option that is missing from the file. */
+  /** Returns the value to use for an option that is missing from the file. */
   readonly start: (field: Field<unknown>) => unknown;
 }
 

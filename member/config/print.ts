@@ -4,8 +4,8 @@ import { sections, top, type MemberConfig } from './schema.ts';
 import { isTable } from './value.ts';
 
 /**
- * Prints the effective configuration as TOML, with every key. A comment marks sections that have no effect yet. The
- * output can be read back as the same configuration.
+ * Prints the effective configuration as TOML, with every key. Sections that have no effect in this version are marked
+ * with a comment. Parsing the output gives the same configuration.
  */
 export function printConfig(config: MemberConfig): string {
   const lines = fieldLines(top, config, '');

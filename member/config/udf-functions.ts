@@ -7,7 +7,7 @@ import type { MemberConfig } from './schema.ts';
 import { isTable } from './value.ts';
 
 export interface UdfFunction {
-  /** Empty if the UDF is a program that the member starts. */
+  /** The socket to connect to. Empty if the UDF is a program that the member starts. */
   readonly socket: string;
   readonly program: string;
   readonly args: readonly string[];

@@ -60,7 +60,10 @@ export function isTable(raw: unknown): raw is Record<string, unknown> {
   return typeof raw === 'object' && raw !== null && !Array.isArray(raw);
 }
 
-/** Reads a value from an environment variable: `true`, `10`, `10s`. Undefined if it has the wrong type. */
+/**
+ * Parses the text of an environment variable, such as `true`, `10` or `10s`. Undefined if it is not a valid value of
+ * this kind.
+ */
 export function valueFromText(kind: FieldKind, text: string): unknown {
   switch (kind) {
     case 'string':

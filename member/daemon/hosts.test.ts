@@ -5,7 +5,7 @@ import { canMakeHosts, makeHosts, type Host } from './testing/hosts.ts';
 import { useMembers } from './testing/use-members.ts';
 
 const members = useMembers();
-/** Members check each other every 30 s. This timeout is three times that, to allow for busy machines. */
+/** Members sync with each other every 30 s. This timeout is three times that, to allow for busy machines. */
 const patienceMs = 90_000;
 const timeout = 4 * patienceMs;
 

@@ -113,8 +113,8 @@ describe.skipIf(!hasInfluxd)('with a real influxd (skipped when none is on PATH)
     expect(await subscriptions()).toContain(name);
     await founder.api.post('/cluster/members', { rpc: next.listening.rpc });
     const steps = [`DROP SUBSCRIPTION \\"${name}`, 'msg="this member joined'];
-    // The replaced member's subscription sends to the same address, so the new member gets every point twice. It must
-    // drop that subscription before it joins, or the cluster would send duplicate alerts.
+    // The old member's subscription still points to this address, so the new member gets every point twice. The new
+    // member must drop that subscription before it joins, or the cluster would send duplicate alerts.
     const [droppedAt = 0, joinedAt = 0] = await until(
       () => steps.map((step) => next.log().indexOf(step)),
       (places) => !places.includes(-1),

@@ -5,7 +5,10 @@ import { err, ok, type Result } from '../base/result.ts';
 
 export interface ServiceAddress {
   readonly bind: ListenAddress;
-  /** The host and port advertised to others. Port 0 means the port that was bound. */
+  /**
+   * The host and port advertised to others. If the port is 0, the port that the service actually listens on is
+   * advertised.
+   */
   readonly advertise: ListenAddress;
 }
 

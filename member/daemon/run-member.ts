@@ -115,7 +115,10 @@ export async function runMember(options: RunOptions): Promise<Result<RunningDaem
   });
 }
 
-/** A placeholder until the services have started. Earlier requests wait for `ready`, so they never reach it. */
+/**
+ * A placeholder router until the services have started. Requests that arrive before then wait for `ready`, so they
+ * never reach it.
+ */
 const noRoutes: Router = { find: () => undefined, list: () => new Map() };
 const notReady = err({ status: 503, message: 'the member is starting' } as const);
 

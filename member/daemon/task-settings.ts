@@ -16,7 +16,7 @@ export function deadmanOf({ deadman }: MemberConfig): DeadmanSettings {
   };
 }
 
-/** Queries each user-defined function for its properties. */
+/** Starts the service for user-defined functions (UDFs), which asks each function to describe itself. */
 export async function openUdfs(config: MemberConfig, log: Log): Promise<Result<UdfService, string>> {
   const functions = udfFunctions(config);
   if (!functions.ok) return functions;

@@ -28,7 +28,7 @@ function functionTable(name: string, args: readonly string[], timeout = '10s'): 
   return `[udf.functions.${name}]\nprog = ${JSON.stringify(process.execPath)}\nargs = [${list}]\ntimeout = "${timeout}"\n`;
 }
 
-/** Options for a member that takes frequent snapshots of its UDFs' state. */
+/** Builds the configuration for a member that takes frequent snapshots of its UDFs' state. */
 function withFunctions(...functions: readonly string[]): string {
   return ['[task]\nsnapshot-interval = "50ms"', ...functions].join('\n');
 }

@@ -67,7 +67,10 @@ const routes: Readonly<Record<string, 'everybody' | 'ping' | 'write' | 'config' 
   '/write': 'write',
 };
 
-/** Permissions in the format of `kapacitord user add`, and the routes that they allow. */
+/**
+ * The test users. Each has permissions, written as for `kapacitord user add`, and the groups of routes that it may
+ * call.
+ */
 const users: Readonly<Record<string, { readonly permissions: string; readonly opens: readonly string[] }>> = {
   admin: { permissions: 'KapacitorAPI,KapacitorConfigAPI,WriteData', opens: ['ping', 'write', 'config', 'api'] },
   operator: { permissions: 'KapacitorAPI', opens: ['ping', 'api'] },

@@ -20,8 +20,8 @@ import { broadcastBudget, writePacket } from './wire/packet-codec.ts';
 const userTypeBytes = 1;
 
 /**
- * Queues a broadcast about a member. It is keyed by that member's name, so only the latest update for each member is
- * spread.
+ * Queues a broadcast about a member. The queue is keyed by member name, so only the latest update about each member is
+ * gossiped.
  */
 export function broadcast(
   state: GossipState,

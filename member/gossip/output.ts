@@ -19,7 +19,10 @@ export interface GossipMember {
 }
 
 export type GossipEvent =
-  /** A new member joined, or a member that had died or left came back. The first such event is for this member. */
+  /**
+   * A new member joined, or a member that had died or left came back. The very first `join` event is always about the
+   * local member itself.
+   */
   | { readonly kind: 'join'; readonly member: GossipMember }
   /** The member died or left; its status says which. */
   | { readonly kind: 'leave'; readonly member: GossipMember }

@@ -33,11 +33,11 @@ export interface GossipState {
   readonly settings: GossipSettings;
   readonly envelope: Envelope;
   readonly name: string;
-  /** How we identify ourselves in pings. */
+  /** How this member identifies itself in pings. */
   readonly source: MessageSource;
   readonly bindPort: number;
 
-  /** The time of the current input. */
+  /** The current time, as passed to the `step` call that is running. */
   nowMs: Millis;
   outputs: GossipOutput[];
 

@@ -56,8 +56,8 @@ interface ServiceDefinition<Name extends string, S extends Section<Fields>, O ex
   /** Checks the response of a service that has its own error format. Returns the error, or null on success. */
   readonly judge?: (answer: Answer) => string | null;
   /**
-   * If the section can be repeated, like `[[slack]]`, only one element's `global` option takes effect. This picks that
-   * element. Default: the first.
+   * If the configuration section can be repeated, like `[[slack]]`, the `global` option takes effect in only one of its
+   * entries. This function picks that entry. Default: the first.
    */
   readonly global?: (service: Service<S>) => Element | undefined;
 }

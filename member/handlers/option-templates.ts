@@ -5,7 +5,7 @@ import type { AlertEvent } from '../alerts/event.ts';
 import { compileTemplate, renderTemplate, type Template } from '../alerts/template/template.ts';
 import { anyMap, GoDuration, goStruct, GoTime, stringMap, type GoStruct } from '../alerts/template/value.ts';
 
-/** Template texts, keyed by the template names that appear in Go's error messages. */
+/** The source text of each template, keyed by the name that Go-style error messages use for that template. */
 type Texts = Readonly<Record<string, string | readonly string[]>>;
 type Rendered<T extends Texts> = { readonly [Name in keyof T]: T[Name] extends string ? string : readonly string[] };
 

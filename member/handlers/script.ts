@@ -1,7 +1,7 @@
 /**
- * Describes how a handler is defined in TICKscript. The pipeline layer uses this description to create script methods,
- * which set the same options as a topic handler of that kind. As in Kapacitor 1.5.4, an empty value is treated as
- * missing.
+ * Describes how a handler is written in TICKscript. From this description, the pipeline layer creates the script's
+ * methods, such as `.slack().channel(…)`. They set the same options that a topic handler of that kind has. As in
+ * Kapacitor 1.5.4, an empty value is treated as missing.
  */
 import type { HelpTable } from '../base/help.ts';
 import type { JsonValue } from '../base/store.ts';

@@ -111,12 +111,15 @@ export class TagTable {
     return id;
   }
 
-  /** Whether any set might have this key. */
+  /** Whether any tag set in this table might have this tag key. */
   mayHave(key: string): boolean {
     return this.#shapes.some((keys) => keys.includes(key));
   }
 
-  /** The key's value in every set, indexed by ID. Undefined for sets without the key. Valid until the next `intern`. */
+  /**
+   * This tag key's value in every tag set, indexed by tag set ID. Undefined for sets without the key. The array is
+   * valid until the next call to `intern`.
+   */
   valuesBySet(key: string): readonly (string | undefined)[] {
     let values = this.#byKey.get(key);
     if (values === undefined) {

@@ -15,7 +15,10 @@ import type { UdfPort } from './nodes/udf/udf-port.ts';
 
 export interface PipelineEnvironment {
   readonly taskId: string;
-  /** The first part of an inline topic's name: `main`, or a separate name for each replay. */
+  /**
+   * `main` for live tasks, or a separate name for each replay. It is the first part of an inline topic's name (the
+   * topic for the handlers defined in a script).
+   */
   readonly taskMaster: string;
   /** For templates, such as `{{ .ServerInfo.Hostname }}`. */
   readonly server: ServerInfo;
@@ -180,8 +183,8 @@ export type LogValue =
   | readonly string[];
 
 /**
- * A line for the member's log. The logger adds `service=kapacitor`, the task master's name (`main`, or a replay's ID)
- * and the task's ID.
+ * A line for the member's log. The logger adds `service=kapacitor`, the value of `taskMaster` (`main`, or a replay's
+ * ID) and the task's ID.
  */
 export interface LogEntry {
   readonly level: LogLevel;

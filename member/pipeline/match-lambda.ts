@@ -37,7 +37,10 @@ export interface MatchRuntime {
   readonly nowMs: () => number;
   readonly wallNs: () => bigint;
   readonly zone: TimeZone;
-  /** `closures` is slower, but works where code generation is forbidden, such as in a web page. */
+  /**
+   * How the expression is compiled. `closures` is slower than generated JavaScript, but works where code generation is
+   * forbidden, such as in a web page.
+   */
   readonly backEnd?: LambdaOptions['backEnd'];
 }
 

@@ -44,7 +44,7 @@ export interface ScaledResource {
   readonly name: string;
 }
 
-/** A cluster whose number of instances can be changed. Each call gets exactly one response, always asynchronously. */
+/** A cluster in which resources can be scaled. Each method calls `done` exactly once, always asynchronously. */
 export interface ScalingCluster {
   replicas(resource: ScaledResource, done: (outcome: Result<number, string>) => void): void;
   setReplicas(resource: ScaledResource, replicas: number, done: (outcome: Result<void, string>) => void): void;

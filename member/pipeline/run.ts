@@ -12,7 +12,7 @@ import type { PipelineEnvironment } from './environment.ts';
 export interface PipelineRun {
   /**
    * Runs the points of one write request through the pipeline before returning, unless a node must wait for a response.
-   * The points may be for any database: the run picks those that match its dbrps and `from` nodes.
+   * The points may be for any database: the pipeline keeps only those that match the task's dbrps and `from` nodes.
    */
   write(body: WriteBody): void;
   /**

@@ -414,7 +414,7 @@ class Run implements PipelineRun {
         ...machine.ownStats(),
         avg_exec_time_ns: machine.executionTime.maximum,
         collected: machine === this.machines[0] ? this.sourceCollected : sum(machine.inputs),
-        // As in 1.5.4, the first node of a batch task does not count what it passes to its queries.
+        // As in 1.5.4, the source node of a batch task always reports 0 for `emitted`.
         emitted: machine.context.kind === 'batch' ? 0 : sum(machine.outputs),
         errors: machine.errorCount,
         working_cardinality: machine.cardinality(),

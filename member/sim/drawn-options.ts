@@ -1,4 +1,4 @@
-/** A run's random options, all derived from the seed. */
+/** The random options for one simulator run, all derived from its seed. */
 import { randomBelow, randomFloat, type Random } from '../base/random.ts';
 import type { LinkQuality } from './sim-network.ts';
 import { goodLink } from './sim-network.ts';

@@ -52,7 +52,7 @@ export class Ledger implements Witness {
   readonly operations: MembershipOperation[] = [];
   /** When each member, identified by name, learned that it had been removed. */
   readonly departures: { readonly member: string; readonly id: string; readonly atMs: number }[] = [];
-  /** The time of each member start. */
+  /** One entry for each time a member was started. */
   readonly starts: { readonly member: string; readonly atMs: number }[] = [];
   readonly violations: Violation[] = [];
   readonly observationCounts = new Map<string, number>();

@@ -1,4 +1,4 @@
-/** Simulated gRPC between members, behind the real port interface. */
+/** Simulates gRPC between members, through the same interface as the real transport. */
 import { err, ok, type Result } from '../base/result.ts';
 import type { IncomingCall, KnownSecrets, RpcAnswer, RpcCall, RpcFailure } from '../cluster/rpc-port.ts';
 import type { MemberRequest, MemberResponse, MemberRpc } from '../daemon/compose/ports.ts';
@@ -22,7 +22,7 @@ interface Host {
 /** gRPC's size limit for messages (member/shell/rpc/rpc-options.ts). */
 const maxMessageBytes = 16 * 1024 * 1024;
 
-/** A response captured as it leaves a member, for use in checks. */
+/** A response captured as it leaves a member, so that the simulation can check it. */
 export interface LeavingAnswer {
   readonly member: string;
   readonly call: IncomingCall<MemberRequest>;

@@ -30,7 +30,7 @@ export interface WorldSettings {
   readonly fullSyncIntervalMs: number;
   /** Default: the settings for a local network. */
   readonly gossipSettings?: GossipSettings;
-  /** Default: the product's own limits. */
+  /** Defaults to the limits that a real member uses. */
   readonly alertLimits?: Required<MemberOptions>['alertLimits'];
 }
 

@@ -113,7 +113,10 @@ export class Workload {
     else this.#track(target, member.handlers.create(spec), spec);
   }
 
-  /** Checks invariant 5: a member that has acknowledged a new handler must have it on disk. */
+  /**
+   * Checks that a member has a new handler on disk by the time it acknowledges it (invariant 5 in
+   * resources/docs/cluster.md).
+   */
   #track(target: SimMember, change: Promise<Result<unknown, OperationError>>, created: HandlerSpec | undefined): void {
     this.#world.track(change, (result) => {
       if (!result.ok) return;

@@ -236,7 +236,8 @@ export class TaskRunner {
 
   private addRoutes(task: StartedTask): void {
     for (const key of new Set(task.dbrps.map(({ db, rp }) => routeKey(db, rp)))) {
-      // Create a new list, because the code that distributes a request body may still be using the old one.
+      // Create a new list, because the code that passes a write request's points to the tasks may still be using the
+      // old one.
       this.routes.set(key, [...(this.routes.get(key) ?? []), task.id]);
     }
   }

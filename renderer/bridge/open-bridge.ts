@@ -24,12 +24,12 @@ function pageSocket(token: string): SocketLike {
   const like: SocketLike = { send: (text) => socket?.send(text), onopen: null, onclose: null, onmessage: null };
   const connect = (session: OpenedSession): void => {
     if ('refusal' in session) {
-      // The host refused to open a session. Replace the page with the refusal text, which explains how to get one.
+      // The host refused to open a session. Replace the page with the host's message, which explains how to get access.
       document.body.textContent = session.refusal;
       return;
     }
     socket = new WebSocket(`${wireAddress(window.location)}?${session.secret}`);
-    // The `never` type means that the bridge ignores the event, so any value will do.
+    // The bridge types these events as `never` because it does not read them, so the casts are safe.
     socket.addEventListener('open', (event) => like.onopen?.(event as never));
     socket.addEventListener('close', (event) => like.onclose?.(event as never));
     socket.addEventListener('message', (event: MessageEvent<unknown>) => like.onmessage?.({ data: event.data }));

@@ -30,7 +30,8 @@ export function followHistory(
     const isSameScreen =
       now.screen === before.screen && now.cluster === before.cluster && now.isListShown === before.isListShown;
     if (isReturning || (isSameScreen && now.isPresenting === before.isPresenting)) return;
-    // Leaving presenter mode does not add a history entry. Neither does the first cluster, which opens automatically.
+    // Leaving presenter mode does not add a history entry. Neither does opening the first cluster, because the app does
+    // that automatically.
     if ((isSameScreen && !now.isPresenting) || before.cluster === '') page.history.replaceState(placeOf(now), '');
     else page.history.pushState(placeOf(now), '');
   });

@@ -55,7 +55,7 @@ export function readKept(stored: Readonly<Record<string, unknown>>): Partial<Ses
   };
 }
 
-/** Reads the saved views. If one no longer exists, its screen ignores it. */
+/** Reads which view was last open on each screen. A screen ignores a saved view that no longer exists. */
 function readViews(stored: unknown): Session['views'] {
   const fields = isObject(stored) ? stored : {};
   return Object.fromEntries(

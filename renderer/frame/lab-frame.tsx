@@ -21,7 +21,9 @@ const withPast: readonly Screen[] = ['topology', 'alerts', 'settings'];
 const pastFrame =
   'relative after:pointer-events-none after:absolute after:inset-0 after:z-30 after:border-2 after:border-focus';
 
-/** A screen of the running lab, above the dock. A maximised dock hides the screen, which keeps its state. */
+/**
+ * Shows the lab's current screen above the dock. While the dock is maximised, the screen is hidden but keeps its state.
+ */
 export function LabFrame(): ReactElement {
   const shown = useSession((state) => state.screen);
   const isHidden = useSession((state) => state.isDockMaximised && state.panes[state.screen].isDockOpen);

@@ -12,7 +12,7 @@ import { keepSettings } from './kept-settings.ts';
 import { openNotes } from './notes/open-notes.tsx';
 import { followPlaces } from './open-place.ts';
 
-/** The app itself, or the window with the speaker's notes. */
+/** Renders the app itself, or only the speaker's notes if this page was opened to show them. */
 function content(): ReactElement {
   const links = openBridge();
   const notes = new URLSearchParams(window.location.search).get(notesKey);

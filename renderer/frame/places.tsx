@@ -46,7 +46,7 @@ const InfluxView = lazy(() => import('../features/data/influx-view.tsx'));
 const NewTaskScreen = lazy(() => import('../features/new-task/new-task-screen.tsx'));
 const RecordingsScreen = lazy(() => import('../features/recordings/recordings-screen.tsx'));
 
-/** A new task is shown in place of the Tasks screen until it is defined or discarded. */
+/** The editor for a new task replaces the Tasks screen until the user defines or discards the task. */
 function Scripts(): ReactElement {
   return useNewTask()?.isShown === true ? <NewTaskScreen /> : <TasksScreen />;
 }

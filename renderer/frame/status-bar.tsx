@@ -181,7 +181,8 @@ function clusterFact(host: HostState | null, isShort: boolean): readonly [string
     members.find((member) => member.status !== 'alive');
   const state = host.members.find((member) => member.clusterState !== null)?.clusterState;
   const well = members.filter((member) => carriesOn(member) && member.badge === null).length;
-  // If the only two running members suspect each other, neither counts as alive. Say that they still respond.
+  // If every running member is suspect (for example, two that suspect each other), none counts as alive. Show that they
+  // still respond.
   if (members.every((member) => member.process !== 'running' || member.status === 'suspect'))
     return [`${sides.flat().length} of ${members.length} respond, all suspect`, 'suspect'];
   const isUnlisted = host.connection?.lacks.includes('members') === true;

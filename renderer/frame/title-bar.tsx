@@ -12,7 +12,10 @@ import { isMac, keyText } from '../shared/keys.ts';
 import { useHost, useIsPast } from '../shared/lab-context.tsx';
 import { session, useSession } from '../shared/session.ts';
 
-/** App name, tabs, palette, presenter mode and theme. The window controls are in the native frame. */
+/**
+ * Shows the app's name, the tabs, and controls for the command palette, presenter mode and theme. The minimize,
+ * maximize and close buttons are in the native window frame.
+ */
 export function TitleBar({ isLabOpen }: { readonly isLabOpen: boolean }): ReactElement {
   const { isNarrow } = useFrame();
   const isPast = useIsPast();

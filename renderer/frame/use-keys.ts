@@ -82,7 +82,8 @@ function nextView(place: ScreenPlace): string | undefined {
 }
 
 /**
- * Focuses the filter of the current screen or pane. Returns null if there is none, so the browser's own search opens.
+ * Returns an action that focuses the filter field of the current screen or pane. Returns null if there is no such
+ * field, so that the browser's own search opens.
  */
 function focusFilter(): Run | null {
   const field = document.querySelector<HTMLInputElement>('main [data-filter]');

@@ -23,7 +23,10 @@ function matches(query: string): boolean {
   return typeof window.matchMedia === 'function' && window.matchMedia(query).matches;
 }
 
-/** Switches the theme without transitions. Otherwise colours would fade separately and mix the two themes. */
+/**
+ * Switches the theme without transitions. Otherwise each colour would fade at its own pace, briefly mixing the two
+ * themes.
+ */
 function switchAtOnce(root: HTMLElement): void {
   root.dataset['switching'] = 'yes';
   setTimeout(() => delete root.dataset['switching'], 60);

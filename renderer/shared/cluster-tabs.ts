@@ -131,7 +131,10 @@ export class ClusterTabs {
     if (created.ok) this.open(created.value.name);
   }
 
-  /** Opens a saved history file (`.kapfilm`) in its own tab, at the point in time that was shared. */
+  /**
+   * Opens a saved history file (`.kapfilm`) in its own tab. If the file was saved to share a particular moment, the tab
+   * shows that moment.
+   */
   showFilm({ title, film }: OpenedFilm): void {
     const { tabs } = this.store.getState();
     const names = Array.from(

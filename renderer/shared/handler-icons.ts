@@ -33,7 +33,7 @@ const icons: Readonly<Record<string, LucideIcon>> = {
   victorops: Siren,
 };
 
-/** The icon for a handler kind. New kinds get a generic icon. */
+/** The icon for a handler kind. Kinds that aren't listed in `icons` get a generic one. */
 export function handlerIcon(kind: string): LucideIcon {
   return icons[kind] ?? Send;
 }

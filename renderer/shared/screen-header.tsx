@@ -78,8 +78,8 @@ export function ScreenHeader({
         className={classes(
           'flex h-7 min-w-0 flex-1 flex-wrap content-start items-center gap-x-2 gap-y-3 overflow-hidden',
           'pl-1.5 text-xs whitespace-nowrap text-ink-3 [&>*]:h-7 [&>*]:leading-7',
-          // A fact that doesn't fit wraps onto a second, hidden line. The first item of a flex row never wraps, so an
-          // empty pseudo-element takes that place.
+          // A `Fact` that doesn't fit wraps onto a second, hidden line. The first item of a flex row never wraps, so an
+          // empty pseudo-element comes first. That lets even the first `Fact` wrap.
           "before:-mr-2 before:h-7 before:w-0 before:content-['']",
         )}
       >

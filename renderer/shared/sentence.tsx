@@ -15,7 +15,7 @@ export function Sentence({ parts }: { readonly parts: readonly StoryPart[] }): R
             className={classes(
               'font-semibold',
               /^[\d.]+ (ms|s|min)/.test(part.strong) && 'num',
-              // A name never wraps at its hyphen. Longer text may wrap anywhere.
+              // Keep short text on one line, so that a name such as `kapacitor-2` never breaks at its hyphen.
               part.strong.length < 32 && 'whitespace-nowrap',
             )}
           >

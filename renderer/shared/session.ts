@@ -195,7 +195,7 @@ export function templateKey(id: string): string {
   return `template:${id}`;
 }
 
-/** The keys of the state that is stored per tab. */
+/** The session properties that are stored separately for each cluster's tab. */
 const tabKeys = [
   'screen',
   'views',
@@ -226,7 +226,7 @@ export function freshTab(): TabPart {
   return { ...tabPart(freshSession), dockTab, panes };
 }
 
-/** The keys that are saved in the settings. */
+/** The session properties that are saved in the settings. */
 const keptKeys = [
   'screen',
   'views',

@@ -16,7 +16,7 @@ interface TimeProps {
  */
 export function Time({ at, format = clock, className = 'num text-ink-3' }: TimeProps): ReactElement {
   const isRelative = useSession(({ timeStyle, isAltHeld }) => (timeStyle === 'relative') !== isAltHeld);
-  // Without this subscription, a new time zone would not take effect until the list next changed.
+  // Re-render when the time zone setting changes. Otherwise the new zone would not be used until the list next changed.
   useSession((state) => state.clockZone);
   const text = format(at);
   if (isRelative) return <Relative at={at} title={`${text} ${zone(at)}`} className={className} />;

@@ -82,7 +82,7 @@ export function handledBy(
   return { member: name, text: after === null ? 'handled it' : `in ${measured(after)}` };
 }
 
-/** The member that delivered the event, or handled it without a delivery. */
+/** The member that delivered the event or, if nothing was delivered, the member that handled it. */
 function handlerOf(alert: AlertRecord): string | null {
   const handled = alert.steps.find((step) => step.did === 'handled' || step.did === 'took-over');
   return alert.deliveries[0]?.member ?? handled?.member ?? null;
@@ -252,8 +252,8 @@ export function alertRows(host: HostState, history: History, alert: AlertRecord)
     at: step.at,
     row: stepRow(host, alert, step, waits, index),
   }));
-  // Members publish within a few milliseconds of each other. A silent owner did not respond to any of these
-  // publications, so its row comes after the last one.
+  // Several members publish the same event within a few milliseconds. An unresponsive owner answered none of them, so
+  // its table row comes after the last of those publications.
   const first = alert.steps.find((step) => step.did === 'published')?.at ?? alert.at;
   const askedAt = alert.steps
     .filter((step) => step.did === 'published' && step.at - first < 500)
@@ -265,7 +265,10 @@ export function alertRows(host: HostState, history: History, alert: AlertRecord)
   return [...rows, ...silent].toSorted((a, b) => a.at - b.at).map(({ row }) => row);
 }
 
-/** Merges a publication and the wait that it triggers into one line. */
+/**
+ * Merges two steps into one table row: a member publishes or receives an event, and then starts waiting for a
+ * higher-ranked owner.
+ */
 function mergedSteps(steps: readonly AlertStep[]): readonly { readonly step: AlertStep; readonly waits: boolean }[] {
   return steps.flatMap((step) => {
     const startsWait =
@@ -337,7 +340,7 @@ function stepWords(
 ): Pick<AlertRow, 'did' | 'outcome' | 'tone'> {
   const note = step.note === '' ? '' : `: ${step.note}`;
   const aside = step.note === '' ? '' : `, ${step.note}`;
-  // Some notes continue the sentence, such as `from kapacitor-2` or `after 2 s`.
+  // Some notes, such as `from kapacitor-2` or `after 2 s`, are appended directly to the step's description.
   const phrase = step.note === '' ? '' : ` ${step.note}`;
   const wait = `began a ${duration((rank ?? 1) * delayMs)} wait`;
   switch (step.did) {
@@ -406,7 +409,10 @@ function silentRow(history: History, alert: AlertRecord, name: string, rank: num
   return { ...row, outcome: status === null || status === 'alive' ? 'silent' : `silent, ${status}`, tone: 'warning' };
 }
 
-/** *Copy as text*: the sentence, the deliveries and the table as plain lines. */
+/**
+ * The plain text for the *Copy as text* action: the alert's summary sentence, its deliveries, and the table of what
+ * each member did.
+ */
 export function alertAsText(host: HostState, history: History, alert: AlertRecord): string {
   const sentence = alertSentence(host, history, alert)
     .map((part) => (typeof part === 'string' ? part : part.strong))

@@ -29,9 +29,9 @@ export interface Owner {
   readonly tookOver: string | null;
 }
 
-/** The topic's latest event that has reached its receiver or is about to. */
+/** The topic's latest event that has been delivered or is about to be. */
 export interface Arrival {
-  /** The alert's key. */
+  /** The `key` of the event's `AlertRecord`. */
   readonly key: string;
   readonly event: string;
   readonly at: number;
@@ -54,7 +54,7 @@ export interface TopicScene {
 }
 
 /**
- * The waits that are worth showing: those in which an owner has been waiting for an earlier owner for at least
+ * The cases worth showing in which an owner is waiting for an earlier owner to deliver: those that have lasted at least
  * `quietWaitMs`.
  */
 export function notableWaits(host: HostState, now: number): readonly Waiting[] {

@@ -86,8 +86,8 @@ function fromRing(
     return [route(owner, `M${at.x + out} ${at.y}H${inbox.x - 5}`, word)];
   }
   const isBelow = at.y > inbox.y;
-  // If the member is only slightly below the inbox, the line leaves the ring further down, to pass under the
-  // neighbouring member's label.
+  // If the member is only slightly below the inbox, start the line lower on the member's ring, so that it passes below
+  // the neighbouring member's label.
   const dip = isBelow ? Math.max(0, Math.min(30, 112 - (at.y - inbox.y))) : 0;
   const from = { x: at.x + Math.sqrt(out * out - dip * dip), y: at.y + dip };
   const x = inbox.x + card.width / 2;

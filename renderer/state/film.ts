@@ -1,7 +1,7 @@
 /**
- * The page's copy of a lab's history. It parses the format defined in contract/film.ts and returns the lab's state (a
+ * The UI's copy of a lab's history. It parses the format defined in contract/film.ts and returns the lab's state (a
  * `World`) at a given time, so any screen that draws this state can also draw history. The result must always equal the
- * live state that a page had at that time.
+ * live state that the UI had at that time.
  */
 import { withDifference } from '../../electron/contract/difference.ts';
 import type { FilmEntry } from '../../electron/contract/film.ts';
@@ -123,8 +123,8 @@ function entryOf(line: string): FilmEntry | null {
 }
 
 /**
- * Converts a journal entry to a notice. Observations reach the journal with a short delay, so the member's own
- * timestamp is preferred to the journal's: only it gives the true order.
+ * Converts a journal entry to an `ObservationNotice`. It prefers the member's own timestamp to the journal's, because
+ * observations reach the journal with a short delay and may be out of order.
  */
 function noticeOf({ at, member, observation }: Extract<Recorded, { kind: 'observation' }>): ObservationNotice {
   const stated = observation['at'];

@@ -24,9 +24,9 @@ interface WhyLine {
 }
 
 export interface GossipFacts {
-  /** Keyed by `from>to`, using member names. */
+  /** Probe results for each direction of each link. Keyed by `from>to`, using member names. */
   readonly lanes: Readonly<Record<string, LaneFacts>>;
-  /** The reasons for each member's current or most recent suspicion, oldest first. Keyed by member name. */
+  /** Why each member is suspected, or was last suspected, oldest reason first. Keyed by member name. */
   readonly why: Readonly<Record<string, readonly WhyLine[]>>;
   /** Number of probes started in each second of the last two minutes. Keys are whole seconds since 1970. */
   readonly probes: Readonly<Record<number, number>>;

@@ -27,9 +27,9 @@ export interface FaultSpan {
 export type ProcessFaultSpan = FaultSpan & { readonly kind: 'crash' | 'freeze' | 'stop' };
 
 export interface History {
-  /** When recording began; null before the first state. */
+  /** When recording began. Null until the page has received its first state from the host. */
   readonly since: number | null;
-  /** By member name, oldest first. */
+  /** Each member's status spans, oldest first, keyed by member name. */
   readonly statuses: Readonly<Record<string, readonly StatusSpan[]>>;
   readonly faults: readonly FaultSpan[];
 }

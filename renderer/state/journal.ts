@@ -142,7 +142,7 @@ const linesAfter = 40;
 const noticesBefore = 1_500;
 const noticesAfter = 800;
 
-/** The lines around the given time, oldest first. */
+/** The journal lines from just before and after the time `at`, oldest first. */
 export function journalAround(sources: JournalSources, at: number, hasRoutine: boolean): readonly JournalLine[] {
   const { film, host } = sources;
   const place = countUntil(film.notices, at);

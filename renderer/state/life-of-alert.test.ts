@@ -108,7 +108,7 @@ describe('labels cover neither each other nor a line', () => {
       aStep('told', memberName(1), event + 33, { rank: 1 }),
     ],
   });
-  /** The first owner is dead, so the second owner is the only one that publishes and waits. */
+  /** The first owner is dead, so only the second owner publishes the event. It waits, then takes over. */
   const lonely = anAlert({
     at: event,
     owners: [two, three],

@@ -1,6 +1,6 @@
 /**
- * Builds an alert's lifecycle diagram as plain data: one row for the data, one for each member (owners last, by rank)
- * and one for the inbox. Positions are in pixels, and the component only turns them into SVG.
+ * Builds an alert's lifecycle diagram as plain data. The diagram has a "Data" row, one row for each member (owners
+ * last, by rank) and an "Inbox" row. Positions are in pixels, and the component only turns them into SVG.
  */
 import { startOf } from '../../electron/contract/alert-times.ts';
 import type { AlertRecord, AlertStep, HostState, LevelName } from '../../electron/contract/state.ts';
@@ -213,7 +213,7 @@ function layRows(host: HostState, history: History, alert: AlertRecord, scale: T
   const member = (name: string): LifeRow => {
     const isTall = faultsOf(history, name, scale).length > 0;
     const rank = rankOf(alert, name);
-    // The owners are unknown if the record begins after the alert was published.
+    // The owners are unknown if the app started recording the alert only after it was published.
     const other = alert.owners.length === 0 ? null : 'publishes only';
     const part = alert.inline ? 'runs the task' : rank === null ? other : `rank ${rank}`;
     return row(name, name, part, isTall ? rowHeight.tall : rowHeight.member);

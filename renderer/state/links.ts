@@ -29,7 +29,7 @@ export interface LinkFacts {
   readonly b: string;
   readonly there: Lane;
   readonly back: Lane;
-  /** The fault icon, drawn in the middle of the link instead of the label when both lanes have the same fault. */
+  /** The fault icon. It replaces the label in the middle of the link when both directions have the same fault. */
   readonly sign: LinkFaultKind | null;
   readonly label: string | null;
   /** The link's state for screen readers, such as `healthy`, `slow 200 ms` or `cut towards kapacitor-3`. */

@@ -11,7 +11,10 @@ export interface Spot extends Point {
   readonly text: Point;
 }
 
-/** The left and right edges of the space between the data and inbox cards, and the size of the whole canvas. */
+/**
+ * The horizontal space available to the members, from the data card (`left`) to the inbox card (`right`), and the size
+ * of the whole canvas.
+ */
 export interface Frame {
   readonly left: number;
   readonly right: number;
@@ -52,7 +55,7 @@ export interface Layout {
   readonly spots: ReadonlyMap<string, Spot>;
   readonly center: Point;
   readonly label: LabelLook;
-  /** The sides of a split. Empty if the cluster is not split. */
+  /** One map area for each side of a split cluster. Empty if the cluster is not split. */
   readonly areas: readonly Area[];
 }
 

@@ -7,8 +7,8 @@ import { placeMap, placeStage, type MapPlaces, type MapRoom } from './map-places
 import { mapGroups, type Group } from './split-places.ts';
 
 /**
- * Map sizes that occur in real windows: with and without inspector and dock, in narrow or short windows, and with large
- * text.
+ * Map sizes that occur in the real app: with and without the inspector and dock, in narrow or short app windows, and
+ * with large text.
  */
 const rooms: readonly (readonly [string, MapRoom])[] = [
   ['1440 × 900', { width: 887, height: 525 }],

@@ -162,8 +162,8 @@ function placeCircle(names: readonly string[], { left, right, height }: Frame): 
     const angle = (Math.PI / count) * (2 * (index - first) + 1);
     const [ux, uy] = [Math.cos(angle), Math.sin(angle)];
     const out = { x: ux, y: uy };
-    // Each member's name normally sits on the outer side of its ring. For the leftmost member, the arrow for incoming
-    // data ends there. So its name goes below the ring, or above the arrow if the next ring is too close.
+    // Each member's name normally sits on the outer side of its ring. For the leftmost member, that spot is taken by
+    // the arrow for incoming data. So its name goes below the ring, or above the arrow if the next ring is too close.
     const text = ux > -0.99 ? out : hasRoomBelow ? below : { x: -1, y: -0.4 };
     return { x: center.x + around * ux, y: center.y + around * uy, out, text };
   });

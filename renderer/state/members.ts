@@ -191,8 +191,8 @@ function matrixSince(host: HostState, disputed: readonly string[], stamps: reado
 }
 
 /**
- * When the members began to disagree. Takes the view that has been held the longest, and returns when the first view
- * with a different status began.
+ * When the members began to disagree: the earliest start time of any view whose status differs from that of the oldest
+ * view.
  */
 function disputeSince(views: readonly ViewOf[]): number {
   const oldest = views.toSorted((a, b) => a.view.since - b.view.since)[0];

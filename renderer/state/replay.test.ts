@@ -126,7 +126,7 @@ test('a step goes to the next thing that was worth noticing, also one that was a
   replay.step(-1);
   sendPast(['probe-indirect', 'probe-acked'].map((kind, index) => noticed(start + 2_000 + index * 500, kind)).join(''));
   expect(replay.moment.getState().at).toBe(start + 2_000);
-  // Stepping skips the successful probe.
+  // Stepping forward ignores the successful probe (`probe-acked`), so the playhead stays where it is.
   replay.step(1);
   expect(replay.moment.getState().at).toBe(start + 2_000);
 });

@@ -216,7 +216,7 @@ export class Replay {
     if (this.shown?.past === past && isRecorded === (this.shown.world.host?.lab.status === 'running')) return;
     const { host } = past;
     // The journal does not record commands, so they come from the live state. The scenario is cleared, because it can't
-    // be resumed in history view.
+    // be resumed while the past is shown.
     const commands = this.options.live.getState().host?.commands.filter((command) => command.at <= at) ?? [];
     const status = isRecorded ? host.lab.status : 'stopped';
     const world = { ...past, host: { ...host, commands, scenario: null, lab: { ...host.lab, status } } };

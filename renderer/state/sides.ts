@@ -21,8 +21,9 @@ export interface Sides {
 const order: Readonly<Record<MemberStatusName, number>> = { alive: 0, suspect: 1, dead: 2, left: 3 };
 
 /**
- * `members` must be sorted by member number. `ranks` holds the owners' ranks for the selected topic. It breaks ties
- * when sides of equal size are sorted.
+ * Groups the members into the sides of a split, and determines the status that each member's ring shows. `members` must
+ * be sorted by member number. `ranks` holds the owners' ranks for the selected topic, which decide the order of equally
+ * sized sides.
  */
 export function sidesAndRings(members: readonly string[], beliefs: Beliefs, ranks: Ranks = {}): Sides {
   const sides = sidesOf(members, beliefs, ranks);
@@ -92,8 +93,8 @@ export function hasAnswered(member: LabMember): boolean {
 }
 
 /**
- * Whether a view refers to an earlier run of the target's process. Without this check, each restart or thaw would look
- * like a split until the other members detected it.
+ * Whether another member still lists `target` as dead or left, based on information from before `target` was restarted
+ * or thawed. Without this check, each restart or thaw would look like a split until the other members detected it.
  */
 export function isOutdated(view: MemberView, target: LabMember): boolean {
   return answers(target) && (view.status === 'dead' || view.status === 'left') && view.since < target.processSince;
@@ -139,8 +140,8 @@ function beliefsOf(host: HostState, observer: LabMember): ReadonlyMap<string, Me
 const known = new WeakMap<HostState['members'], { readonly topics: HostState['topics']; readonly sides: Sides }>();
 
 /**
- * The cluster's sides, derived from the host's state. Many components need the result, so it is cached until members or
- * topics change.
+ * The groups of members that can reach each other (the sides of a split), derived from the host's state. Many
+ * components need the result, so it is cached until members or topics change.
  */
 export function clusterSides(host: HostState): Sides {
   const last = known.get(host.members);

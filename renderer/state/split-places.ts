@@ -14,8 +14,8 @@ export interface Group {
 }
 
 /**
- * Groups the members that are drawn together, largest group first. An unresponsive member has no side. It is drawn with
- * the first side that `isCut` does not separate it from, or else with the largest side.
+ * Returns the groups of members to draw together, one per side of the split, largest first. An unresponsive member is
+ * on no side. It is drawn with the first side to which it still has an uncut link, or else with the largest side.
  */
 export function mapGroups(
   members: readonly { readonly name: string }[],
@@ -53,7 +53,10 @@ export function placeSides(groups: readonly Group[], frame: Frame): Layout {
   return placeBlocks(groups, frame);
 }
 
-/** Two of the three members are stacked. The member that is cut off is beside them, next to the inbox. */
+/**
+ * Lays out a cluster of three that has split two against one. The pair is drawn one above the other. The member that is
+ * cut off is beside them, next to the inbox.
+ */
 function placePair(pair: Group, alone: Group, { width, height }: Frame): Layout {
   const radius = 44;
   const cy = (height - foot) / 2 + 27;
@@ -122,7 +125,7 @@ function fitsFor(isLow: boolean): readonly Fit[] {
   ];
 }
 
-/** The space for one ring with its name. */
+/** The space needed for one member: its ring, plus its name if names are shown. */
 function cellOf({ radius, hasNames }: Fit): { readonly width: number; readonly height: number } {
   return hasNames
     ? { width: Math.max(78, 2 * radius + 34), height: 2 * radius + 42 }

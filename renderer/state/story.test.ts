@@ -99,7 +99,7 @@ describe('nobody runs', () => {
   });
 });
 
-/** Members of different groups consider each other dead. */
+/** Builds a split cluster, in which members of different groups consider each other dead. */
 function apart(...groups: readonly (readonly number[])[]): LabMember[] {
   const groupOf = (name: string) => groups.findIndex((group) => group.some((number) => memberName(number) === name));
   return agreeingMembers(groups.flat().length).map((member) => ({

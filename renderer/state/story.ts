@@ -158,7 +158,10 @@ function labNotUp({ host, members }: Scene): Story | null {
   return null;
 }
 
-/** With no members running there is no agreement to report, so the story line must not be green. */
+/**
+ * Describes a cluster in which no member is running. Without this rule, the story line might show a healthy (green)
+ * status.
+ */
 function nobodyRuns({ host }: Scene): Story | null {
   if (host.members.some((member) => member.process === 'running' || member.process === 'starting')) return null;
   if (host.members.length === 0) return null;
@@ -217,14 +220,18 @@ function sidesInWords(sides: readonly (readonly string[])[]): readonly StoryPart
 
 interface Consequence {
   /**
-   * True if `parts` complete the sentence about a split, "Both carry on, so …". False if they form a separate sentence.
+   * True if `parts` continue the sentence about a network split, whose last clause is "Both carry on, so …". False if
+   * they form a separate sentence.
    */
   readonly follows: boolean;
   readonly parts: readonly StoryPart[];
   readonly short: string;
 }
 
-/** How a split affects alerts depends on how many sides have an owner of the topic. */
+/**
+ * Describes how a network split affects alerts. That depends on how many sides of the split contain an owner of the
+ * topic.
+ */
 function splitConsequence(host: HostState, topic: string | null): Consequence {
   const [owning, ...others] = sidesWithOwner(host, topic);
   if (topic === null) return { follows: false, parts: [], short: '' };
@@ -249,7 +256,7 @@ function splitConsequence(host: HostState, topic: string | null): Consequence {
   };
 }
 
-/** Describes an owner that is waiting for another owner that has stopped responding. */
+/** Describes an owner that is holding an alert because a higher-ranked owner has stopped responding. */
 function ownerWaits({ host, members, now }: Scene): Story | null {
   const soonest = notableWaits(host, now)[0];
   if (soonest === undefined) return null;
@@ -343,7 +350,7 @@ function befallen(members: readonly MemberFacts[], badge: Badge): readonly Story
  */
 const namesOnlySome: ReadonlySet<(scene: Scene) => Story | null> = new Set([suspicion, unnoticed, gone]);
 
-/** Adds every member that is down and not mentioned yet. */
+/** Extends the story line to mention any members that are down but not yet named in it. */
 function withOthersGone(story: Story, { members }: Scene): Story {
   const said = new Set(storyText(story).split(/[ ,.]+/));
   const others = members.filter((member) => member.badge !== null && !said.has(member.name));
@@ -486,7 +493,9 @@ function allAgree(count: number): string {
   return count === 2 ? 'Both members agree.' : `All ${inWords(count)} members agree.`;
 }
 
-/** The fallback when no other rule applies. It reports agreement only once every member has responded. */
+/**
+ * The fallback when no other story rule applies. It says that the members agree only after all of them have responded.
+ */
 function allWell({ host, members }: Scene): Story {
   const silent = host.members.filter((member) => !answers(member)).map((member) => member.name);
   if (members.length === 0) return { tone: 'calm', glyph: 'unknown', parts: ['No member is running.'] };

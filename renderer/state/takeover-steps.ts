@@ -7,7 +7,7 @@ import { capital, duration, listed, numberOf } from './words.ts';
 export interface TakeoverStep {
   readonly at: number;
   readonly text: string;
-  /** `ahead`: this step will happen unless another owner delivers first. */
+  /** How the step is styled. `ahead` marks a future step, which will happen unless another owner delivers first. */
   readonly look: 'plain' | 'strong' | 'ahead';
 }
 

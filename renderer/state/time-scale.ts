@@ -63,7 +63,8 @@ function place({ from, to, left, right }: Piece, at: number): number {
 }
 
 /**
- * The last timestamp drawn before the break in the axis: the end of the alert's lifetime, or a time shortly after it.
+ * The last timestamp drawn before the break in the axis. This is the end of the alert's lifetime, or the last follow-up
+ * step that came soon after it (see `lateLives`).
  */
 function coreEnd(event: number, lifeEnd: number, sorted: readonly number[]): number {
   const reach = Math.max(shortestMs * 4, lifeEnd - event) * lateLives;

@@ -170,8 +170,8 @@ function membersWithNews(host: HostState, history: History, topic: string | null
 const thinLooks: ReadonlySet<SpanLook> = new Set(['alive', 'starting', 'left', 'ghost']);
 
 /**
- * A point's label must end before the next mark in its lane. If points are close together, only the last one is
- * labelled.
+ * Removes a marker's label if it would run into the next mark in its lane. If several markers are close together, only
+ * the last one keeps its label.
  */
 function withoutCrowdedLabels(marks: readonly TimelineMark[]): readonly TimelineMark[] {
   const startX = (mark: TimelineMark): number => (mark.kind === 'span' ? mark.x1 : mark.x);
@@ -245,8 +245,8 @@ function faultMarks(
 }
 
 /**
- * During a split, marks each member's lane as `alone` or, for example, `with 2`. If one side is larger than all the
- * others, its members get no mark.
+ * While the cluster is split, labels each member's lane with who is on its side, such as `with 2` (for kapacitor-2) or
+ * `alone`. If one side is larger than all the others, its members get no label.
  */
 function sideMarks({ host, shown, x, frame, now, laneY }: Draw): readonly TimelineMark[] {
   const since = splitSince(host);
@@ -300,7 +300,10 @@ function memberMarks({ host, history, shown, x, isSeen, frame, laneY, from, now 
   });
 }
 
-/** For each member, the wait that ends first. Its other waits are omitted, because their bars would overlap. */
+/**
+ * A member may be waiting for its turn to handle several events. For each member, this returns only the wait that ends
+ * first, because the bars would otherwise overlap.
+ */
 function firstWaits(host: HostState): readonly Waiting[] {
   const first = new Map<string, Waiting>();
   for (const wait of allWaits(host))
@@ -310,7 +313,7 @@ function firstWaits(host: HostState): readonly Waiting[] {
 
 const coveredPx = 4;
 
-/** Removes duplicate points: those that look the same and are in almost the same place. */
+/** Removes duplicate markers: those that look the same and are in almost the same place. Spans are always kept. */
 function withoutCovered(marks: readonly TimelineMark[]): readonly TimelineMark[] {
   const placeOf = (mark: TimelineMark): unknown =>
     mark.kind === 'span'

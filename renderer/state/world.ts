@@ -18,15 +18,16 @@ export interface World {
   readonly connectionSince: number;
   readonly host: HostState | null;
   /**
-   * The latest state reported by the host. Normally the same as `host`. If the lab stopped along with an earlier host,
-   * `host` keeps the old state on screen and this holds the new host's state (see `hasEnded`).
+   * The latest state reported by the host. Normally the same as `host`. If the lab stopped because its host process
+   * exited, and a new host has replaced that process, `host` keeps the old state on screen and this holds the new
+   * host's state (see `hasEnded`).
    */
   readonly latest: HostState | null;
   /** Sequence number of the last notice applied. */
   readonly seq: number;
   /**
-   * The page has received every change to this lab since this time. It is reset when a snapshot arrives or another lab
-   * is opened.
+   * The time since which the page has received every change to this lab. It is reset when a snapshot arrives or another
+   * lab is opened.
    */
   readonly seenSince: number;
   readonly facts: GossipFacts;

@@ -1,6 +1,6 @@
 /**
- * Deliveries for scenes and tests. They contain the events from `fakeEvents`, as each handler in `fakeTopicApi` would
- * send them.
+ * Fake deliveries for tests and demo scenes (`scenes.ts`). They contain the events from `fakeEvents`, as each handler
+ * in `fakeTopicApi` would send them.
  */
 import type { InboxDelivery, InboxPage } from '../../electron/contract/inbox.ts';
 import type { Change } from '../../electron/contract/notices.ts';

@@ -1,4 +1,4 @@
-/** The app's links to several fake labs. *New lab* adds another lab. */
+/** Connects the app to several fake labs. Clicking *New lab* in the UI adds another one. */
 import { windowLink, type HostLinks, type LabBridge } from '../../electron/contract/bridge.ts';
 import type { ClusterList } from '../../electron/contract/state.ts';
 import { present } from '../../member/base/assert.ts';

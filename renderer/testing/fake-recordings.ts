@@ -1,5 +1,6 @@
 /**
- * Recordings for tests and screenshots. The first contains points in which web-02 dips for a while and web-03 runs hot.
+ * Recordings for tests and screenshots. In the first one, CPU idle time drops for a while: to 17% on web-02, and to 5%
+ * on web-03.
  */
 import { FakeApiError, type FakeAnswers } from './fake-api.ts';
 

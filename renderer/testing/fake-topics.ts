@@ -1,6 +1,6 @@
 /**
- * Topics and their handlers, for scenes and tests. Like real members, this fake stores changes, but rejects them while
- * an owner is down.
+ * Fake topics and handlers for tests and demo scenes (`scenes.ts`). Like real members, the fake stores changes, but
+ * rejects them while an owner is down.
  */
 import type { AlertRecord, HostState, TopicOwners } from '../../electron/contract/state.ts';
 import { aHandledAlert, aTopic, idOf } from '../../electron/contract/testing/states.ts';

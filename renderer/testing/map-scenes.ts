@@ -28,7 +28,9 @@ function withOwners(count: number, owners: readonly number[]): Pick<HostState, '
   };
 }
 
-/** A split whose sides have considered each other dead for 32 s. An alert has arrived from both sides. */
+/**
+ * A network split in which each side has considered the other dead for 32 s. Both sides have delivered the same alert.
+ */
 export const split =
   (groups: readonly (readonly number[])[], owners: readonly [number, number]): Part =>
   (now) => {
@@ -54,7 +56,9 @@ export const split =
     };
   };
 
-/** The first owner has crashed, and then kapacitor-3 was isolated. `status` is what 2 and 3 believe about each other. */
+/**
+ * kapacitor-1 crashed, and then kapacitor-3 was isolated. `status` is how kapacitor-2 and kapacitor-3 see each other.
+ */
 export const crashedAndIsolated =
   (status: 'suspect' | 'dead', owners: readonly [number, number] = [1, 3]): Part =>
   (now) => {

@@ -54,8 +54,8 @@ export const rollingOut: Part = (now) => {
 };
 
 /**
- * kapacitor-2 reported a new error after the changes, so they were rolled back. In the `stuck` variant, it then stopped
- * responding.
+ * A rollout that was rolled back because kapacitor-2 reported a new error. In the `stuck` variant, kapacitor-2 then
+ * stopped responding, so it could not be restored.
  */
 export const rolledBack =
   (status: 'rolled-back' | 'stuck'): Part =>

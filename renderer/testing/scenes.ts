@@ -35,7 +35,7 @@ import { healthyLink } from '../../member/api/link-settings.ts';
 
 interface Scene {
   readonly title: string;
-  /** Builds the host's options for the given current time. The host's clock continues from that time. */
+  /** Builds the fake host's options. Its clock starts at `now` and keeps running. */
   readonly make: (now: number) => FakeHostOptions;
 }
 

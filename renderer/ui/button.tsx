@@ -88,7 +88,7 @@ export function Button({
   );
 }
 
-/** A switch preceded by its label, as in the header. */
+/** A toggle switch, preceded by its label. */
 export function SwitchButton({
   label,
   on,

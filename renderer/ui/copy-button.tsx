@@ -4,7 +4,7 @@ import { classes } from './class-names.ts';
 import { copyText } from './clipboard.ts';
 import { Icon } from './icon.tsx';
 
-/** Copies the text and briefly shows a tick. */
+/** Copies the text and briefly shows a check mark. */
 export function CopyButton({
   label,
   text,

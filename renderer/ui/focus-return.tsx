@@ -5,7 +5,8 @@ import { useEffect, useState } from 'react';
  * this only for dialogs opened by a `Dialog.Trigger`.
  */
 export function FocusReturn(): null {
-  // Read while the dialog is first rendered, because a field with `autoFocus` takes the focus before any effect runs.
+  // Record the focused element during the dialog's first render, because a field with `autoFocus` takes the focus
+  // before any effect runs.
   const [opener] = useState(() => document.activeElement);
   useEffect(
     () => () => {

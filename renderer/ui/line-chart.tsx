@@ -44,7 +44,7 @@ interface LineChartProps {
   /** Shaded spans, such as the time above a threshold. */
   readonly spans?: readonly { readonly from: number; readonly to: number; readonly tone: 'critical' | 'plain' }[];
   readonly marks?: readonly ChartMark[];
-  /** Extra space between the plot and the time axis, in which `children` can draw rows of its own. */
+  /** Extra space between the plot and the time axis, where the `children` function can draw additional rows. */
   readonly below?: number;
   /** Formats the times on the axis. */
   readonly timeText?: (at: number) => string;

@@ -15,7 +15,7 @@ interface DiffLine {
 export interface TextDiff {
   readonly added: number;
   readonly removed: number;
-  /** Groups of lines, with the number of unchanged lines before each. */
+  /** The diff's hunks. `skipped` is the number of unchanged lines omitted before the hunk. */
   readonly parts: readonly { readonly skipped: number; readonly lines: readonly DiffLine[] }[];
 }
 

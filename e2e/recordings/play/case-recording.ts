@@ -34,7 +34,7 @@ export interface CaseRecording {
   /** Whether to record the data sent to `@TCP@`, the placeholder for the address of the test's own TCP server. */
   readonly tcp?: boolean;
 
-  /** True if posts and series may arrive in any order. */
+  /** True if the order of the HTTP posts and of the data series doesn't matter. */
   readonly unordered?: boolean;
   /**
    * True if the behaviour depends on real time. Current times and durations are then not compared, and identical posts
@@ -100,7 +100,7 @@ export interface Outcome extends TaskOutcome {
   dbrps?: unknown;
   vars?: unknown;
   taskVars?: unknown;
-  /** Keyed by node. */
+  /** The error count of each node that reported errors, by node name. */
   errors?: Record<string, number>;
   tasks?: Record<string, TaskOutcome>;
   /** The HTTP posts to `@OUT@/<label>`, keyed by label. `@OUT@` stands for the URL of the test's own server. */

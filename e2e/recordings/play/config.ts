@@ -28,7 +28,10 @@ interface Expectation {
   readonly starts: boolean;
   /** If startup fails, standard error must contain this text, which names the invalid setting. */
   readonly stderrHas?: string;
-  /** Some of the values that `kapacitord config` prints. Null means missing or empty. */
+  /**
+   * A subset of the values that `kapacitord config` is expected to print. A null value means that the option is missing
+   * or empty.
+   */
   readonly config?: unknown;
 }
 

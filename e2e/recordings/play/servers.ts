@@ -5,7 +5,7 @@ export interface Servers {
   readonly url: string;
   /** A real InfluxDB 1.x. */
   readonly influx: string | null;
-  /** A second server that requires credentials. */
+  /** A second Kapacitor server, which requires authentication. */
   readonly auth: { readonly url: string; readonly secret: string } | null;
   /** How to run the CLI and the daemon: the program, followed by any leading arguments. */
   readonly kapacitor: readonly string[];

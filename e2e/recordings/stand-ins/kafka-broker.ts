@@ -9,7 +9,7 @@ import { ByteReader } from './byte-reader.ts';
 export interface Produced {
   readonly topic: string | null;
   readonly key: string | null;
-  /** Parsed if the value is JSON. */
+  /** The message's value, parsed if it is JSON. */
   readonly value: unknown;
 }
 

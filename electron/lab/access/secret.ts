@@ -1,4 +1,4 @@
-/** Compares secrets in constant time. */
+/** Generates secrets, and compares them in constant time. */
 import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
 
 export function freshSecret(): string {

@@ -129,7 +129,9 @@ export class Generator {
     return true;
   }
 
-  /** Runs on each wall-clock second boundary, so that all members' windows align. */
+  /**
+   * Schedules a write at the start of each wall-clock second, so that the `window` nodes on all members are aligned.
+   */
   private schedule(): void {
     this.timer = setTimeout(
       () => {

@@ -97,7 +97,7 @@ export class LabData {
     return this.change((generator) => (generator.setIncident(host, incident) ? ok(undefined) : noHost(host)));
   }
 
-  /** Changes the shape of one host's sample data. Pass `all` to change every host. */
+  /** Makes one host's sample data follow a pattern, such as a spike or a gap. Pass `all` to change every host. */
   shape(host: string, shape: Shape, afterSeconds: number): Result<void, LabError> {
     return this.change((generator) => {
       const changed = (host === 'all' ? hosts : [host]).map((one) => generator.setShape(one, shape, afterSeconds));

@@ -33,8 +33,8 @@ export const journalLimitBytes = 32 * 1024 * 1024;
 /** The time resolution of the recorded history. A shorter interval would write more data with no visible benefit. */
 const stateEveryMs = 100;
 /**
- * Observations about alerts beyond this rate are not written. During a flood they would fill half of the journal and
- * push out older history. Each alert's record still lists all of its steps.
+ * At most this many alert-related observations are written per second. Without a limit, a flood of alerts would fill
+ * half of the journal and push out older history. Each alert's record still lists all of its steps.
  */
 const alertLinesPerSecond = 200;
 

@@ -17,7 +17,7 @@ export const labFiles = {
   journal: (dir: string) => join(dir, 'journal.jsonl'),
   inbox: (dir: string) => join(dir, 'inbox.jsonl'),
   control: (dir: string) => join(dir, 'control.json'),
-  /** This file exists from the moment a profile is opened until the lab's first start. */
+  /** Holds a profile that the user has opened, until it is applied when the lab first starts. */
   pendingProfile: (dir: string) => join(dir, 'pending.kaplab'),
   memberConfig: (dir: string, name: string) => join(dir, name, 'kapacitor.conf'),
   memberLog: (dir: string, name: string) => join(dir, name, 'kapacitord.log'),
@@ -121,8 +121,8 @@ function isBelow(home: string, dir: string): boolean {
 }
 
 /**
- * Builds a lab name from the member count (as a shape) and the weekday. For example, three members on a Monday give
- * `triangle-mon`.
+ * Builds a lab name from the weekday and a geometric shape that stands for the number of members. For example, three
+ * members on a Monday give `triangle-mon`.
  */
 export function labName(members: number, weekday: number): string {
   const shapes = ['', 'dot', 'pair', 'triangle', 'square', 'pentagon', 'hexagon'];

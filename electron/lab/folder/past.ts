@@ -84,7 +84,7 @@ function read(line: string): Dated | null {
   }
 }
 
-/** Replays journal entries as changes to members and faults, as the page would have received them. */
+/** Converts journal entries to the changes to members and faults that the UI would have received at the time. */
 export function changesOf(entries: readonly Dated[]): PastChange[] {
   const names = new Map<string, string>();
   for (const entry of entries) if (entry.kind === 'observation') names.set(entry.observation.observer, entry.member);

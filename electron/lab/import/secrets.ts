@@ -10,7 +10,7 @@ export interface CleanDefinitions {
   readonly definitions: Definitions;
   /** Where each secret was removed, for example `handler ops of topic cpu: token`. */
   readonly removed: readonly string[];
-  /** The values whose names suggest a secret. */
+  /** The original values that were removed because their names, such as `token`, suggest a secret. */
   readonly secrets: readonly string[];
 }
 

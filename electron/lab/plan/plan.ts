@@ -200,7 +200,10 @@ interface MemberPorts {
 function portAllocator(saved: Plan | null, taken: TakenPorts) {
   const notes: Plan['portNotes'] = [];
   const used = new Set<number>(saved === null ? [] : portsOf(saved).map(({ port }) => port));
-  /** Returns the first free port, starting at `first`. Records the ports that other programs use. */
+  /**
+   * Returns the first free port, starting at `first`. Adds a note for each port that was skipped because another
+   * program uses it.
+   */
   const choose = (first: number): number => {
     const inTheWay: number[] = [];
     let candidate = first;

@@ -118,8 +118,8 @@ export function foreignControl(plan: Plan): string | null {
 }
 
 /**
- * Writes small launchers for the command-line programs into a folder that is on the PATH of the lab's terminals. They
- * use the same binary that runs the lab.
+ * Writes small launchers for the command-line programs into a folder that is on the PATH of the lab's terminals. The
+ * launchers use the same binary that runs the lab.
  */
 async function writeLaunchers(dir: string, programs: Programs): Promise<void> {
   const folder = labFiles.bin(dir);

@@ -21,7 +21,7 @@ export interface ProcessSpec {
   readonly environment: Readonly<Record<string, string>>;
   /** True for bundled members, which report on a private channel when they have started listening. */
   readonly hasChannel: boolean;
-  /** For processes without a channel: polled every 100 ms to check whether the process is serving requests yet. */
+  /** Checks whether the process is serving requests yet. Polled every 100 ms if `hasChannel` is false. */
   readonly isServing: () => Promise<boolean>;
   readonly logFile: string;
 }

@@ -57,7 +57,8 @@ export function changedOptions(
   const options: Options = {};
   const leftOut: string[] = [];
   for (const { path, section, key, text, isChanged, isDefault } of all) {
-    // A list such as [[slack]] replaces the default list entirely, so a changed list must be saved in full.
+    // In a profile, a list section such as [[slack]] replaces the default list entirely. So if any part of the list has
+    // changed, all its elements must be saved.
     const isInChangedList = isAlertService(section) && sections[section].repeats && changedSections.has(section);
     if (!(isInChangedList ? !isDefault || key === sections[section].elementKey : isChanged)) continue;
     if (portableField(path) === null) leftOut.push(path);

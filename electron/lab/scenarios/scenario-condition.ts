@@ -111,8 +111,8 @@ function seenOtherwise(name: string, as: string, { members }: HostState): string
 }
 
 /**
- * Returns null if the member and all other running members consider each other dead. Otherwise describes which members
- * still see each other.
+ * Returns null if the named member is isolated: it considers all other running members dead, and they all consider it
+ * dead. Otherwise describes which members still see each other.
  */
 export function lossOf(name: string, state: HostState): string | null {
   const self = state.members.find((member) => member.name === name);

@@ -26,7 +26,7 @@ export interface ScenarioMachine {
   readonly items: readonly Item[];
   readonly item: number;
   readonly phase: 'acting' | 'waiting' | 'fulfilled' | 'failed';
-  /** When the current item began. */
+  /** When the current action, wait or expectation (`items[item]`) began. */
   readonly since: number;
   readonly mark: number;
   readonly pausedAt: number | null;

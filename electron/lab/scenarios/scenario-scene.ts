@@ -71,8 +71,8 @@ function isIncident(incident: string | null): incident is Incident {
 }
 
 /**
- * Whether any fault has been injected or healed since the earlier scene (`before`). Ignores alerts and the members'
- * views of each other, because both also change on their own.
+ * Whether the members, the redundancy or any fault has changed since the earlier scene (`before`). Ignores alerts and
+ * the members' views of each other, because both also change on their own.
  */
 export function isTouched(before: Scene, now: Scene): boolean {
   const touchable = ({ members, redundancy, down, links, incidents }: Scene): string =>
@@ -98,8 +98,8 @@ export function wayBack(scene: Scene, now: Scene): readonly (ScenarioItem | SetL
   });
   const isHot = (event: string): boolean =>
     scene.incidents.some(({ host, kind }) => kind === 'hot' && event.endsWith(`:${host}`));
-  // Wait only for alerts that are new, or whose host had a `hot` incident when the scene was recorded. Any other alert
-  // from before then may never clear, for example because its task was deleted.
+  // Wait only for alerts raised since the scene was recorded, and for alerts on hosts that had a `hot` incident at that
+  // time. Other older alerts may never clear, for example because their task was deleted.
   const isNew = ({ event, key }: Scene['alerts'][number]): boolean =>
     isHot(event) || !scene.alerts.some((before) => before.key === key);
   return [

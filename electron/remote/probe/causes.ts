@@ -1,4 +1,4 @@
-/** The likely cause of a failed step, and what to do about it. */
+/** Explains why a step of a connection probe probably failed, and what to do about it. */
 import type { ProbeStepName } from '../../contract/connections.ts';
 import type { StepFailure } from './probe.ts';
 

@@ -64,7 +64,10 @@ export function textOf(definition: Definition | null): string {
   return [...(isTask(one) ? taskFacts(one) : []), one.script].join('\n');
 }
 
-/** A file from which the `kapacitor` command can define it again. It has no secrets. A task's other settings are comments. */
+/**
+ * Returns the contents of a file from which the `kapacitor` command can recreate the definition, without secrets. For a
+ * task, this is the script, with the task's other settings above it as comments.
+ */
 export function fileOf(definition: Definition): string {
   const one = cleaned(definition);
   if (isHandler(one)) {

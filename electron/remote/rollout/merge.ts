@@ -43,8 +43,8 @@ export interface Step {
 export interface Change extends Omit<RolloutChange, 'diffs' | 'versions' | 'fingerprint'> {
   readonly inLab: Definition | null;
   /**
-   * One step for each member that will change. If there is a conflict, `wanted` holds the lab's version, for display
-   * only.
+   * One step for each member that will change. If there is a conflict, the step's `wanted` holds the lab's version, for
+   * display only.
    */
   readonly steps: readonly Step[];
 }

@@ -6,8 +6,8 @@ import { placeholder } from '../../lab/import/secrets.ts';
 import type { Definition } from './definition.ts';
 
 /**
- * Matches the word that stands in for a removed secret, but only where a secret could be. It is an ordinary word, so it
- * may also appear harmlessly in a sentence or a comparison.
+ * Matches `removed`, the placeholder for a removed secret, but only in places where a secret could appear. Elsewhere,
+ * such as in a sentence or a comparison, it is just an ordinary word.
  */
 const placeholders = new RegExp(
   String.raw`^${placeholder}$|(?<![=!]=\s*)'${placeholder}'|(?:=|bearer |authorization: *\w+ +|"\s*:\s*"|https?://[^\s'"]*)\b${placeholder}\b`,
@@ -23,8 +23,8 @@ function matchesIn(value: unknown, pattern: RegExp): readonly RegExpExecArray[] 
 }
 
 /**
- * The hosts whose URLs contain `user:password@`. Copying definitions into a lab removes that part without leaving a
- * placeholder.
+ * Returns the hosts that these definitions refer to with `user:password@` in the URL. Copying definitions into a lab
+ * removes these credentials without leaving a placeholder.
  */
 export function hostsWithLogin(definitions: readonly Definition[]): readonly string[] {
   return [

@@ -75,8 +75,8 @@ async function labDefinitions(
 
 /**
  * Leaves out the lab's own definitions, which must not be rolled out. These are the samples, and any definition that
- * merely shares its name with one in the remote cluster: it was not copied from there, and has not been edited since
- * the copy was made.
+ * only happens to have the same name as one in the remote cluster. If the user has edited such a definition since the
+ * cluster was copied into the lab, it is kept.
  */
 export function withoutLabsOwn(lab: Definitions, { copied, unrelated }: CopyRecord, samples: Samples): Definitions {
   const kept = listOf(lab).flatMap((one) => {

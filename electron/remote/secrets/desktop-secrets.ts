@@ -17,8 +17,8 @@ const limitMs = 30_000;
 /** Null if this system has no secret service. */
 export async function desktopSecrets(): Promise<SecretStore | null> {
   if (process.platform !== 'linux') return null;
-  // If the secret simply doesn't exist, the exit code is 1 with no error output. Any other failure means that there is
-  // no secret service.
+  // Test for a secret service by looking up a dummy secret. A working service reports "not found" with exit code 1 and
+  // no error output. Any other failure means that there is no secret service.
   const asked = await secretTool(['lookup', ...attributes('none')]);
   if (asked.code === null || asked.error !== '') return null;
   return {

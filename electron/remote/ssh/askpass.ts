@@ -22,7 +22,9 @@ case "$1" in
 esac
 `;
 
-/** ssh may ask once for each of its keys, and once for the login. */
+/**
+ * The maximum number of prompts to answer. ssh may ask once for each key's passphrase, and once for the login password.
+ */
 const mostQuestions = 16;
 
 export interface Askpass {

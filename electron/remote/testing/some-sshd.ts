@@ -23,7 +23,7 @@ export interface SomeSshd {
   readonly stop: () => void;
 }
 
-/** With `password`, the server accepts only a made-up user with the password `jump 22`. */
+/** If `login` is `'password'`, the server accepts only a made-up user with the password `jump 22`. */
 export async function someSshd(login: 'key' | 'password' = 'key'): Promise<SomeSshd> {
   const folder = mkdtempSync(join(tmpdir(), 'kl-sshd-'));
   const file = (name: string): string => join(folder, name);

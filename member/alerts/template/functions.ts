@@ -37,7 +37,7 @@ function argumentText(args: readonly TemplateValue[]): string {
   return sprint(args.map((arg) => arg ?? '<no value>'));
 }
 
-/** Creates a single-argument function for use in specific templates, such as `json` in alert details. */
+/** Creates a single-argument function that only some templates can call, such as `json` in alert details. */
 export function functionOfOne(call: (value: TemplateValue) => TemplateValue): TemplateFunction {
   return fixed(['any'], (value = null) => ok(call(value)));
 }

@@ -20,8 +20,8 @@ export interface EscapePlan {
 }
 
 /**
- * Returns the escaping plans, keyed by template name. If a template runs in a context other than text, its key includes
- * the context.
+ * Returns the escaping plans, keyed by template name. If a template is called from somewhere other than plain HTML
+ * text, such as inside an attribute, its key also includes that context.
  */
 export function planEscaping(
   name: string,
@@ -38,7 +38,7 @@ export function planEscaping(
   return ok(planner.plans);
 }
 
-/** Work units charged for finding the context of one node (see `spend`). */
+/** The cost of finding one node's context, counted against the work limit (see `spend` in base/work.ts). */
 const nodeWork = 2_000;
 
 /** Thrown to abort escape planning at any recursion depth. Caught in this file. */
@@ -161,8 +161,8 @@ class Planner {
   }
 
   /**
-   * `html` and `urlquery` are allowed only at the end of a pipeline. Anywhere else, their result would be escaped
-   * again.
+   * `html` and `urlquery` are allowed only as the last command of a template action, as in `{{ .X | html }}`. Anywhere
+   * else, their result would be escaped again.
    */
   #refusePredefined(context: Context, tree: Tree, node: Extract<Node, { kind: 'action' }>): void {
     const { commands } = node.pipe;
@@ -234,8 +234,8 @@ function outer({ delimiter }: Context): readonly EscaperName[] {
 }
 
 /**
- * If a pipeline ends in `| html` or `| urlquery`, removes the automatic escapers that do the same job, so that the
- * value is not escaped twice.
+ * If a template action ends in `| html` or `| urlquery`, this removes the automatic escapers that do the same job, so
+ * that the value is not escaped twice.
  */
 function withoutPredefined({ commands }: Pipe, names: readonly EscaperName[]): readonly EscaperName[] {
   const last = commands.at(-1)?.args[0];

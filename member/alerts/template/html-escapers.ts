@@ -61,7 +61,7 @@ function isSafeUrl(text: string): boolean {
   return colon < 0 || scheme.includes('/') || /^(?:https?|mailto)$/i.test(scheme);
 }
 
-/** Percent-encodes a string. With `isNormalized`, reserved characters and existing escapes are kept. */
+/** Percent-encodes a string. If `isNormalized` is true, reserved characters and existing escapes are kept. */
 function urlText(text: string, isNormalized: boolean): string {
   spend(byteWork * text.length);
   const bytes = new TextEncoder().encode(text);

@@ -66,7 +66,8 @@ const urlAttributes = new Set(
 const spaces = ' \t\n\f\r';
 
 /**
- * Returns the context after the given text, and the text to write. Comments are removed, and any stray `<` is escaped.
+ * Returns the HTML context at the end of `text`, and the version of `text` to output, in which comments are removed and
+ * any stray `<` is escaped.
  */
 export function afterText(
   start: Context,

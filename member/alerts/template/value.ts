@@ -96,10 +96,7 @@ export class GoStruct {
     this.json = json ?? Array.from(fields.keys(), (name) => ({ field: name, name, omitEmpty: false }));
   }
 
-  /**
-   * Returns a field by name. The fields of an embedded struct (a field named after its type, in lower case) can be
-   * accessed as if they were the struct's own.
-   */
+  /** Returns a field by name. As in Go, it also finds the fields of embedded structs (see `isEmbedded`). */
   field(name: string): TemplateValue | undefined {
     const own = this.fields.get(name);
     if (own !== undefined) return own;
@@ -112,7 +109,10 @@ export class GoStruct {
   }
 }
 
-/** Whether this field is an embedded struct of an unexported type. Such a field has the type's name. */
+/**
+ * Whether the field `key` is an embedded struct with an unexported (lower-case) type name. Go names an embedded field
+ * after its type.
+ */
 export function isEmbedded(key: string, value: GoStruct): boolean {
   return value.typeName.endsWith(`.${key}`) && /^[a-z]/.test(key);
 }

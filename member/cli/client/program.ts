@@ -61,8 +61,9 @@ async function run(program: Program, args: readonly string[]): Promise<void> {
 }
 
 /**
- * The URL to call: `named` if given, otherwise KAPACITOR_URL. In a lab's terminal, if `named` is on the lab's host and
- * has no credentials, they are copied from KAPACITOR_URL. That works because all of the lab's members share one secret.
+ * The URL to call: the `named` argument if given, otherwise KAPACITOR_URL. In a lab's terminal, if `named` has the same
+ * hostname as KAPACITOR_URL but no credentials, the credentials are copied from KAPACITOR_URL. That works because all
+ * of the lab's members share one secret.
  */
 export function memberUrl(
   named: string | undefined,

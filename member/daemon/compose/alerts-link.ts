@@ -44,8 +44,9 @@ const tables: readonly AlertsTable[] = [
 ];
 
 /**
- * Connects the alerts core to its ports. When a step of the core outputs `persist`, the rest of that step's outputs
- * wait for the write. Outputs from other steps don't wait. Writes are committed in step order (alerts-io.ts).
+ * Connects the alerts core to its ports (I/O interfaces). When a step of the core produces a `persist` output, that
+ * step's remaining outputs are held back until the write has finished. Outputs from other steps are not held back.
+ * Writes are committed in step order (alerts-io.ts).
  */
 export class AlertsLink {
   readonly #options: AlertsLinkOptions;

@@ -63,7 +63,7 @@ export interface MemberOptions {
   readonly onStayOut: (reason: string) => void;
 }
 
-/** The response to a failed request. `message` is the text in `{"error"}`. */
+/** The response to a failed request. The HTTP body is `{"error": message}`. */
 export interface OperationError {
   readonly status: 400 | 404 | 409 | 500 | 502;
   readonly message: string;
@@ -144,8 +144,8 @@ export interface ObservationsApi {
 export interface Member {
   readonly memberId: MemberId;
   /**
-   * Resolves once it is confirmed that no member with the same ID is running at this member's former address. Until
-   * then this member must not receive data. If there is such a member, `onStayOut` is called instead.
+   * Resolves once this member has confirmed that no other process is running with the same member ID at its former
+   * address. Until then this member must not receive data. If there is such a process, `onStayOut` is called instead.
    */
   readonly settled: Promise<void>;
   clusterId(): ClusterId;
@@ -172,7 +172,7 @@ export interface Member {
   inhibited(publication: Publication): void;
   openInlineTopic(topic: string, handlers: readonly HandlerSpec[]): void;
   closeInlineTopic(topic: string): void;
-  /** Call this when the task has been deleted. Deletes the state of its topic. */
+  /** Deletes an inline topic's state. Call this when the task that the topic belongs to has been deleted. */
   deleteInlineTopic(topic: string): void;
 
   readonly topics: TopicsApi;

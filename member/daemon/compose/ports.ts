@@ -1,8 +1,8 @@
 /**
- * The interfaces between a member's cores and the outside world: clocks, network, disk and cryptography. The daemon
- * provides real adapters, and the simulator provides its own. Ports use callbacks instead of promises, so the simulator
- * knows that all work for the current instant is done once all calls have returned. A callback never runs before the
- * call that it was passed to has returned.
+ * The interfaces (ports) between a member's cores, which are state machines without I/O, and the outside world: clocks,
+ * network, disk and cryptography. The daemon provides real adapters, and the simulator provides its own. Ports use
+ * callbacks instead of promises, so the simulator knows that all work for the current instant is done once all calls
+ * have returned. A callback never runs before the call that it was passed to has returned.
  */
 import type { HandlerPort } from '../../alerts/handler-port.ts';
 import type { PeerAnswer, PeerRequest } from '../../alerts/messages.ts';
@@ -82,7 +82,7 @@ export interface SetAsidePort {
   write(name: string, content: JsonValue, done: (result: Result<void, string>) => void): void;
 }
 
-/** Cryptographic functions for the cores, which don't implement any themselves. */
+/** Cryptographic functions for the cores (the member's state machines), which contain no cryptography themselves. */
 export interface CipherPort {
   /** Returns a keyed hash (MAC) of `text`, encoded as a string. */
   mac(key: string, text: string): string;

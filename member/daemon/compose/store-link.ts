@@ -11,7 +11,7 @@ export class StoreLink {
   readonly #store: StorePort;
   readonly #files: SetAsidePort;
   readonly #onFatal: (reason: string) => void;
-  /** The `set-aside` rows that have been stored but not yet exported to files. */
+  /** Rows of the `set-aside` table that have been stored but not yet exported to files. */
   readonly #unexported = new Map<string, JsonValue>();
   #asideWrites: StoreWrite[] = [];
 

@@ -12,8 +12,8 @@ import { MemberApi } from './member-api.ts';
 const root = join(dirname(fileURLToPath(import.meta.url)), '../../..');
 
 /**
- * Bundles a program from `member/cli` into a temporary folder, as the build does. The default is kapacitord without its
- * launcher. Call `dispose` to remove the folder.
+ * Bundles a program from `member/cli` into a temporary folder, as the build does. The default is kapacitord's main
+ * program, without the launcher script that normally loads it. Call `dispose` to remove the folder.
  */
 export async function bundleMember(name = 'kapacitord-main'): Promise<{ readonly program: string; dispose(): void }> {
   const folder = mkdtempSync(join(tmpdir(), 'kapacitord-'));

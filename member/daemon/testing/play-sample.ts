@@ -51,8 +51,8 @@ export interface Played {
 }
 
 /**
- * Waits for the expected alerts, and then briefly for unexpected ones. If `isPaced` is true, the pauses between writes
- * are at least as long as those in the data.
+ * Writes the sample's points and waits for the expected alerts. Then waits a little longer, in case unexpected ones
+ * follow. If `isPaced` is true, the pauses between writes are at least as long as those in the data.
  */
 export async function playStream(api: MemberApi, sample: Sample, inbox: StandIn, isPaced: boolean): Promise<Played> {
   const { name, script, topic } = sample;

@@ -8,7 +8,7 @@ export interface ByteString {
 
 export type FieldValue = string | number | boolean | ByteString | null;
 
-/** One layer of a packet or stream, as seen by a reader. */
+/** One decoded layer of a packet or stream. Layers nest: a compressed message, for example, wraps another one. */
 export interface Layer {
   readonly type?: string;
   readonly fields?: Readonly<Record<string, FieldValue>>;

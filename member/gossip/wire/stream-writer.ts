@@ -1,6 +1,7 @@
 /**
- * Encodes the one message that each side sends on a gossip stream. Only the side that opened the stream puts the label
- * header in front of it. Encryption and compression depend on the settings.
+ * Encodes a message for a gossip stream. Each side of a stream sends exactly one message. The side that opened the
+ * stream prefixes its message with the label header (see `Envelope`). Encryption and compression depend on the
+ * settings.
  */
 import { ByteSink, concatBytes } from './bytes.ts';
 import { encryptedLength, seal } from './encryption.ts';

@@ -155,7 +155,7 @@ function normalized(message: object, asHash: boolean): unknown {
   );
 }
 
-/** Converts messages to the format that `describeLayers` creates from a vector. */
+/** Normalizes messages so that they can be compared with the expected ones, which `describeLayers` returns. */
 function describeMessages(messages: readonly object[], vector: WireVector): readonly unknown[] {
   return messages.map((message) => normalized(message, isHashed(vector)));
 }

@@ -78,7 +78,7 @@ export const discord = alertService({
       if (!workspace.enabled) return err(notEnabled);
       const { message, level, timeNs } = event;
       const embed = {
-        // If an option is empty, the configured value is used.
+        // If one of the handler's options is empty, the value from the workspace's configuration is used.
         title: (rendered.value.embedTitle || workspace['embed-title']).slice(0, longest.title),
         description: message.slice(0, longest.description),
         color: level === 'CRITICAL' ? 0xf9_5f_53 : level === 'WARNING' ? 0xf4_8d_38 : 0x7a_65_f2,

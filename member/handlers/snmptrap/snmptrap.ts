@@ -87,8 +87,8 @@ const types: ReadonlyMap<string, { readonly type: TrapVariable['type']; readonly
   ]);
 
 /**
- * Converts trap data to a variable. Numbers that are too large are rejected, whereas Kapacitor 1.5.4 discards their
- * high bits.
+ * Converts one item of trap data to an SNMP variable binding. Numbers that are too large are rejected, whereas
+ * Kapacitor 1.5.4 discards their high bits.
  */
 function variableOf({ oid, type, value }: TrapData): Result<TrapVariable, string> {
   const known = types.get(type);

@@ -1,4 +1,4 @@
-/** `talk`: sends a message to Talk. It ignores all options, as 1.5.4 does. */
+/** `talk`: sends a message to the Talk chat service. Any options set on the handler are ignored, as in 1.5.4. */
 import { secret, text } from '../../base/config-fields.ts';
 import { single } from '../../base/config-section.ts';
 import { ok } from '../../base/result.ts';

@@ -159,7 +159,7 @@ export class LineProtocolParser {
     if (builder.rows > 0) this.blocks[builder.index] = builder.finish(this.database, this.retentionPolicy);
   }
 
-  // ---- common forms of lines ----
+  // ---- fast path: typical lines ----
 
   /**
    * The fast path. Reads the line at `position` and advances past it. If the line needs the slow path, returns false
@@ -420,7 +420,7 @@ export class LineProtocolParser {
     const point = Math.max(start, i - fraction);
     for (let k = start; k < point; k++) seconds = seconds * 10 + ((buffer[k] ?? 0) - 0x30);
     for (let k = point; k < i; k++) nanos = nanos * 10 + ((buffer[k] ?? 0) - 0x30);
-    // Timestamps in the last few seconds of the valid range take the slow path, which checks them exactly.
+    // Timestamps near or above the 64-bit limit take the slow path, which does an exact range check.
     if (seconds > 9_223_372_035) return false;
     this.seconds = seconds;
     this.nanos = nanos * (nanosPerUnit[this.precision] ?? 1);
@@ -428,7 +428,7 @@ export class LineProtocolParser {
     return true;
   }
 
-  // ---- all other lines ----
+  // ---- slow path: all other lines ----
 
   private readAnyLine(): void {
     const end = lineEnd(this.buffer, this.position);

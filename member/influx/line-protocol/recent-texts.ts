@@ -21,7 +21,8 @@ export class RecentTexts {
     const known = this.texts[place] ?? '';
     if (known.length === length && isTextOf(known, buffer, start)) return known;
     const text = textOf(buffer, start, end);
-    // A text with multi-byte characters is not cached, because `isTextOf` could match it with another text's bytes.
+    // Strings with multi-byte characters are not cached. `isTextOf` compares character codes with bytes, so it could
+    // mistake such a string for a different one.
     if (text.length === length) this.texts[place] = text;
     return text;
   }

@@ -51,7 +51,8 @@ export class SeriesTable {
     const entry = this.followers[previous] ?? 0;
     const start = this.starts[entry] ?? 0;
     const length = (this.starts[entry + 1] ?? 0) - start;
-    // Checking for the trailing space first also proves that the key before it lies within the buffer.
+    // Check for the space after the key first. If it is there, the whole key lies within the buffer, so the comparison
+    // can't read past the end.
     return buffer[position + length] === space && areSame(this.view, start, view, position, length) ? entry : -1;
   }
 

@@ -170,8 +170,8 @@ export class Expressions {
   }
 
   /**
-   * Whether any name refers to different things in different rows, such as a field in one and a tag in another. Takes
-   * into account the results that earlier expressions will add.
+   * Whether any name refers to different things in different rows, such as a field in one row and a tag in another. A
+   * name may also refer to the result of an earlier expression, which has not been computed yet.
    */
   private isMixed(rows: Rows, selected: Int32Array, count: number): boolean {
     const { expressions } = this;

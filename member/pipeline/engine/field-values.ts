@@ -29,8 +29,8 @@ export class FieldValues {
   /** The values, as long as all of them are numbers. */
   numbers: Float64Array;
   /**
-   * Holds the values instead of `numbers` if they are strings or booleans, or if an integer is too large for a
-   * JavaScript number. Otherwise undefined.
+   * The values, if they can't be stored in `numbers` because they are strings or booleans, or because an integer is too
+   * large for a JavaScript number. Otherwise undefined.
    */
   cells: Cell[] | undefined;
   /** For each value, the index of its row in the block. */

@@ -127,7 +127,7 @@ export class GroupTable {
     return this.inSpace(space, this.tags.number(space.keys, own));
   }
 
-  /** Returns the group that a batch belongs to. The batch's tags are the group's dimensions. */
+  /** Returns the group that a batch belongs to. A batch is grouped by all of its tags. */
   ofBatch(name: string, tags: TagSet, byName: boolean): Group {
     const own = this.tags.has(tags) ? tags : this.tags.intern(tags.keys, tags.values);
     if (byName) return this.inSpace(this.space(name, { tagNames: own.keys, byName }), own.id);

@@ -33,7 +33,10 @@ export class RehousingTurn {
   }
 }
 
-/** Copies kept points into as few blocks as their types allow. */
+/**
+ * Copies kept points into new blocks, so that the old ones can be freed. Consecutive points share a block if their
+ * types are compatible.
+ */
 export function rehouse(points: Iterable<KeptPoint>): void {
   let builder: RowsBuilder | undefined;
   let moved: KeptPoint[] = [];

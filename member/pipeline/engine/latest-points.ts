@@ -66,7 +66,7 @@ export class LatestPoints {
   }
 }
 
-/** Columns for points in one measurement, with the same field names and types. */
+/** Stores, in columns, points that share the same measurement, field names and field types. */
 class Bank {
   private readonly name: string;
   private readonly tagTable: TagTable;

@@ -28,7 +28,7 @@ export interface Barrier {
   readonly nanos: number;
 }
 
-/** A machine's interface to the run that it belongs to. */
+/** What a machine (a running node) can use from the task run that it belongs to. */
 export interface MachineContext {
   readonly environment: PipelineEnvironment;
   readonly groups: GroupTable;
@@ -42,11 +42,11 @@ export interface MachineContext {
   /** Adds batches to the task's input count. Call this for batches that did not arrive through `write`. */
   countSource(batches: number): void;
   /**
-   * Terminates the task. The run puts the node's name in front of the message, so don't include it. Data that has
+   * Terminates the task. The node's name is added to the message automatically, so don't include it. Data that has
    * already been emitted is still processed.
    */
   fail(message: string): void;
-  /** True if this node or a downstream one has failed. The node then emits nothing. Set by the run. */
+  /** True if this node or a downstream one has failed. The node then emits nothing. The task run sets this flag. */
   isStopped: boolean;
   /** Requests a call to the machine's `flush` before the current step ends. */
   wantsFlush(machine: Machine): void;
@@ -227,7 +227,7 @@ export abstract class Machine {
     }
   }
 
-  /** Returns a scratch array large enough for a block's selection. The next call returns the same array. */
+  /** Returns a scratch array for the indexes of at least `count` selected rows. The next call reuses the array. */
   protected roomFor(count: number): Int32Array {
     if (this.selection.length < count) this.selection = new Int32Array(Math.max(1024, count));
     return this.selection;

@@ -21,7 +21,7 @@ export class Predicate {
   private readonly input = new LambdaInput();
   private readonly clock: Clock;
   private readonly run: LambdaRun;
-  /** A selection containing only the row being tested. */
+  /** A one-element list of row indexes, reused by `test` for the row being tested. */
   private readonly single = new Int32Array(1);
 
   private constructor(program: LambdaProgram, clock: Clock) {

@@ -49,7 +49,10 @@ export class PrefixedNames {
   }
 }
 
-/** Combines the fields of several points, each with its own prefix. The object is reused for each point. */
+/**
+ * Combines the fields of several input points, each with its own prefix. The same object is reused for every output
+ * point.
+ */
 export class PrefixedFields implements FieldSource {
   /** One point per prefix, or undefined where the point is missing. */
   readonly points: (KeptPoint | undefined)[];

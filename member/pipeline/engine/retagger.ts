@@ -55,7 +55,7 @@ export class Retagger {
     return { ...rows, tagTable: this.groups.tags, tagIds, groups };
   }
 
-  /** Returns the tag set `old` without the named tags, as a set in the run's tag table. */
+  /** Returns `old` without the tags in `names`. The resulting tag set is interned in `groups.tags`. */
   without(old: TagSet, names: ReadonlySet<string>): TagSet {
     const keys = old.keys.filter((key) => !names.has(key)).sort(byteOrder);
     return this.groups.tags.intern(

@@ -81,7 +81,10 @@ export class RowsBuilder {
     return true;
   }
 
-  /** Whether all rows of the given block would fit into this builder, based on its name, tag table and fields. */
+  /**
+   * Whether this builder can accept all rows of the given block, judging by the block's measurement, database,
+   * retention policy, tag table and fields.
+   */
   takes({ name, database, retentionPolicy, tagTable, fields }: Rows): boolean {
     if (name !== this.name || tagTable !== this.tagTable) return false;
     if (database !== this.database || retentionPolicy !== this.retentionPolicy) return false;

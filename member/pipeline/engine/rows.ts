@@ -8,8 +8,9 @@ export interface RowField {
 }
 
 /**
- * A block as it travels along an edge. Its fields may include lambda results, and each row has a group number from the
- * run's `GroupTable`. Which rows are included is passed separately, as the first `count` entries of a `selected` array.
+ * A block of points, one per row, as it passes from one node to the next. Its fields may include lambda results, and
+ * each row has a group number from the run's `GroupTable`. Not every row has to be processed: the first `count` entries
+ * of a separate `selected` array say which ones do.
  */
 export interface Rows extends Omit<Block, 'fields'> {
   readonly fields: readonly RowField[];

@@ -1,6 +1,6 @@
 /**
- * The blocks that hold the windows' points. Small blocks from the same measurement are combined into larger ones,
- * because a single-point block takes forty times as much memory as the point itself.
+ * The blocks that hold the points buffered by `window` nodes. Small blocks from the same measurement are combined into
+ * larger ones, because a single-point block takes forty times as much memory as the point itself.
  */
 import { assert } from '../../base/assert.ts';
 import type { Column } from '../../tick/lambda/column.ts';

@@ -54,14 +54,14 @@ export function anyField<Key extends string>(key: Key): FieldDefinition<Keeps<Ke
   return ownField('any', key, (value) => value);
 }
 
-/** `.align()`: sets the field to true. */
+/** Defines a method such as `.align()`, which sets `node[key]` to true. */
 export function flag<Key extends string>(key: Key): MethodDefinition<Keeps<Key, boolean>> {
   return method([], (node) => {
     (node as Record<Key, boolean>)[key] = true;
   });
 }
 
-/** `.as('a', 'b')`: sets the field to the list of arguments. */
+/** Defines a method such as `.as('a', 'b')`, which stores its arguments as a list in `node[key]`. */
 export function listOf<const Type extends ArgType, Key extends string>(
   type: Type,
   key: Key,

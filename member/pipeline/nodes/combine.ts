@@ -173,7 +173,9 @@ const combinationWork = 100;
 /** The estimated cost of copying one point's fields and tags into a combined point, in the units of `spend`. */
 const chosenWork = 1_500;
 
-/** Number of combinations. -1 if there are fewer points than expressions. */
+/**
+ * The number of ways to pick `choose` points (one per expression) out of `from` points. -1 if there are too few points.
+ */
 function combinations(from: number, choose: number): number {
   if (from < choose) return -1;
   let count = 1;

@@ -116,7 +116,7 @@ class EvalMachine extends GroupMachine {
     return { rows: tagged, selected: evaluated.selected, count: evaluated.count };
   }
 
-  /** The columns for `tags()`. Rows whose result is not a string are dropped. */
+  /** The result columns that the script's `.tags()` turns into tags. Rows whose result is not a string are dropped. */
   private tagColumns(evaluated: Evaluated): readonly RowField[] {
     if (this.node.tagNames.length === 0) return [];
     return this.node.tagNames.flatMap((name) => {

@@ -52,8 +52,8 @@ class FlattenNode extends PipelineNode {
 }
 
 /**
- * The cache of prefixed field names is cleared when it holds this many prefixes. A single flattened point needs fewer
- * than this.
+ * The cache of prefixed field names is cleared when it holds this many prefixes. The limit is meant to be high enough
+ * for all the prefixes of one flattened point.
  */
 const maxPrefixes = 4096;
 

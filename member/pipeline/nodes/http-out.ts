@@ -93,7 +93,7 @@ export class HttpOutMachine extends GroupMachine {
   }
 
   protected override forget(group: Group): void {
-    // A group is deleted only after the node has seen it, so the array already has this entry.
+    // A group is deleted only after the node has seen it, so `places` already has this entry and needs no bounds check.
     this.places[group.number] = 0;
     this.points.delete(group.number);
     if (group.number < this.batches.length) this.batches[group.number] = undefined;

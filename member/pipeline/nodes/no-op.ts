@@ -14,7 +14,7 @@ const noOpDefinition: ObjectDefinition<NoOpNode> = nodeDefinition({
 
 /**
  * A placeholder child for a node that is observed by `stats` but has no real children. Points are counted on outgoing
- * edges, so that node needs at least one.
+ * edges, so the observed node needs at least one child.
  */
 export class NoOpNode extends PipelineNode {
   readonly definition = noOpDefinition;

@@ -38,7 +38,10 @@ interface Counted {
 }
 
 class SampleMachine extends PointwiseMachine<Counted> {
-  /** The multiples of the duration, when sampling by time. Undefined if the node keeps every Nth point instead. */
+  /**
+   * When sampling by time, the timestamps to keep: the multiples of the duration. Undefined if the node keeps every Nth
+   * point instead.
+   */
   private readonly grid: TimeGrid | undefined;
   private readonly every: number;
 

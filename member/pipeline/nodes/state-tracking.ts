@@ -1,6 +1,6 @@
 /**
- * `stateCount` and `stateDuration`: the number of points for which a condition has been true in a group, or how long it
- * has been true.
+ * `stateCount` and `stateDuration`: for each group, how many consecutive points have met a condition, or how long the
+ * condition has been true.
  */
 import { err, ok } from '../../base/result.ts';
 import type { Result } from '../../base/result.ts';

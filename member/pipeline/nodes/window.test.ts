@@ -107,8 +107,8 @@ windows
 }
 
 /**
- * Removes expired points from the windows. After an empty window, a group's later windows may begin with such points,
- * because the engine reproduces the way Kapacitor 1.5.4 reads stale slots in its ring buffer.
+ * Removes points that are too old for their window. After an empty window, a group's later windows may begin with such
+ * points. This is a quirk of Kapacitor 1.5.4, which reads stale slots in its ring buffer, and the engine reproduces it.
  */
 function withoutTooOld(got: readonly Window[], wanted: readonly Window[]): Window[] {
   const odd = new Set<string>();

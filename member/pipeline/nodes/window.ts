@@ -175,8 +175,8 @@ class TimeWindowMachine extends WindowMachine {
       this.beginGroup(group, rows.name, seconds, nanos);
       next = this.nextSeconds[group] ?? 0;
     }
-    // Without `every`, each point triggers a window and is included in it. With `every`, a window ends just before the
-    // point that triggers it.
+    // Without `every`, each point causes a window to be emitted, and that window includes the point. With `every`, the
+    // emitted window does not include the point that triggered it.
     if (this.node.everyNs === 0n) this.rings.push(group, segment, segmentRow, seconds, nanos);
     if (seconds > next || (seconds === next && nanos >= (this.nextNanos[group] ?? 0)))
       this.emitDue(group, seconds, nanos);
@@ -200,8 +200,8 @@ class TimeWindowMachine extends WindowMachine {
     const now = timeNs(seconds, nanos);
     const first = now + (isFilled ? periodNs : everyNs);
     let next = isAligned ? truncateNs(first, everyNs) : first;
-    // With `align` and `fillPeriod`, the first window must cover a full period. Aligning rounded its end down, so move
-    // it to the next multiple of `every`.
+    // With `align` and `fillPeriod`, the first window must cover a full period. Its end time was rounded down for
+    // alignment, so move the end to the next multiple of `every`.
     if (isAligned && isFilled && next <= first) next += everyNs;
     this.nextSeconds[group] = secondsOf(next);
     this.nextNanos[group] = nanosOf(next);

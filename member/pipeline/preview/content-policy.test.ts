@@ -1,4 +1,6 @@
-/** Loads the preview as a web worker would: as one bundle for browsers, in a context that forbids generated code. */
+/**
+ * Loads the preview as a web worker would: as one browser bundle, in a context that forbids `eval` and `new Function`.
+ */
 import { build } from 'esbuild';
 import { join } from 'node:path';
 import { createContext, runInContext } from 'node:vm';

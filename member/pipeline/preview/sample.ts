@@ -13,7 +13,7 @@ import type { Dbrp, QueryPlan } from '../definition.ts';
 import type { PreviewAnswer, PreviewLimits, PreviewRow, PreviewWrite } from './input.ts';
 import type { PreviewNote } from './outcome.ts';
 
-/** The data for one step. All of it arrives at `timeNs`. */
+/** A part of the sample that the preview processes in one step. All of its data arrives at `timeNs`. */
 export interface Slice {
   readonly timeNs: bigint;
   readonly points: number;

@@ -77,7 +77,7 @@ export class PreviewWorld implements RunWatch {
     };
   }
 
-  /** Sends all pending responses, including those to any new requests that they trigger. */
+  /** Delivers all pending responses to the nodes. If a node reacts with a new request, that request is answered too. */
   answerAll(): void {
     for (let answer = this.answers.shift(); answer !== undefined; answer = this.answers.shift()) {
       this.options.bounds.spend(1);

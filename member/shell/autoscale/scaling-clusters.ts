@@ -50,7 +50,7 @@ export function createScalingClusters(options: ScalingClustersOptions): ScalingC
     id: string,
     make: Make<S>,
   ): Result<ScalingClient, string> => {
-    // If several elements have the same ID, the last one is used, as in 1.5.4.
+    // If several configured clusters have the same ID, the last one is used, as in 1.5.4.
     const element = elements.filter((candidate) => candidate.id === id).at(-1);
     if (element === undefined) return err(`unknown ${names[system]} ${JSON.stringify(id)}, cannot get client`);
     if (!element.enabled) return err('service is not enabled');

@@ -72,7 +72,10 @@ function accepted(outcome: OutgoingOutcome, attempt: string): Result<string, str
   return err(message || `failed to understand swarm server error response: Code: ${outcome.status}`);
 }
 
-/** Parses a service. Returns an error for a service without replicas, which would crash Kapacitor 1.5.4. */
+/**
+ * Parses a service. Returns an error if the service is not in replicated mode. Such a service would crash Kapacitor
+ * 1.5.4.
+ */
 function readService(body: string): Result<Service, string> {
   const service = jsonObject(body);
   if (!service.ok) return err(`failed to decode swarm server response into a service: Code: 200: ${service.error}`);

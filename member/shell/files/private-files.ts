@@ -52,7 +52,7 @@ export function tightenFolder(path: string): void {
   if (!isShared) tighten(() => chmodSync(path, privateFolderMode));
 }
 
-/** Whether a file with this name is a store, a recording, or data that was set aside. */
+/** Whether the name is that of a member's data file: a store, a recording, or a backup of data that was set aside. */
 function isMembers(name: string): boolean {
   return /\.(db|lmdb|srpl|brpl|json)(-lock|\.owner(-lock)?)?$/.test(name);
 }

@@ -238,7 +238,7 @@ describe('D30: link faults', () => {
     second.sockets.setLinkFaults([cutTo(first)]);
     let reply: Result<GossipReply, string> | null = null;
     second.gossip.command({ kind: 'join', addresses: [first.address] }, (result) => (reply = result));
-    // The third member's link is intact, so its join must not be held up by the one that is still waiting.
+    // The third member's link is intact, so its join must not be held up by the second member's pending join.
     expect(await third.join(first)).toMatchObject({ ok: true });
     expect(reply).toBeNull();
     second.sockets.setLinkFaults([]);
@@ -361,7 +361,7 @@ describe('invariant 6: a process that was paused', () => {
     third.sockets.setLinkFaults([cutTo(first), cutTo(second)]);
     await until(() => first.view()['m3'] === 'suspect');
     for (const peer of everyone) peer.sockets.setLinkFaults([]);
-    // Longer than the four seconds it takes for a suspected member to be declared dead.
+    // Pause for longer than the four seconds it takes for a suspected member to be declared dead.
     standStill(4_500);
     await areAlive(everyone, 3);
     expect(everyone.flatMap((peer) => peer.events.filter((event) => event.kind === 'leave'))).toEqual([]);

@@ -358,7 +358,10 @@ function bind(packets: PacketSocket, host: string, port: number): Promise<void> 
   });
 }
 
-/** Requests the largest possible buffer, so that no packets are lost in a burst or a short pause. */
+/**
+ * Requests the largest possible buffer, so that no packets are lost during a burst of traffic or while the process is
+ * briefly paused.
+ */
 function growReceiveBuffer(packets: PacketSocket): void {
   for (let bytes = receiveBufferBytes; bytes >= 65_536; bytes /= 2) {
     try {

@@ -52,7 +52,9 @@ export interface ApiServerOptions {
   /** Processes a write on the fast path. If omitted, the fast path is disabled. */
   readonly takeWrite?: (query: Query, body: Buffer) => LaneOutcome;
   readonly guard: GuardSettings;
-  /** If set, other users on this computer can call only the public routes. */
+  /**
+   * If set, only the OS user who runs the member can use the whole API. Other users can call only the public routes.
+   */
   readonly ownerGate?: OwnerGate;
   /** How long a request or response may go without progress. Default: 30 s. */
   readonly patienceMs?: number;
@@ -158,8 +160,8 @@ function openLane(
 }
 
 /**
- * Returns a function that gives the end of a fast-path response: the headers after `Request-Id`. The text is rebuilt
- * once a second, when its `Date` header changes.
+ * Returns a function that builds the last part of a fast-path response: the headers after `Request-Id`. The text is
+ * rebuilt once a second, when its `Date` header changes.
  */
 function createAnswerRest({ version, now }: ApiServerOptions): () => string {
   let second = -1;
@@ -433,7 +435,7 @@ function redirect(request: IncomingMessage, response: ServerResponse, location: 
 
 interface AccessEntry {
   readonly requestId: string;
-  /** When the request began, in wall-clock and monotonic milliseconds. */
+  /** When the request began, in milliseconds: `startedAt` on the wall clock, `begunAt` on the monotonic clock. */
   readonly startedAt: number;
   readonly begunAt: number;
   readonly query: Query;

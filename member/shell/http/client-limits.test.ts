@@ -56,7 +56,7 @@ afterEach(async () => {
 const big = 'x'.repeat(30_000_000);
 
 interface Scene {
-  /** Called when a stream has ended. */
+  /** Called when the response from the `/stream` route has ended. */
   readonly onStreamEnd?: () => void;
   /** Called for each accepted write. */
   readonly onWrite?: () => void;

@@ -1,6 +1,6 @@
 /**
- * Puts the fast path for writes in front of an HTTP server. Connections start on the fast path and are handed over to
- * the server if necessary.
+ * Puts the fast path for `POST /write` in front of an HTTP server. Each connection starts on the fast path, and is
+ * handed over to the server if the fast path can't handle a request.
  */
 import type { Server } from 'node:http';
 import type { Socket } from 'node:net';

@@ -1,5 +1,5 @@
 /**
- * Reads a request's body into one buffer, which the routes parse. Its size is checked before it is stored or
+ * Reads a request's body into one buffer for the routes to parse. The body's size is checked before it is stored or
  * decompressed.
  */
 import type { IncomingMessage } from 'node:http';

@@ -28,7 +28,7 @@ export interface Route {
 
 export interface Router {
   find(method: string, path: string): Route | undefined;
-  /** Maps paths to methods, for `/:routes`. */
+  /** The HTTP methods that each path supports, as listed by the `/:routes` endpoint. */
   list(): ReadonlyMap<string, readonly string[]>;
 }
 

@@ -55,7 +55,7 @@ class LineCutter {
   hasBegun = false;
   hasLine = false;
   private readonly take: (line: string) => void;
-  /** Parts of an incomplete line. */
+  /** The pieces received so far of a line whose newline has not arrived yet. */
   private pending: string[] = [];
 
   constructor(take: (line: string) => void) {

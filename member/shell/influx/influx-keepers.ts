@@ -33,7 +33,7 @@ export interface KeepersOptions {
 }
 
 export interface InfluxKeepers {
-  /** Stops all keepers, and starts a new one for each enabled element. */
+  /** Stops all keepers, and starts a new one for each enabled `[[influxdb]]` element. */
   restart(): void;
   /** POST /subscriptions: checks all subscriptions now. */
   sync(): Promise<void>;

@@ -15,7 +15,7 @@ export interface SubscriptionKeeper {
   sync(): Promise<Result<void, string>>;
   /** Number of this member's subscriptions at the last check. */
   count(): number;
-  /** Warnings from the last check about anything that causes duplicate points. */
+  /** Problems found by the last check that make this member receive the same points more than once. */
   warnings(): readonly string[];
   close(): void;
 }
@@ -24,7 +24,8 @@ export interface KeeperOptions {
   readonly client: InfluxClient;
   readonly logger: Logger;
   /**
-   * Returns the required subscriptions. Called before every check, because their name changes with the cluster's ID.
+   * Returns the required subscriptions. Called before every check, because the subscription name depends on the
+   * cluster's ID, which can change.
    */
   readonly wanted: () => Wanted;
   readonly syncIntervalMs: number;

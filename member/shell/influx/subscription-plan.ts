@@ -21,8 +21,8 @@ export interface Wanted {
   /** The address to which InfluxDB must send the points of this database and retention policy. */
   readonly destination: (db: string, rp: string) => string;
   /**
-   * Whether the `destination` address can only mean this member. False if it is a loopback address and InfluxDB runs on
-   * another host. The address then points to InfluxDB's own host, where another member may be running.
+   * Whether the `destination` address is certain to refer to this member. False if it is a loopback address and
+   * InfluxDB runs on another host. The address then points to InfluxDB's own host, where another member may be running.
    */
   readonly ownsAddress: boolean;
   /** The databases and retention policies to subscribe to. Empty means every database. */
@@ -34,7 +34,7 @@ export interface SubscriptionPlan {
   readonly statements: readonly string[];
   /** Other subscriptions that also send to this member, causing it to receive every point twice. */
   readonly foreign: readonly Subscription[];
-  /** Database and retention policy of every subscription that exists after the statements have run. */
+  /** The databases and retention policies that this member is subscribed to once the statements have run. */
   readonly subscribed: readonly { readonly db: string; readonly rp: string }[];
 }
 

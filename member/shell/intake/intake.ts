@@ -64,8 +64,8 @@ interface Waiting {
   readonly body: WriteBody;
   readonly targets: readonly string[];
   /**
-   * The length of the chain of tasks that produced this body. For example, it is 2 if one task wrote points back, and a
-   * second task read them and wrote this body back.
+   * How many tasks in a row wrote data back to produce this body. For example, it is 2 if task A wrote points back, and
+   * task B read those points and wrote this body back.
    */
   readonly hops: number;
   next: number;

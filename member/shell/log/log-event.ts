@@ -3,8 +3,8 @@
 export type LogLevel = 'debug' | 'info' | 'error';
 
 /**
- * Times and durations have their own types, because each log format prints them differently, and because the filters of
- * a log session must not match them.
+ * Times and durations have their own types for two reasons. Each log format prints them differently, and they must
+ * never match the filters that a client sets when it streams the log.
  */
 export interface LogTime {
   readonly timeNs: bigint;

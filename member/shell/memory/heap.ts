@@ -22,8 +22,8 @@ const spareBytes = youngBytes / 3;
 /** The heap counts as nearly full if usage exceeds this threshold after a garbage collection. */
 const nearlyFullBytes = Math.max(0.7 * limitBytes, 0.95 * limitBytes - spareBytes);
 /**
- * The heap is considered full whenever usage exceeds this threshold, not just after a garbage collection. Only a task
- * that suddenly allocates a lot of memory can push usage this high.
+ * The heap counts as full as soon as usage exceeds this threshold, even before a garbage collection. Only a task that
+ * suddenly allocates a lot of memory can push usage this high.
  */
 const fullBytes = Math.max(0.9 * limitBytes, limitBytes - spareBytes);
 

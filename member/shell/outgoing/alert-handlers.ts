@@ -30,7 +30,7 @@ export interface AlertHandlers {
   readonly test: (service: AlertService, options: TestOptions) => Promise<string | null>;
   /** Call this after the configuration has changed. */
   readonly reload: () => void;
-  /** Waits up to `limitMs` for in-flight attempts, then closes all connections. */
+  /** Waits up to `limitMs` for delivery attempts in progress, then closes all connections. */
   readonly close: (limitMs: number) => Promise<void>;
 }
 
@@ -43,8 +43,8 @@ export function createAlertHandlers(options: AlertHandlersOptions): AlertHandler
   const logger = options.logger.with(['service', 'alert']);
   const open = new Set<Promise<void>>();
   /**
-   * HTTP posts contain the member's ID, which is not known here until the member has been created. A restarted member
-   * may handle a stored event while it is still being created, so the first attempts are deferred by one microtask.
+   * HTTP posts contain the member's ID, which is not known here until the member has been created. But after a restart,
+   * a stored event may be handled before then. So the first delivery attempts are deferred by one microtask.
    */
   let starting: Promise<void> | null = null;
   let hasStarted = false;

@@ -60,8 +60,8 @@ export function runCommand(command: {
 }
 
 /**
- * Spawns a program, catching the errors that Node throws synchronously: an empty name, a null byte, or a file where a
- * folder is expected.
+ * Spawns a program, catching the errors that Node throws synchronously. Node throws if the program name is empty, a
+ * string contains a null byte, or a folder in the program's path is actually a file.
  */
 export function startProgram(
   program: string,

@@ -1,4 +1,4 @@
-/** Appends to a file for the `log` handler. The file is reopened each time, so that it can be moved between writes. */
+/** Appends to a file for the `log` handler. The file is reopened for each write, so that it can be moved or rotated. */
 import { open } from 'node:fs/promises';
 import { errorText } from '../../base/error-text.ts';
 

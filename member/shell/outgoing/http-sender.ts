@@ -132,7 +132,7 @@ function optionsOf(request: OutgoingRequest, target: Target, agent: HttpAgent): 
 
 const usualKeptBytes = 16 * 1024 * 1024;
 
-/** Reads the proxy settings from `environment`. */
+/** Creates an HTTP sender that takes its proxy settings from `environment`. */
 export function createHttpSender(environment: Environment = process.env): HttpSender {
   const plain = new HttpAgent({ keepAlive: true });
   const targets = createTargets(environment);

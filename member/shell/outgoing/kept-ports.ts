@@ -1,7 +1,7 @@
 /**
  * Wraps the ports (the member's interfaces to outside systems) for a lab that runs copies of real tasks. The copies
- * must not affect the systems that the real tasks control, so InfluxDB writes and replica changes are logged instead of
- * sent.
+ * must not affect the systems that the real tasks control, so InfluxDB writes and autoscaling requests are logged
+ * instead of sent.
  */
 import { err, ok } from '../../base/result.ts';
 import type { InfluxPort } from '../../pipeline/environment.ts';

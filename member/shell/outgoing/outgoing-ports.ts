@@ -82,7 +82,7 @@ function fileText(path: string): string {
 
 /**
  * Returns the lab's inbox if outgoing requests are redirected there, otherwise null. If the inbox's `isHere` is null,
- * all requests are redirected. If not, only requests to other computers are.
+ * all requests are redirected. If it is set, only requests to other computers are redirected.
  */
 export function inboxOf({ alert }: MemberConfig): Inbox | null {
   if (alert['redirect-to'] === '') return null;

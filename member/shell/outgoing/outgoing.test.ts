@@ -189,7 +189,7 @@ test('drained() waits for open requests and their follow-up requests, but no lon
   const http = sender();
   let isFollowed = false;
   http.send(post(url, null), () => http.send(post(url, null), () => (isFollowed = true)));
-  // Start waiting while only the first request is in flight.
+  // Call `drained` while only the first request is in flight. It must also wait for the follow-up request.
   const all = http.drained(20_000);
   await until(() => waiting.length === 2);
   await http.drained(50);

@@ -136,7 +136,10 @@ async function written(to: Writable, text: string, done: Promise<void>): Promise
   await Promise.race([new Promise<void>((resolve) => to.once('drain', resolve)), done]);
 }
 
-/** Empty lines must not be skipped: if a point has no retention policy, the line for it is empty. */
+/**
+ * Keeps empty lines. A recording stores each point's retention policy on its own line, which is empty if the point has
+ * none.
+ */
 async function* linesOf(stream: Readable): AsyncGenerator<string> {
   stream.setEncoding('utf8');
   let pending = '';

@@ -1,6 +1,6 @@
 /**
- * Writes a zip archive entry by entry, and compresses the data as it arrives. Sizes come after the data, as in Go's
- * archives.
+ * Writes a zip archive entry by entry, and compresses the data as it arrives. Each entry's sizes are written after its
+ * data, as Go's zip writer does.
  */
 import { once } from 'node:events';
 import { open, type FileHandle } from 'node:fs/promises';
@@ -9,7 +9,7 @@ import { privateFileMode } from '../files/private-files.ts';
 import { crc32 } from '../../base/crc32.ts';
 
 const largest = 0xffff_ffff;
-/** Flags: sizes follow the data, and names are UTF-8. */
+/** Zip header flags: each entry's sizes are written after its data, and file names are UTF-8. */
 const flags = 0x0808;
 const deflated = 8;
 const version = 20;

@@ -1,4 +1,4 @@
-/** Records which secret each caller has proved knowledge of (rule D28). */
+/** Records which secret each caller has proved it knows (rule D28). */
 import type { Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import type { KnownSecrets } from '../../cluster/rpc-port.ts';
@@ -51,7 +51,10 @@ export class CallerProofs {
     socket.once('close', () => this.#callers.delete(peer));
   }
 
-  /** Returns the caller's verified proof. `shown` is the proof that was sent with the call, or an empty string. */
+  /**
+   * Returns which secret, if any, the caller has proved it knows. `shown` is the proof that was sent with the call, or
+   * an empty string.
+   */
   of(peer: string, shown: string): Proof {
     const caller = this.#callers.get(peer) ?? { kind: 'none' };
     if (caller.kind !== 'certificate') return caller;

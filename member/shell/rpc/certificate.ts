@@ -5,7 +5,7 @@
 import { sign, type KeyObject } from 'node:crypto';
 
 export interface CertificateSubject {
-  /** The common name, and the DNS name that callers check. */
+  /** Used both as the certificate's common name and as the DNS name that callers check. */
   readonly name: string;
   readonly publicKey: KeyObject;
   /** Whether the subject may sign other certificates. */

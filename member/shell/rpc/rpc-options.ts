@@ -1,15 +1,15 @@
 import type { ChannelOptions } from '@grpc/grpc-js';
 
 /**
- * Maximum message size. It is high because an invitation contains all of a cluster's handlers. All other messages stay
- * below 1 MiB.
+ * Maximum message size. It is high because an invitation to join a cluster contains all of the cluster's handlers, and
+ * a single alert event can take several megabytes (see alerts/size.ts).
  */
 const maxMessageBytes = 16 * 1024 * 1024;
 
 const shared: ChannelOptions = {
   'grpc.max_receive_message_length': maxMessageBytes,
   'grpc.max_send_message_length': maxMessageBytes,
-  // Detects members that disappear without closing idle connections.
+  // Keepalive pings on idle connections detect members that have disappeared without closing them.
   'grpc.keepalive_time_ms': 10_000,
   'grpc.keepalive_timeout_ms': 5_000,
 };

@@ -37,7 +37,7 @@ export interface RpcServiceOptions {
   readonly onError?: (text: string) => void;
   /** Whether gRPC's own log messages are written to standard error (`[rpc] enable-grpc-logging`). */
   readonly isLogging?: boolean;
-  /** `[rpc] ssl-ca`, `ssl-cert` and `ssl-key`. */
+  /** The TLS certificates and key configured in `[rpc] ssl-ca`, `ssl-cert` and `ssl-key`. */
   readonly certificates?: OwnCertificates | undefined;
 }
 

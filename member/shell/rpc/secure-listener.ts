@@ -15,8 +15,8 @@ export interface SecureListenerOptions {
   readonly identityOf: (serverName: string) => TlsIdentity | undefined;
   readonly onConnection: (socket: TLSSocket, serverName: string) => void;
   /**
-   * Called when a member that is too old to support TLS connects. The connection is used only to report the version
-   * mismatch.
+   * Called for a connection from an older member version that does not support TLS. The connection is used only to
+   * report the version mismatch.
    */
   readonly onPlainConnection: (socket: Socket) => void;
 }
@@ -38,8 +38,8 @@ export class SecureListener {
       ALPNProtocols: ['h2'],
       minVersion: 'TLSv1.3',
       handshakeTimeout: handshakeMs,
-      // A caller that names an unknown secret still gets a certificate, so it can tell that it has reached a member of
-      // a different cluster.
+      // If the caller's server name (SNI) refers to a secret that this member doesn't have, present a fallback
+      // certificate. The caller can then tell that it has reached a member of a different cluster.
       SNICallback: (name, done) => done(null, (options.identityOf(name) ?? strangerIdentity()).context),
     });
     tls.on('secureConnection', (socket) => this.#secured(socket));

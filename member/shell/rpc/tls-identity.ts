@@ -27,7 +27,10 @@ export interface TlsIdentity {
   readonly context: SecureContext;
   /** The proof that the caller knows the secret. It is sent with each call when user-supplied certificates are used. */
   readonly proof?: string;
-  /** Whether a caller with this certificate has proved that it knows the same secret. */
+  /**
+   * Whether `proof` shows that the caller knows this identity's secret. `fingerprint` identifies the caller's
+   * certificate.
+   */
   readonly isProvenBy?: (proof: string, fingerprint: string) => boolean;
 }
 
@@ -110,9 +113,9 @@ export class TlsIdentities {
 }
 
 /**
- * The identity from a user-supplied certificate. Such a certificate proves that its owner belongs to a cluster, but not
- * to which one. So each call also carries a hash computed from the shared secret and the caller's certificate. The hash
- * is useless to anyone who lacks that certificate's private key.
+ * The identity from a user-supplied certificate. Such a certificate proves that its owner is a member of some cluster,
+ * but doesn't say which. So each call also carries a hash computed from the shared secret and the caller's certificate.
+ * The hash is useless to anyone who lacks that certificate's private key.
  */
 export class OwnIdentity implements TlsIdentity {
   readonly id = 'own';

@@ -1,6 +1,6 @@
 /**
- * The member services that running pipelines use: topics, HTTP posts, InfluxDB and the log. Each task has its own
- * environment.
+ * Builds each task's environment: the services that the member provides to a running pipeline, such as topics, HTTP
+ * posts, InfluxDB and the log.
  */
 import { ok } from '../../base/result.ts';
 import type {
@@ -29,7 +29,10 @@ export interface PipelinePorts {
   readonly server: ServerInfo;
   readonly logger: Logger;
   readonly timingInterval: number;
-  /** Runs a callback from one of the task's nodes, such as on an HTTP response. An exception stops only that task. */
+  /**
+   * Runs a callback from one of the task's nodes, for example when an HTTP response arrives. If the callback throws,
+   * only that task stops.
+   */
   readonly act: (task: string, work: () => void) => void;
   /** Whether this task's backlog is too large for it to receive more data right now. */
   readonly isBackedUp: (task: string) => boolean;

@@ -32,7 +32,10 @@ export interface TaskServiceOptions {
   readonly environmentOf: (task: Task) => PipelineEnvironment;
   readonly logger: Logger;
   readonly observe: (observation: TaskNotice) => void;
-  /** Called after an enabled task has been deleted, so that its own topics can be deleted too. */
+  /**
+   * Called after an enabled task has been deleted, so that the topics created automatically for its alert nodes can be
+   * deleted too.
+   */
   readonly onDeleted: (task: Task) => void;
   /** Called after tasks have started or stopped, so that the timer that wakes the tasks can be rescheduled. */
   readonly settled: () => void;

@@ -48,7 +48,7 @@ describe('a process', () => {
     expect(run.posted('out')).toEqual([
       row('a', 1, [1, 1]),
       row('b', 2, [10, 10]),
-      // The body is JSON, and its parser rounds numbers that don't fit into a double.
+      // The body is parsed as JSON, which rounds integers that a double can't represent exactly.
       row('a', 3, [2, 9007199254740992, 'é', true, 3], ['time', 'mean', 'n', 's', 't', 'value']),
     ]);
     expect(run.run.dot('labels')).toContain('from1 -> average2');

@@ -34,7 +34,7 @@ export class UdfService implements UdfPort {
     this.#options = options;
   }
 
-  /** Requests every UDF's description. */
+  /** Asks every UDF for its description: its input type, output type and options. */
   async start(): Promise<Result<void, string>> {
     const { functions, logger } = this.#options;
     const asked = await Promise.all([...functions.keys()].map(async (name) => [name, await this.#ask(name)] as const));

@@ -131,8 +131,8 @@ function createVerify(
 ): (name: string, password: string | null) => Promise<Identity> {
   let last: Promise<unknown> = Promise.resolve();
   /**
-   * The bcrypt cost of the dummy hash that is checked for unknown users. It follows the cost of the last real hash, so
-   * that response times don't reveal which user names exist.
+   * For an unknown user, the password is checked against a dummy hash with this bcrypt cost. The cost is copied from
+   * the last real hash that was checked, so that response times don't reveal which user names exist.
    */
   let usualCost = bcryptCost;
   const isRight = async (user: KnownUser | undefined, password: string): Promise<Result<boolean, string>> => {

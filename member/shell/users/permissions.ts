@@ -18,8 +18,8 @@ export interface Refusal {
   readonly status: 401 | 403 | 503;
   readonly message: string;
   /**
-   * Whether the response is plain text instead of JSON. As in 1.5.4, it is when a user may not write to the requested
-   * database.
+   * Whether the response is plain text instead of JSON. As in 1.5.4, plain text is used when a user lacks permission to
+   * write to the requested database.
    */
   readonly isPlainText?: boolean;
 }

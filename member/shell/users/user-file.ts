@@ -13,7 +13,7 @@ import { costOf } from './bcrypt.ts';
 import { readUsers, type KnownUser, type UserSource } from './user-source.ts';
 
 export interface UserFile extends UserSource {
-  /** Number of users at the last check. */
+  /** The number of users when the file was last read successfully. */
   count(): number;
 }
 
@@ -72,8 +72,8 @@ export function writeUserFile(path: string, users: readonly KnownUser[]): Result
 }
 
 /**
- * Creates the data folder, which is missing if the member has never started. When run as root, it makes the owner of
- * the parent folder the owner of the new folders.
+ * Creates the data folder, which is missing if the member has never started. When run as root, it gives the new folders
+ * the same owner as their parent folder.
  */
 function makeFolder(path: string): void {
   const first = makePrivateFolder(path);

@@ -16,8 +16,9 @@ export interface LoadedFile {
 }
 
 /**
- * Selects the files to load: scripts before definitions, each sorted by name in byte order. Templates must be scripts,
- * and handlers must be definitions. All other files are ignored.
+ * Selects the files to load: first the TICKscripts, then the YAML and JSON definitions, each sorted by name in byte
+ * order. Only TICKscripts are loaded from `templates`, and only definitions from `handlers`. All other files are
+ * ignored.
  */
 export function filesToLoad(folder: LoadFolder, names: readonly string[]): readonly LoadedFile[] {
   const files = names.toSorted(byBytes).flatMap((name) => fileOf(folder, name) ?? []);

@@ -22,7 +22,7 @@ export interface TestFile {
   readonly text: string;
 }
 
-/** Creates the test, its script and its data. The files belong in one folder. */
+/** Returns the test file, the script file and the data files. They must all be saved in the same folder. */
 export function newTestFiles(test: NewTest): readonly TestFile[] {
   const { name, task, script, dbrps, vars, data, alerts } = test;
   const dataFiles =

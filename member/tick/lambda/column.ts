@@ -17,7 +17,7 @@ export interface Column {
   readonly type: ValueType;
   /** One entry per row. A Float64Array while all values are numbers, otherwise an array. */
   readonly values: ArrayLike<Cell>;
-  /** 1 for each row that has a value. Omitted if every row has one. */
+  /** A mask with 1 for each row that has a value. Omitted if every row has one. */
   readonly present?: Uint8Array | undefined;
   /**
    * For times only: if set, `values` contains whole seconds since 1970, and `nanos` the nanoseconds within the second

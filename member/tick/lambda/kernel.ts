@@ -27,7 +27,7 @@ export type Operand = Cell | Pattern;
 /** A kernel's implementation. It receives the operands, followed by the context. */
 export type KernelFunction = (...operands: readonly (Operand | KernelContext)[]) => Cell;
 
-/** One operation on operands of fixed types. */
+/** A kernel implements one operation for specific operand types, such as `+` for two floats. */
 export interface Kernel {
   readonly result: ValueType;
   readonly apply: KernelFunction;

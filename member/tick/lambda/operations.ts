@@ -71,8 +71,8 @@ function defineFailing(operation: Operation, result: ValueType, apply: Apply): v
   table.set(operation, { result, apply: kernelFunction(apply), canFail: true });
 }
 
-// AND and OR are listed here only for their types. The typed tree has a separate node for them, because they
-// short-circuit.
+// AND and OR are listed here only for type checking. Because they short-circuit, they are evaluated by a separate kind
+// of node in the typed tree.
 define('bool AND bool', 'bool', (a: boolean, b: boolean) => a && b);
 define('bool OR bool', 'bool', (a: boolean, b: boolean) => a || b);
 
@@ -136,7 +136,7 @@ for (const key of table.keys()) {
   typesWithOperator.add(`${left} ${operator}`).add(`${right} ${operator}`);
 }
 
-/** Whether any operation with this operator accepts the type on either side. */
+/** Whether the operator accepts this type as its left or right operand in at least one operation. */
 export function hasOperator(type: ValueType, operator: BinaryOperator): boolean {
   return typesWithOperator.has(`${type} ${operator}`);
 }

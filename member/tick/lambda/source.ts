@@ -19,7 +19,7 @@ export interface GeneratedSource {
 
 export type LoopKind = 'filter' | 'map' | 'test' | 'value';
 
-/** How each kind of loop skips the rest of a failed row. */
+/** For each kind of generated loop, the statement that abandons the current row after an error. */
 const bail: Readonly<Record<LoopKind, string>> = {
   filter: 'continue;',
   map: 'continue;',

@@ -101,8 +101,8 @@ export abstract class Specialized implements CompiledLambda {
 }
 
 /**
- * Implements the evaluation loops as generated code. Each loop is generated on first use, and then replaces the method
- * that generated it.
+ * Implements the evaluation loops as generated code. Each method starts as a stub: on the first call, it generates the
+ * loop and replaces itself with that loop.
  */
 export class GeneratedLambda extends Specialized {
   override filter: CompiledLambda['filter'] = (...args) => {

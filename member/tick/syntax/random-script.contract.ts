@@ -157,8 +157,8 @@ function scriptsWith(gap: Text, scalar: Text, chainInArgument: readonly Text[]):
 /** Scripts in which each expression is on one line. */
 export const plainScripts = scriptsWith(one(' '), scalarOnOneLine, []);
 /**
- * Scripts in which expressions may contain line breaks. They may also pass a chain (`x|where(…)`) as an argument.
- * `plainScripts` never do, because the formatter would split that chain across lines.
+ * Scripts in which expressions may contain line breaks. These scripts may also pass a chain (`x|where(…)`) as an
+ * argument. `plainScripts` never do, because the formatter would split that chain across lines.
  */
 export const scripts = scriptsWith(one(' ', ' ', '\n'), scalar, [
   one('x|where(lambda: "v" > 1).y(\'a\')', 'x.y', 'stream|from()'),

@@ -13,7 +13,10 @@ import { TextDiffView, textDiff } from '../../ui/text-diff.tsx';
 import { tomlLanguage } from './config-language.ts';
 import type { Apply } from './use-apply.ts';
 
-/** Shown below the editor: what would change if the text were applied now. Hidden while there is nothing to apply. */
+/**
+ * Shows, below the editor, what would change if the edited configuration were applied now. Hidden while there is
+ * nothing to apply.
+ */
 export function ConfigChanges({
   name,
   running,

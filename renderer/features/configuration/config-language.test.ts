@@ -3,7 +3,7 @@ import { EditorState } from '@codemirror/state';
 import { expect, test } from 'vitest';
 import { completeConfig } from './config-language.ts';
 
-/** The suggested labels, and the text after accepting the first one. `|` marks the cursor. */
+/** Returns the autocomplete suggestions, and the text after the first one is accepted. `|` marks the cursor. */
 function offered(text: string): readonly [readonly string[], string] {
   const cursor = text.indexOf('|');
   const state = EditorState.create({ doc: text.replace('|', '') });

@@ -29,7 +29,7 @@ interface OptionInspectorProps {
   readonly isWrong: boolean;
   readonly config: MemberConfigFile;
   readonly configs: Configs;
-  /** Shows or hides the secret at the cursor. */
+  /** Reveals or masks the secret value of the option at the editor's cursor. */
   readonly onToggleSecret: () => void;
 }
 

@@ -71,7 +71,9 @@ function appliedWords(names: readonly string[], stopped: readonly string[]): str
   return [...(running.length > 0 ? [runs] : []), ...(stopped.length > 0 ? [waits] : [])].join(' ');
 }
 
-/** Applies the same changes to the other members' files, leaving the rest of each file untouched. */
+/**
+ * Applies the edits between `before` and `now` to the other members' files, leaving the rest of each file untouched.
+ */
 export function sameChanges(before: string, now: string, others: readonly NewConfig[]): readonly NewConfig[] {
   const changes = tomlChanges(before, now);
   return others.map(({ name, text }) => ({ name, text: changes.reduce(withTomlChange, text) }));

@@ -52,8 +52,8 @@ export function checkLines(text: string): readonly CheckedLine[] {
 }
 
 /**
- * Adds a timestamp to each line that lacks one. Otherwise each member would use its own clock, and the same alert would
- * look like a different event on each. The nanoseconds vary to keep the points distinct.
+ * Adds a timestamp to each line that lacks one. Otherwise each member would use its own clock, and the members would
+ * treat one alert as different events. Each line gets a different nanosecond value, to keep the points distinct.
  */
 export function timedLines(lines: readonly Pick<CheckedLine, 'text' | 'hasTime'>[], atMs: number): string {
   return lines

@@ -49,7 +49,7 @@ export interface HostLine {
   readonly gaps: readonly { readonly from: number; readonly to: number }[];
 }
 
-/** The host's data from `pastSeconds` before the time `second` to `nextSeconds` after it. */
+/** The host's data around the timestamp `second`, from `pastSeconds` before it to `nextSeconds` after it. */
 export function hostLine({ host, spans }: DataHost, writing: readonly Span[], second: number): HostLine {
   const first = second - pastSeconds;
   const isPaused = writing.at(-1)?.until !== null;

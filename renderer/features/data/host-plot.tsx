@@ -23,7 +23,10 @@ interface HostPlotProps {
   readonly onPlan: (afterSeconds: number) => void;
 }
 
-/** The solid line shows the data that was written. The dashed part shows the next minute. */
+/**
+ * Plots a host's CPU usage. The solid line shows the data written so far, and the dashed part shows the data planned
+ * for the next minute.
+ */
 export function HostPlot({ host, writing, second, limit, alerts, onPlan }: HostPlotProps): ReactElement {
   const place = useRef<HTMLDivElement>(null);
   const width = useSize(place)?.width ?? 0;

@@ -210,7 +210,7 @@ function PlaceMenu({
   );
 }
 
-/** Explains the first line that a member would reject, and offers to fix it. */
+/** Explains what is wrong with the first line that a member would reject, and offers to fix it. */
 function Mistake({
   lines,
   text,

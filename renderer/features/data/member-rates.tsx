@@ -1,6 +1,6 @@
 /**
- * The panel beside the generator. It shows how many points each member receives, where the points are written, and
- * which tasks read them.
+ * The panel beside the sample data generator. It shows how many points each member receives, where the points are
+ * written, and which tasks read them.
  */
 import type { ReactElement } from 'react';
 import { z } from 'zod';

@@ -26,7 +26,10 @@ export function ShapeDrawing({ of, scale = 1 }: { readonly of: Shape; readonly s
   );
 }
 
-/** Lets the user choose the shape of a host's data. Each option has a name and a small drawing. */
+/**
+ * Lets the user choose the pattern of a host's sample data, such as a spike. Each option has a name and a small
+ * drawing.
+ */
 export function ShapeChoice({
   host,
   shape,
@@ -53,12 +56,12 @@ export function ShapeChoice({
   );
 }
 
-/** A shape chosen while holding Shift starts after this many seconds. */
+/** If the user holds Shift while choosing a pattern for the sample data, it takes effect after this many seconds. */
 export const laterSeconds = 30;
 
 /**
- * Handles keys in the host list: Up and Down move between hosts, 1 to 4 choose a shape, and H makes the host run hot.
- * Holding Shift delays the start.
+ * Handles key presses in the host list. Up and Down move between hosts. 1 to 4 choose the pattern (`Shape`) of the
+ * host's sample data, and H (for "hot") chooses a spike. With Shift held, the pattern starts after `laterSeconds`.
  */
 export function onHostKey(
   event: KeyboardEvent<HTMLElement>,

@@ -1,6 +1,6 @@
 /**
- * The Data screen's side column. It shows where the data goes and which tasks read it. In a narrow window, it becomes a
- * drawer.
+ * The Data screen's side column. It shows where the data goes and which tasks read it. When the app's window is narrow,
+ * the column becomes a drawer.
  */
 import { PanelRightClose, PanelRightOpen } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';

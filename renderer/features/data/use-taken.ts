@@ -23,7 +23,10 @@ export type Taken = RequestOutput<'data.taken'>;
 
 const nothing: Taken = [];
 
-/** The points that each member has accepted in the last minute. Updated after each second of data is written. */
+/**
+ * How many points each member has accepted in each second of the last minute. Updated whenever sample data has been
+ * written.
+ */
 export function useTaken(): Taken {
   const { bridge } = useLab();
   const lastPointAt = useHost((host) => host.data.lastPointAt);

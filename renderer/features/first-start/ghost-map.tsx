@@ -91,7 +91,10 @@ export function GhostMap(): ReactElement {
   );
 }
 
-/** In the upper half of the circle, names are above the rings. In the lower half, they are below. */
+/**
+ * Members are drawn as rings, arranged in a circle. In the circle's upper half, each name goes above its ring. In the
+ * lower half, it goes below.
+ */
 function withText(at: Point): Spot {
   const out = { x: 0, y: at.y < center.y - 8 ? -1 : 1 };
   return { ...at, out, text: out };

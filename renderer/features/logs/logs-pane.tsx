@@ -159,7 +159,7 @@ export function LogsPane(): ReactElement {
 
 /**
  * Lists the log lines and auto-scrolls to the newest. Scrolling up pauses auto-scroll and shows a count of new lines.
- * In history view, the list follows the displayed time.
+ * In history view, the list scrolls to the lines logged at the time being viewed.
  */
 function Lines({ lines }: { readonly lines: readonly LogLine[] }): ReactElement {
   const at = useMoment((moment) => moment.at);

@@ -47,7 +47,7 @@ export function MessageField({ rule, onChange, example }: MessageFieldProps): Re
   );
 }
 
-/** Each variable with its meaning. */
+/** The template variables available in this rule's message, each with a short description. */
 function variablesOf({ kind, take, field, each }: Rule): readonly (readonly [string, string])[] {
   const values = {
     threshold: [['{{ index .Fields "value" }}', `the ${takeName(take)} ${field}`]],

@@ -85,7 +85,7 @@ export function TaskName({ name, problem, isFixed }: TaskNameProps): ReactElemen
 interface TaskHeadProps {
   readonly task: NewTask;
   readonly content: TaskContent;
-  /** True if something is missing or invalid. The screen then explains the problem. */
+  /** Disables the Define button because something is missing or invalid. The screen explains the problem. */
   readonly isOff: boolean;
 }
 

@@ -133,7 +133,10 @@ function TemplateBody({ task, template, templates }: TemplateBodyProps): ReactEl
   );
 }
 
-/** The notes that show each variable's value at the end of the script line that declares it. */
+/**
+ * Builds one editor note per variable. The note shows the variable's value and appears at the end of the line that
+ * declares it.
+ */
 function notesOf(rows: readonly TemplateRow[]): ReadonlyMap<number, LineNote> {
   return new Map(
     rows.map(({ line, text, isMissing, isChanged }) => [

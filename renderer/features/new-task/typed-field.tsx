@@ -128,7 +128,7 @@ function readNumber(text: string): { readonly value: number | null } | { readonl
   return Number.isFinite(value) ? { value } : { error: 'Enter a number.' };
 }
 
-/** Prevents rounding errors from accumulating over repeated steps. */
+/** Adds `by` to the value and rounds the sum, so that floating-point errors don't build up (0.1 + 0.2 gives 0.3). */
 export function stepped(value: number, by: number): number {
   return Number((value + by).toPrecision(12));
 }

@@ -1,4 +1,7 @@
-/** Keeps a rule and its script in sync: changing one changes the other, as long as the form can show the script. */
+/**
+ * Keeps an alert rule, which the user edits in a form, in sync with its TICKscript. Changing one changes the other, as
+ * long as the form can represent the script.
+ */
 import { useEffect, useMemo, useState } from 'react';
 import type { HostError } from '../../../electron/contract/requests.ts';
 import type { PreviewWrite } from '../../../member/pipeline/preview/input.ts';
@@ -25,8 +28,8 @@ export interface RuleDraft {
   readonly script: string;
   readonly setScript: (script: string) => void;
   /**
-   * False while the form can't show the script, for example because a line is half typed. `rule` is then the last rule
-   * that it could show.
+   * False while the form can't represent the script, for example because a line is half typed. `rule` is then the last
+   * rule that the form could represent.
    */
   readonly isForm: boolean;
   /** Regenerates the script from the form. */

@@ -62,7 +62,7 @@ export interface RecordedFacts {
   /** The timestamps of the earliest and latest points. */
   readonly from: number;
   readonly to: number;
-  /** The databases that a stream recording contains points for, each with its retention policy: `telegraf.autogen`. */
+  /** The databases and retention policies of the points in a stream recording, such as `telegraf.autogen`. */
   readonly places: readonly string[];
 }
 

@@ -112,7 +112,7 @@ export default function RecordingsScreen(): ReactElement {
   );
 }
 
-/** Creates a recording from the data that the lab has just written. */
+/** Returns a function that creates a recording from the data that the lab wrote in the last 5 minutes. */
 function useLastMinutesAsRecording(onRecord: (member: string, id: string) => void): () => Promise<void> {
   const { bridge, feed } = useLab();
   const api = useMemberApi();

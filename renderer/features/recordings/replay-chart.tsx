@@ -180,12 +180,13 @@ interface PairProps {
 }
 
 /**
- * Draws a line between the same alert in the two script versions. The line is slanted if the alert's time has changed.
+ * Draws a line from an alert in one script version to the matching alert in the other. The line is slanted if the
+ * alert's time has changed.
  */
 function Pair({ row, scale, isChosen, onChoose }: PairProps): ReactElement {
   const { change, before, after } = row;
   return (
-    // Keyboard users can select the same rows in the table.
+    // This needs no keyboard handler, because keyboard users can select the same alerts in the table.
     <g onClick={onChoose} className="cursor-pointer">
       {before !== null && after !== null && (
         <line

@@ -152,7 +152,10 @@ function Next({ recorded, task, draft }: Omit<VersionsPaneProps, 'rows'>): React
   );
 }
 
-/** Saves the recording, the script and the alerts it currently raises as a test for `kapacitor-lab test`. */
+/**
+ * Saves a test for `kapacitor-lab test`. The test consists of the recording, the script, and the alerts that the script
+ * currently raises.
+ */
 function useSaveTest({ member, id }: Recorded, task: ListedTask, script: string): () => Promise<void> {
   const { bridge } = useLab();
   const api = useMemberApi();

@@ -30,8 +30,8 @@ const sharedMarks: Readonly<Record<RolloutState['status'], string>> = {
   done: 'changed on all members at once',
   'rolling-back': 'as before',
   'rolled-back': 'as before',
-  // If the rollout is stuck, show only a dash. The text next to the failure reason says whether the new handlers are
-  // still in place.
+  // If the rollout could not be fully rolled back, show only a dash. The text next to the failure reason says whether
+  // the new handlers are still in place.
   stuck: '–',
 };
 

@@ -16,7 +16,7 @@ export interface Line {
   readonly from: string;
   readonly to: string;
   readonly path: string;
-  /** The position of the rate label. */
+  /** The position of the label that shows the edge's throughput. */
   readonly label: { readonly x: number; readonly y: number };
 }
 

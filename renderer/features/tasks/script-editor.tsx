@@ -27,8 +27,8 @@ interface ScriptEditorProps extends Figures, Omit<DraftState, 'text'> {
 }
 
 /**
- * The editor for a task's or template's script. Its button redefines the task or template on the members that already
- * have it.
+ * The editor for a task's or template's script. Its button sends the edited script to the members that already have the
+ * task or template.
  */
 export function ScriptEditor(props: ScriptEditorProps): ReactElement {
   const { content, status, saved, holders, edit, isOutdated, chips, menu, children, ...figures } = props;

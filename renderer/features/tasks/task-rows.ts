@@ -6,10 +6,10 @@ import type { ListedTask, ListedTemplate } from '../../shared/api/tasks.ts';
 
 export interface Row<T> {
   readonly id: string;
-  /** The version that most members have. If there is a tie, the first member's version. */
+  /** The version of the task or template that most members have. If there is a tie, the first member's version. */
   readonly model: T;
   readonly holders: readonly string[];
-  /** Members whose version differs from the most common one. */
+  /** Members whose version of the task or template differs from the most common one. */
   readonly differing: readonly string[];
 }
 

@@ -68,7 +68,10 @@ function Span({ mark }: { readonly mark: Extract<TimelineMark, { kind: 'span' }>
   );
 }
 
-/** A wide bar has its label inside. A narrow fault bar has its label next to it, on the side with more room. */
+/**
+ * A wide bar has its label inside. A narrow fault bar has its label next to it: on the left while the fault is still
+ * active, otherwise on the right.
+ */
 function SpanWords({ mark }: { readonly mark: Extract<TimelineMark, { kind: 'span' }> }): ReactElement | null {
   if (mark.label === null) return null;
   const words = mark.label.length * 6.3 + 12;

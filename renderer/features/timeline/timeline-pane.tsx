@@ -136,8 +136,8 @@ function Drawn({ width, least }: { readonly width: number; readonly least: numbe
 }
 
 /**
- * Draws the points and their labels. They have their own layer, because they may extend past the line that marks the
- * current time.
+ * Draws the timeline's point markers and their labels. They have their own layer, because they may extend past the line
+ * that marks the current time.
  */
 function WordLayer({
   scene,

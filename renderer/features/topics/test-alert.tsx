@@ -126,8 +126,8 @@ function useTest(handler: HandlerSpec): {
 const notOurs = 'This member cannot test a single handler. InfluxData’s Kapacitor does not support this.';
 
 /**
- * Only Kapacitor Lab's members have the test route. They report a missing handler as `unknown handler`, so any other
- * `not-found` error means that the member runs a different implementation.
+ * Only Kapacitor Lab's members have the API route for testing a handler. They report a missing handler as `unknown
+ * handler`, so any other `not-found` error means that the member runs a different Kapacitor implementation.
  */
 function refusalOf({ code, message }: HostError): string {
   return code === 'not-found' && !message.includes('unknown handler') ? notOurs : message;

@@ -190,8 +190,8 @@ function Body({ data, rows, topic, editing }: BodyProps): ReactElement {
 }
 
 /**
- * All handlers, including unsaved changes to the one being edited. This lets the table that shows who receives each
- * event update with every edit.
+ * All handlers, including unsaved changes to the one being edited. That way, the table of who receives each event
+ * reflects every edit immediately.
  */
 function withEdited({ handlers }: TopicData, { choice, valid }: Editing): ReadonlyMap<string, readonly HandlerSpec[]> {
   if (choice === null || valid === null) return handlers;

@@ -62,7 +62,7 @@ function newHandler(topic: string, others: readonly HandlerSpec[]): HandlerSpec 
   return { id: `handler-${number}`, topic, kind: 'slack', options: null, match: '' };
 }
 
-/** `topic` is the topic on screen. Its first handler is selected until the user selects another. */
+/** `topic` is the topic being shown. Its first handler is selected until the user selects another. */
 export function useEditing(data: TopicData, topic: string | null): Editing {
   const api = useMemberApi();
   const address = useAddress(data.member);

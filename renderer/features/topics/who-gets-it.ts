@@ -83,19 +83,22 @@ export function feeds({ kind, options }: Pick<HandlerSpec, 'kind' | 'options'>):
 export interface HandlerRow {
   readonly handler: HandlerSpec;
   /**
-   * The `publish` or `aggregate` handler through which events reach this row's handler. Null if this row's handler
-   * belongs directly to the topic on screen.
+   * The `publish` handler through which events reach this row's handler. Null if this row's handler belongs directly to
+   * the topic on screen.
    */
   readonly through: HandlerSpec | null;
   readonly receives: readonly boolean[];
-  /** The topics that this handler forwards events to, if their handlers are not listed below it. */
+  /**
+   * The topics that this handler forwards events to. Empty if those topics' handlers have their own rows below this
+   * one.
+   */
   readonly goesOn: readonly string[];
 }
 
 type HandlersByTopic = ReadonlyMap<string, readonly HandlerSpec[]>;
 
 /**
- * Lists a topic's handlers. Each forwarding handler is followed by the handlers of its target topics, one level deep.
+ * Lists a topic's handlers. Each `publish` handler is followed by the handlers of its target topics, one level deep.
  */
 export function handlerRows(
   topic: string,
@@ -118,7 +121,10 @@ export function handlerRows(
   });
 }
 
-/** The topic loop that a handler would create, such as `a`, `b`, `a`. Null if there is no loop. */
+/**
+ * The forwarding loop that a handler would create, as a list of topics such as `['a', 'b', 'a']`. Null if there is no
+ * loop.
+ */
 export function publishLoop(handler: HandlerSpec, handlers: HandlersByTopic): readonly string[] | null {
   const follow = (topic: string, way: readonly string[]): readonly string[] | null => {
     if (topic === handler.topic) return [...way, topic];

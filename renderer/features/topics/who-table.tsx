@@ -95,7 +95,7 @@ interface RowProps extends Pick<WhoTableProps, 'events' | 'onChoose' | 'onShowTo
   readonly columns: { readonly gridTemplateColumns: string };
   readonly isLastInside: boolean;
   readonly isChosen: boolean;
-  /** True if this row is the table's only tab stop. */
+  /** Whether the Tab key lands on this row. Only one row in the table is a tab stop. */
   readonly isStop: boolean;
 }
 

@@ -59,7 +59,9 @@ function CalmSections(): ReactElement {
   );
 }
 
-/** Lists the information that Kapacitor 1.5.4 can't report. An empty section would suggest that everything is fine. */
+/**
+ * Lists the information that Kapacitor 1.5.4 can't report. Just leaving it blank would suggest that everything is fine.
+ */
 function UnknownSection({ lacksMembers }: { readonly lacksMembers: boolean }): ReactElement {
   return (
     <Section title="Not available" className="flex-1">

@@ -113,8 +113,8 @@ function useShownLinks({ members, links, places }: MapModel, hovered: string | n
     `link:${key}` === hovered || ((a === lit || b === lit) && (there.state !== 'down' || back.state !== 'down'));
   const isShown = (link: LinkFacts): boolean =>
     link.hasFault || link.there.isUnanswered || link.back.isUnanswered || isMeant(link) || isSelected(link);
-  // Only some layouts have room to draw the links. In a split cluster they would overlap the areas that mark the sides,
-  // and in a row they would pass behind other members.
+  // Only some layouts have room to draw the links. In a split cluster, links would overlap the areas that mark the
+  // sides. With the members in a row, they would pass behind other members.
   const hasRoom = places.kind === 'triangle' || places.kind === 'column' || places.kind === 'circle';
   if (!hasRoom) return { links: links.filter(isSelected), lit, isSelected };
   return { links: members.length <= 3 ? links : links.filter(isShown), lit, isSelected };

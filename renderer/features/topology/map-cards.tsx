@@ -94,7 +94,7 @@ function LabData({ at, model }: CardProps): ReactElement {
   );
 }
 
-/** Says whether data is arriving, which members receive it, or how many points there are per second. */
+/** The status line on the data source's card, such as `no data`, `to both sides` or `20 points/s`. */
 function useDataLine({ members, places }: MapModel): string {
   const data = useHost((host) => host.data);
   if (data.state === 'failed' || data.state === 'starting') return data.state;
@@ -118,7 +118,10 @@ export function InboxCard(props: InboxProps): ReactElement {
   );
 }
 
-/** Briefly shows the latest delivery. While the cluster is split, also shows an alert that arrived twice. */
+/**
+ * The inbox card on the map. It summarises the deliveries, and points out an alert that was delivered after a takeover
+ * or that arrived more than once.
+ */
 function LabInbox({ at, model, sender }: InboxProps): ReactElement {
   const deliveries = useHost((host) => host.lab.deliveries);
   const last = useHost((host) => lastDelivery(host.alerts));

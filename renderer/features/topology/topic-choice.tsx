@@ -70,8 +70,8 @@ function useTopic(): string | null {
 }
 
 /**
- * If the user has not chosen a topic, stores the default topic as the choice once it has handlers. Otherwise a topic
- * that appears later could replace it on the map.
+ * If the user has not chosen a topic, the map shows a default one. This hook selects that topic as soon as it has
+ * handlers. Otherwise a topic that appears later could replace it on the map.
  */
 function useSteadyTopic(): void {
   const wanted = useSession((state) => state.topic);

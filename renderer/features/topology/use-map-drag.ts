@@ -36,7 +36,7 @@ export interface MapDrag {
   readonly beginAcross: (x: number, y: number) => void;
   readonly beginAlong: (link: LinkFacts, x: number, y: number) => void;
   readonly beginMember: (name: string, x: number, y: number) => void;
-  /** True right after a drag has set a fault, so that the click at the end of the drag is ignored. */
+  /** True right after a drag has injected a fault. Used to ignore the click that fires at the end of the drag. */
   readonly wasDragged: () => boolean;
 }
 

@@ -15,8 +15,8 @@ interface FocusOptions {
 
 export interface MapFocus {
   /**
-   * There is one tab stop on each side of a split, or just one if there is no split. Arrow keys move from there to the
-   * nearest item.
+   * Whether the Tab key stops at this item. The map has one tab stop, or one per side if the cluster is split. Arrow
+   * keys move from there to the nearest item.
    */
   readonly isTabStop: (key: string) => boolean;
   readonly setKey: (key: string) => void;
@@ -104,8 +104,8 @@ function spotsOf({ members, spots, places, middleOf }: MapModel, links: readonly
 }
 
 /**
- * Returns the items that Tab can reach: the most recently focused item (`wanted`), plus the first member of each side
- * of a split that does not contain that item.
+ * Returns the items that Tab can reach. One is the most recently focused item (`wanted`). If the cluster is split, each
+ * side that doesn't contain that item adds its first member.
  */
 function tabStops(items: readonly Spot[], { places }: MapModel, wanted: string | null): readonly string[] {
   const current = items.find((item) => item.key === wanted) ?? items[0];

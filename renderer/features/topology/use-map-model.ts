@@ -35,7 +35,9 @@ export interface MapModel {
   readonly middleOf: (link: LinkFacts) => Point;
 }
 
-/** The width to keep clear for the player's card, which covers the lower left of the map while a scenario runs. */
+/**
+ * The width to keep clear for the scenario player's card, which covers the lower left of the map while a scenario runs.
+ */
 const cardInset = 440;
 
 export function useMapModel({ width, height }: Size): MapModel {
@@ -45,7 +47,8 @@ export function useMapModel({ width, height }: Size): MapModel {
   const members = useMemo(() => (host === null ? [] : allMembers(host)), [host]);
   const isPast = useWorld((world) => world.connection === 'lost');
   const links = useMemo(() => {
-    // Draw no links if the API has no member list, because the members may not be aware of each other.
+    // Draw no links if the remote cluster's API provides no member list, because its servers may not know about each
+    // other.
     const all = host === null || host.connection?.lacks.includes('members') === true ? [] : allLinks(host, facts);
     return isPast ? all.map(stilled) : all;
   }, [host, facts, isPast]);

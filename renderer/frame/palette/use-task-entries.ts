@@ -1,4 +1,7 @@
-/** The palette's entries for tasks. The host's state has no tasks, so they are read when the palette opens. */
+/**
+ * The command palette's entries for tasks. The host's state doesn't include tasks, so they are fetched from the members
+ * when the palette opens.
+ */
 import { FileCode2, Pause, Play, Plus, RotateCw, Trash2, type LucideIcon } from 'lucide-react';
 import { useMemo } from 'react';
 import { taskRows, type TaskRow } from '../../features/tasks/task-rows.ts';

@@ -1,4 +1,7 @@
-/** Presenter mode: large text for an audience, and one key for the next step. Shows a scenario or the story line. */
+/**
+ * Presenter mode: large text for an audience, and a single key press to advance. Shows the running scenario, or else
+ * one sentence that says what is happening now.
+ */
 import { Check, Pause, Play, Presentation, RotateCcw, X } from 'lucide-react';
 import { useEffect, useRef, type ReactElement } from 'react';
 import type { ScenarioRun } from '../../../electron/contract/state.ts';
@@ -50,7 +53,7 @@ export function Presenter(): ReactElement {
 /** Below this window height the list of steps is hidden to make room for the text. */
 const lowStageBelow = 620;
 
-/** The text takes the left 43% of the stage, including its margins. */
+/** The CSS classes for presenter mode. The text, including its margins, takes up the left 43% of the screen. */
 function stageLook(isSmall: boolean): Readonly<Record<'page' | 'text' | 'title' | 'body' | 'story', string>> {
   return isSmall
     ? {

@@ -61,8 +61,8 @@ export function memberApi(bridge: Pick<LabBridge, 'request'>, hostOf: () => Host
 }
 
 /**
- * Whether the last change deletes or disables a definition. Only the last one counts, because a reload disables its
- * task but then enables it again.
+ * Whether the last change deletes or disables a definition. Only the last one counts, because reloading a task disables
+ * it and then enables it again.
  */
 function isDestructive(changes: readonly ApiChange[]): boolean {
   const last = changes.at(-1);

@@ -23,7 +23,7 @@ export function readableJson(json: unknown): string {
 function readable(value: unknown): unknown {
   if (typeof value === 'number') return Number(readableNumber(String(value)));
   if (typeof value !== 'string') return value;
-  // By default, the details contain the whole alert as JSON, including its numbers.
+  // By default, an alert's `details` string contains the whole alert as JSON, so round the numbers inside strings too.
   return value
     .replaceAll(/&#?\w+;/g, (escape) => escapes[escape] ?? escape)
     .replaceAll(/(?<=":)-?\d+\.\d+/g, readableNumber);

@@ -37,8 +37,8 @@ export function useInbox(): InboxRead {
       timer = setTimeout(() => void read(), everyMs);
     };
     const stop = onChange(() => {
-      // The user has changed something, and may have restored deliveries that were hidden when the inbox was emptied.
-      // Refetch everything.
+      // Refetch everything after the user makes a change. Emptying the inbox only hides deliveries, and the change may
+      // have restored them.
       last = 0;
       void read();
     });

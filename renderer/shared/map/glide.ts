@@ -1,6 +1,6 @@
 /**
- * Animates members from one map to the next. The old map records where its members were on the page, and the new map
- * starts its members there.
+ * When one map replaces another, animates the members to their new positions. The old map records where its members
+ * were on the page, and the new map starts the animation from there.
  */
 import { isMotionReduced } from '../appearance.ts';
 import type { Point } from '../../state/map-geometry.ts';

@@ -71,9 +71,9 @@ interface MapLabelProps {
 }
 
 /**
- * Shifts a label so that it extends away from the centre of the map. `part` is the x or y component of the direction
- * from the ring to the label. A result of 0 centres the label on that axis, and ±1 puts it entirely on one side. For x,
- * that happens once the direction is about 40° off vertical.
+ * How far to shift a label along one axis, so that it extends away from its ring: 0 centres it, and ±1 puts it entirely
+ * on one side. `part` is the x or y component of the direction from the ring to the label. The factor 1.6 makes the
+ * horizontal shift reach ±1 once that direction is about 40° off vertical.
  */
 const grow = (part: number): number => Math.max(-1, Math.min(1, 1.6 * part));
 

@@ -17,7 +17,7 @@ const glowMs = 400;
 const tailPx = 22;
 const dotRadius = 3.4;
 const holeSize = { width: 52, height: 22 };
-/** Above this rate, separate dots would be impossible to follow. */
+/** Above this many pulses per second, individual dots would be impossible to follow, so their paths glow instead. */
 const dotsPerSecond = 12;
 
 type MapSpots = ReadonlyMap<string, Point>;

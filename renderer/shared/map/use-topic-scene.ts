@@ -7,7 +7,7 @@ import { useSession } from '../session.ts';
 
 const noScene: TopicScene = { owners: [], arrival: null, mayDouble: false, doubled: null };
 
-/** Determines which members deliver, wait or stand by for the selected topic. */
+/** Determines what each of the selected topic's owners is doing: delivering, waiting or standing by. */
 export function useTopicScene(): TopicScene {
   const host = useWorld((world) => world.host);
   const wanted = useSession((state) => state.topic);
@@ -17,7 +17,7 @@ export function useTopicScene(): TopicScene {
     () => (host === null ? noScene : topicScene(host, shownTopic(host, wanted)?.topic ?? null, now)),
     [host, wanted, now],
   );
-  // The scene is recomputed as time passes, but rarely changes. Until it does, the same object is returned to avoid
+  // The scene is recomputed as time passes, but rarely changes. Return the same object while it is unchanged, to avoid
   // redrawing the map.
   const key = JSON.stringify(scene);
   return useMemo((): TopicScene => JSON.parse(key), [key]);

@@ -72,14 +72,14 @@ export function isRule(script: string): boolean {
   return ruleOf(script, freshRule) !== null;
 }
 
-/** Opens an existing task as a form, if its script is a rule. */
+/** Opens an existing task in the rule form. Does nothing if the form can't represent the task's script. */
 export function openAsForm({ id, script }: { readonly id: string; readonly script: string }): void {
   const rule = ruleOf(script, freshRule);
   if (rule === null) return;
   replaceDraft({ name: id, changes: id, rule, script });
 }
 
-/** Opens the variables of a task that was created from a template. */
+/** Opens the form for editing the variables of a task that was created from a template. */
 export function openVariables({ id, vars, dbrps }: ListedTask, template: string): void {
   const values = Object.entries(vars ?? {}).map(([name, variable]) => [name, textOf(variable)] as const);
   replaceDraft({ from: 'template', name: id, changes: id, template, values: Object.fromEntries(values), dbrps });

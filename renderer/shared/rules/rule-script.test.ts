@@ -144,8 +144,8 @@ describe('any rule', () => {
 const startNs = 1_600_000_000_000_000_000n;
 
 /**
- * Returns the alerts that the rule fires on one point per second from each host. Where `valueAt` returns undefined, the
- * data has a gap.
+ * Runs the rule on test data and returns the alerts that it fires. The data has one point per second for each series.
+ * `valueAt` supplies the values for the host `web`, or undefined to leave a gap.
  */
 function firedBy(
   rule: Rule,

@@ -1,6 +1,6 @@
 /**
- * Changes tasks on individual members. Each request includes the equivalent command line. If that command would send
- * several requests, this module sends the same ones.
+ * Changes tasks on individual members. Each request is labelled with the equivalent `kapacitor` command line. If that
+ * command would send several requests, this module sends the same ones.
  */
 import { useMemo } from 'react';
 import { z } from 'zod';

@@ -1,6 +1,7 @@
 /**
  * Defines a task on several members at once. If all accept it, a toast confirms success. Otherwise a dialog shows each
- * member's response and retries only the failures. The same dialog lets the user choose the members first.
+ * member's response and lets the user retry on the members that failed. The same dialog can also be opened beforehand,
+ * to choose the members.
  */
 import { Check, CircleX, Play, RotateCw } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
@@ -25,7 +26,7 @@ interface Order {
   readonly content: TaskContent;
   /** The initial status of a new task. An existing task keeps its current status. */
   readonly status: ListedTask['status'];
-  /** Called after each attempt with the members that accepted the task. */
+  /** Called after each attempt. `members` lists those that accepted the task. */
   readonly onDefined?: (members: readonly string[]) => void;
 }
 

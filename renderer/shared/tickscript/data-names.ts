@@ -1,4 +1,4 @@
-/** The names that a script can use, taken from the lab's latest data. */
+/** The database, measurement, field and tag names that a script can use, taken from the lab's latest data. */
 import { useEffect, useState } from 'react';
 import type { RecentWrite } from '../../../electron/contract/requests.ts';
 import { scanLine, type ScannedLine } from '../../../member/influx/line-protocol/scan-line.ts';
@@ -38,7 +38,7 @@ export function useDataNames(): DataNames {
     let isOver = false;
     const read = async (): Promise<void> => {
       const answer = await bridge.request('data.recent', { seconds: secondsBack });
-      // Without data, the editor only completes the language's built-in names.
+      // If the request fails, the editor's autocomplete offers only TICKscript's built-in names.
       if (answer.ok && !isOver) setNames(namesIn(answer.value.writes));
     };
     void read();

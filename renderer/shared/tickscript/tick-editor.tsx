@@ -13,7 +13,10 @@ interface TickEditorProps extends Omit<ComponentProps<typeof CodeEditor>, 'exten
   readonly isTemplate?: boolean;
 }
 
-/** A TICKscript editor with language support, including names from the lab's latest data. */
+/**
+ * A TICKscript editor with language support. It also autocompletes the measurement, field and tag names found in the
+ * lab's recent data.
+ */
 export function TickEditor({ vars, isTemplate = false, ...props }: TickEditorProps): ReactElement {
   const names = useDataNames();
   const onCursor = useCursorWords('TICKscript');

@@ -77,7 +77,7 @@ function offersAtEnd(script: string): readonly Offer[] {
 }
 
 function wordOf({ name, args, rest, help }: Offer): Word {
-  // A name such as `uRL` has had its first letter lower-cased. Offer it as people write it: `URL`.
+  // Names are stored with a lower-case first letter, so `URL` is stored as `uRL`. Offer it as people write it: `URL`.
   const written = /^[a-z][A-Z]{2}/.test(name) ? name.charAt(0).toUpperCase() + name.slice(1) : name;
   const types = [...args, ...(rest === undefined ? [] : [`${rest}…`])];
   return { name: written, detail: `(${types.join(', ')})`, help, isCall: true };

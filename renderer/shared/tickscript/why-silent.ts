@@ -96,8 +96,8 @@ class Reasons {
   }
 
   /**
-   * Explains the silence if the script selects a measurement that is not in the data. In that case even the `stream`
-   * node has no output, because it forwards only measurements that a `from` node selects.
+   * Explains the lack of output if the script selects a measurement that is not in the data. In that case even the
+   * `stream` node has no output, because it forwards only measurements that a `from` node selects.
    */
   private measurement(): string | null {
     const known = this.names.measurements.map(({ name }) => name);

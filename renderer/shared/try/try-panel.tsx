@@ -51,7 +51,10 @@ interface TryChoice {
 
 const recentSeconds = 300;
 
-/** Shared by all scripts, so that another script can be tried on the same pasted lines. */
+/**
+ * The input data and view that the user has chosen. All scripts share this choice, so another script can be tried on
+ * the same pasted lines.
+ */
 export const useTryChoice = create<TryChoice>(() => ({ kind: 'recent', text: '', recording: null, view: 'chart' }));
 
 function sourceOf({ kind, text, recording }: TryChoice): TrySource | null {
@@ -176,7 +179,7 @@ function Result({
   );
 }
 
-/** Explains why nothing would fire, if the cause can be determined. */
+/** Explains why the script would fire no alerts, if the cause can be determined. */
 function Remark({
   of: { script, vars, dbrps },
   outcome,

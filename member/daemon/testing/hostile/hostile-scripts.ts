@@ -78,7 +78,9 @@ function doubling(draw: Draw): string {
   return `var n0 = stream|from().measurement('m')\n${lines.join('\n')}\nn${times}|httpOut('o')`;
 }
 
-/** Generates a script whose variables and expressions are huge or deeply nested, regardless of the data. */
+/**
+ * Generates a script whose variables and expressions are huge or deeply nested, so it is expensive even without data.
+ */
 function heavyValues(draw: Draw): string {
   const times = draw.pick([10, 30, 60]);
   const depth = draw.pick([100, 10_000, 100_000]);

@@ -29,8 +29,8 @@ export function dataFields(rows: Rows, row: number): Record<string, DataValue> {
 }
 
 /**
- * Converts the fields for use in templates. Durations are printed with units (such as `1m0s`), whereas events store
- * them as nanoseconds.
+ * Converts the fields for use in templates. A template prints a duration with units, such as `1m0s`, whereas an event
+ * stores it as nanoseconds.
  */
 export function shownFields(
   rows: Rows,

@@ -214,7 +214,7 @@ export class AlertMachine extends Machine {
     return rows.tagTable.at(rows.tagIds[row] ?? 0);
   }
 
-  /** The ID of the point's event. Undefined if it can't be rendered. */
+  /** Returns the event ID for this point, with the values it was rendered from. Undefined if the ID template fails. */
   private namedOf(state: AlertState, rows: Rows, row: number): NamedEvent | undefined {
     const known = state.named;
     const tags = this.tagsOf(rows, row);

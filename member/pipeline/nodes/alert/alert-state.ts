@@ -18,8 +18,8 @@ const zeroTimeNs = BigInt(zeroTimeSeconds) * 1_000_000_000n;
 const longestNs = 2n ** 63n - 1n;
 
 /**
- * Caches an event's tags and rendered ID, so that consecutive points with the same tags can reuse the ID. The ID is
- * rendered again if the cluster ID changes, because the ID template may include it.
+ * Caches an event's tags and the event ID rendered from them, so that consecutive points with the same tags can reuse
+ * it. The event ID is rendered again if the cluster's ID changes, because the template may refer to that.
  */
 export interface NamedEvent {
   readonly clusterId: string;

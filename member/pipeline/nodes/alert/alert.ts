@@ -157,7 +157,10 @@ export class AlertNodeData implements ScriptObject {
   }
 }
 
-/** Maximum length of the level history. Every group stores a full history, which is scanned for each point. */
+/**
+ * The maximum for `.history()`, the number of past alert levels to keep. Every group stores that many levels, and they
+ * are scanned for each point.
+ */
 const longestHistory = 1_000_000n;
 
 export class AlertNode extends PipelineNode {

@@ -27,8 +27,8 @@ export function delegated<Self extends ScriptObject>(
   });
   const property = (inner: PropertyDefinition): PropertyDefinition =>
     inner.kind === 'method' ? method(inner) : field(inner);
-  // The cast is safe: the definition returned below is embedded only in the definitions of `Self` objects, so the
-  // evaluator never calls its methods on anything else.
+  // The cast is safe because only `Self` objects inherit from the definition returned below (through `embeds`). So the
+  // evaluator never calls its methods on any other kind of object.
   const narrow = (self: ScriptObject): Self => self as Self;
   return {
     goType: definition.goType,

@@ -66,7 +66,10 @@ export class EventMarks {
     block.addRow(rows.seconds[row] ?? 0, rows.nanos[row] ?? 0, tags.id, group);
   }
 
-  /** Returns false if one of the row's fields has a different type in the block's earlier rows. */
+  /**
+   * Copies the row's fields into `block` and adds the event's fields. Returns false if a field's type differs from its
+   * type in the block's earlier rows.
+   */
   private writeFields(block: RowsBuilder, rows: Rows, row: number, mark: EventMark): boolean {
     for (const { name, column } of rows.fields) {
       if (this.overwritten.has(name) || !isPresent(column, row)) continue;

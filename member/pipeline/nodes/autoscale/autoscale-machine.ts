@@ -18,7 +18,10 @@ import type { ScaledResource, ScalingCluster } from '../../node-ports.ts';
 import type { AutoscaleNode } from './autoscale-node.ts';
 import type { ReplicasExpression } from './replicas-expression.ts';
 
-/** A pending point. This object is created only if the point has to wait or requires a request to the cluster. */
+/**
+ * A pending point. This object is created only if the point has to wait, or requires a request to Kubernetes, Swarm or
+ * EC2.
+ */
 interface Point {
   readonly kind: 'point';
   readonly rows: Rows;
@@ -207,7 +210,9 @@ export class AutoscaleMachine extends Machine {
     return Math.max(bounded, Number(this.node.min));
   }
 
-  /** Asks the cluster to set the replica count. The cached count is updated only if the cluster accepts the change. */
+  /**
+   * Asks Kubernetes, Swarm or EC2 to set the replica count. The cached count is updated only if the change is accepted.
+   */
   private apply(point: Point, { resource, from, state }: Change): void {
     const { current } = state;
     this.context.environment.log({

@@ -18,7 +18,7 @@ export abstract class AutoscaleNode extends PipelineNode {
   cluster = '';
   resourceName = '';
   resourceNameTag = '';
-  /** The tag that holds the resource name in the points that report a change. If empty, `resourceNameTag` is used. */
+  /** After scaling, the node emits a point with the resource name in this tag. If empty, `resourceNameTag` is used. */
   outputNameTag = '';
   currentField = '';
   /** 0 means no limit. */

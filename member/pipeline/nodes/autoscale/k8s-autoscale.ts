@@ -53,8 +53,8 @@ class K8sAutoscaleNode extends AutoscaleNode {
   }
 
   /**
-   * Without a namespace in the script, this uses `default`. As in Kapacitor 1.5.4, the namespace in the configuration
-   * file applies only to discovery.
+   * If the script sets no namespace, `default` is used. As in Kapacitor 1.5.4, the namespace in the configuration file
+   * applies only to service discovery.
    */
   override resource(name: string): ScaledResource {
     return { namespace: this.namespace === '' ? 'default' : this.namespace, kind: this.scaledKind, name };

@@ -143,8 +143,8 @@ export class AggregateMachine extends GroupMachine {
   private readonly accepts = (type: ValueType): boolean => this.aggregate.resultType(type) !== undefined;
 
   /**
-   * Reports unusable values. As in Kapacitor 1.5.4, an unusable value in a stream is reported when its point arrives
-   * rather than during aggregation.
+   * Reports the points that were skipped because the field is missing or has the wrong type. In a stream, such a point
+   * is reported when it arrives rather than during aggregation, as in Kapacitor 1.5.4.
    */
   private reportLeftOut(values: FieldValues, context: 'batch' | 'point'): void {
     reportLeftOut(values, this.node, context, (message, error) => this.report(message, error));

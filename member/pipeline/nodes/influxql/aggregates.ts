@@ -10,7 +10,7 @@ import { epochPoint, noPoint } from './reduced.ts';
 import type { Reduced } from './reduced.ts';
 
 export interface Aggregate {
-  /** The result type for values of this type. Undefined if the function does not accept the type. */
+  /** The function's result type for the given input type. Undefined if the function does not accept that type. */
   resultType(type: ValueType): ValueType | undefined;
   /** Whether the result is one of the batch's points, including all its fields and tags. */
   readonly isSelector: boolean;

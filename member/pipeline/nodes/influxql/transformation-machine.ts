@@ -66,7 +66,10 @@ export class TransformationMachine extends GroupMachine {
     this.running.delete(group);
   }
 
-  /** Adds a point and returns the new state, which is undefined until a usable point has arrived. */
+  /**
+   * Adds a point and returns the new state. The state is undefined until a point arrives that has the field, with a
+   * type that the function accepts.
+   */
   private advance(state: Running | undefined, rows: Rows, row: number, what: string): Running | undefined {
     const { field, kind } = this.node;
     const report = (message: string, error: string): void => this.report(message, error);
@@ -87,7 +90,8 @@ export class TransformationMachine extends GroupMachine {
       name: rows.name,
       transformer: this.transformation.create(column?.type ?? 'float'),
     };
-    // An unusable point leaves the state unchanged, but the current result is emitted again, as in Kapacitor 1.5.4.
+    // If the field is missing or has the wrong type, the state stays unchanged. The current result is still emitted
+    // again, as in Kapacitor 1.5.4.
     if (!isThere) report(`failed to aggregate ${what}`, `field ${field} missing from point cannot aggregate`);
     else if (column.type !== running.type)
       report(`failed to aggregate ${what}`, mistyped(field, column.type, running.type));

@@ -6,7 +6,7 @@ import type { Joinable, Time } from './join-group.ts';
 export interface Arrival {
   readonly source: number;
   readonly value: Joinable;
-  /** The number of the value's group, according to the parent node's grouping. */
+  /** The numeric ID of the group that the value belongs to in the parent node. */
   readonly group: number;
 }
 
@@ -39,8 +39,8 @@ export class JoinOn {
   }
 
   /**
-   * Handles an incoming value. `common` is the number of the group it would be in if it were grouped only by the tags
-   * that `on()` lists.
+   * Handles an incoming value. `common` identifies the value's group when only the `on()` tags are considered. With
+   * `on('dc')`, all values from the same `dc` share it, whatever their `host`.
    */
   arrive(arrival: Arrival, common: number, isSpecific: boolean): void {
     this.reported.add(arrival.source);
@@ -77,7 +77,8 @@ export class JoinOn {
   }
 
   /**
-   * Emits the values in `specific` that are earlier than `low`, because no value in `general` can match them any more.
+   * Passes on the values in `specific` that are older than `low`, the time that the slowest parent has reached. No
+   * value in `general` can match them any more.
    */
   private releaseBefore(waiting: Waiting, low: Time | undefined): void {
     let count = 0;

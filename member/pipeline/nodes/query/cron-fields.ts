@@ -30,7 +30,10 @@ function kind(name: string, min: number, max: number, more: Words = [], special?
   return { name, min, max, words: new Map([...numbers, ...more]), special };
 }
 
-/** Numbers the names, starting at `first`. Each name also gets a three-letter form: `january` and `jan` are both 1. */
+/**
+ * Assigns consecutive numbers to the names, starting at `first`. Each name also gets a three-letter form: `january` and
+ * `jan` are both 1.
+ */
 function named(names: string, first: number): Words {
   return names.split(' ').flatMap((name, index) => [
     [name, first + index],
@@ -65,8 +68,8 @@ export function readField(text: string, of: FieldKind): Result<CronField, string
     else return err(`syntax error in ${of.name} field: '${entry}'`);
     isOpen ||= word === '*' || word === '?';
   }
-  // Reject a field that matches no value. Kapacitor 1.5.4 accepts it, then either crashes on the first run or sends
-  // queries in a tight loop after it.
+  // Reject a field that matches no value. Kapacitor 1.5.4 accepts such a field, but then either crashes on the first
+  // run or, after that run, sends queries in a tight loop.
   if (values.size === 0 && special.length === 0) return err(`${of.name} field: '${text}' matches no value`);
   return ok({ values, special, isOpen });
 }

@@ -68,8 +68,8 @@ export class CronExpression {
   }
 
   /**
-   * The first scheduled time after `afterMs`, in milliseconds since 1970. Undefined if there is none. Times that are
-   * skipped or occur twice when the clocks change are treated as in Go's library.
+   * The first scheduled time after `afterMs`, in milliseconds since 1970. Undefined if there is none. Local times that
+   * are skipped or repeated when the clocks change are resolved as Go's `time.Date` does.
    */
   next(afterMs: number): number | undefined {
     let clock = Math.floor((afterMs + this.zone(afterMs)) / 1000) * 1000;

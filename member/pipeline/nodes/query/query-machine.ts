@@ -1,6 +1,6 @@
 /**
  * Runs a query on a schedule and emits the results as batches. Only one query runs at a time. As in Kapacitor 1.5.4,
- * one more run can be queued behind it (two with an aligned `every`), and further runs are skipped. No queries run
+ * one more run can wait in a queue (two if `every` is used with `align`), and further runs are skipped. No queries run
  * during a replay, because the batches are supplied externally.
  */
 import { never } from '../../../base/deadline.ts';

@@ -1,4 +1,4 @@
-/** When a query runs. All times are wall-clock times in nanoseconds since 1970. */
+/** Schedules that decide when a query runs. All times are wall-clock times in nanoseconds since 1970. */
 import { ok } from '../../../base/result.ts';
 import type { Result } from '../../../base/result.ts';
 import { roundNs } from '../../engine/times.ts';

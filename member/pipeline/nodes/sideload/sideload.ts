@@ -153,7 +153,7 @@ class SideloadMachine extends Machine {
 
   /**
    * Adds the loaded values to the points. Points whose values could not be loaded pass through unchanged. To keep the
-   * order, the result is split wherever it switches between the two kinds.
+   * points in order, the result has one part for each consecutive run of changed or unchanged points.
    */
   private sideloaded(part: RowSelection, isStream: boolean): readonly RowSelection[] {
     const { rows, selected, count } = part;

@@ -78,7 +78,7 @@ export class UdfConversation {
     return this.phase === 'over';
   }
 
-  // ---- messages to the function ----
+  // ---- messages to the UDF ----
 
   /** Asks the UDF to describe itself (the `info` request), without initializing it. */
   askInfo(at: UdfInstant): void {
@@ -121,7 +121,7 @@ export class UdfConversation {
     this.silenceAt = never;
   }
 
-  // ---- events from the function ----
+  // ---- events from the UDF ----
 
   received(chunk: Uint8Array<ArrayBuffer>, at: UdfInstant): void {
     if (this.phase === 'over') return;

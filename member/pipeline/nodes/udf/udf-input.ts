@@ -1,5 +1,5 @@
 /**
- * The queue of rows and batches for a UDF. They are encoded in chunks for as long as the connection can accept more
+ * Queues rows and batches for a UDF. They are encoded and sent in chunks, as long as the connection can accept more
  * data.
  */
 import { BinaryWriter } from '@bufbuild/protobuf/wire';

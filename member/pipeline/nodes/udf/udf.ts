@@ -22,7 +22,7 @@ export function udfMethods(functions: ReadonlyMap<string, UdfInfo>): ReadonlyMap
   return new Map(
     [...functions].map(([name, info]) => {
       const definition = definitionOf(info);
-      // As in Kapacitor 1.5.4, the method accepts arguments and ignores them.
+      // As in Kapacitor 1.5.4, any arguments to `@name(…)` are accepted but ignored.
       const apply: DynamicMethod['apply'] = (self) => {
         const parent = nodeOf(self);
         return parent.link(new UdfNode(parent.graph, name, info, definition));

@@ -131,7 +131,8 @@ export class FakeFunction implements UdfConnection {
     if (this.hasLeft) return;
     this.waiting.push(new Uint8Array(bytes));
     this.waitingBytes += bytes.length;
-    // The member must not use the array after writing it. Overwrite it, so that any later use shows up as garbage.
+    // The member must not use the array after passing it to this method. Overwrite it, so that any later use shows up
+    // as garbage.
     bytes.fill(0xff);
     this.planTake();
   }

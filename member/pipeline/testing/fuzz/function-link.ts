@@ -33,8 +33,8 @@ function optionCall(draw: Draw, { name, types }: FunctionOption): string {
 }
 
 /**
- * Generates a literal of exactly the given type. Variables and numbers of the wrong type are left out, because the
- * arguments of other nodes already cover them.
+ * Generates a literal of exactly the given type. It never generates a variable or a wrongly typed number, because the
+ * fuzzer already tries those as arguments to other nodes.
  */
 function argument(draw: Draw, type: UdfOptionType): string {
   switch (type) {

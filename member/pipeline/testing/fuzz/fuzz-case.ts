@@ -6,7 +6,10 @@ import type { FuzzFunction, Quirk } from './fuzz-function.ts';
 import { randomScript } from './fuzz-script.ts';
 import type { FuzzScript } from './fuzz-script.ts';
 
-/** A fuzzing case: a script, the events during its run, and the UDFs that it may use. It can be serialized as JSON. */
+/**
+ * A fuzzing case: a script, the UDFs that it may use, and the steps to perform while it runs. It can be serialized as
+ * JSON.
+ */
 export interface FuzzCase {
   readonly script: FuzzScript;
   readonly functions: readonly FuzzFunction[];

@@ -1,6 +1,6 @@
 /**
- * A way for a fake UDF to misbehave. Each one violates the protocol, even if its message is well-formed, because it
- * comes at the wrong moment. These actions can be serialized as JSON.
+ * The ways in which a fake UDF can misbehave. Each one violates the protocol: even a well-formed message comes at the
+ * wrong moment. These actions can be serialized as JSON.
  */
 import { messageField } from '../../nodes/udf/messages.ts';
 import type { Draw } from './draw.ts';

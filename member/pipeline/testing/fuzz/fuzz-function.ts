@@ -34,9 +34,9 @@ export type Quirk =
   | { readonly kind: 'gathers'; readonly points: number }
   /** The UDF's output arrives in chunks, cycling through these sizes. */
   | { readonly kind: 'pieces'; readonly sizes: readonly number[] }
-  /** At each interval, reads only this many bytes. */
+  /** The UDF reads only `bytes` bytes of input every `everyMs` milliseconds. */
   | { readonly kind: 'slow'; readonly bytes: number; readonly everyMs: Millis }
-  /** Stops accepting data while this many bytes remain unread. */
+  /** The UDF's input buffer holds this many unread bytes. While it is full, the UDF accepts no more data. */
   | { readonly kind: 'narrow'; readonly bytes: number }
   | { readonly kind: 'timeout'; readonly ms: Millis }
   /** The connection never opens. */

@@ -1,4 +1,4 @@
-/** Runs a fuzzing case as a member would, and throws if anything goes wrong. */
+/** Runs a fuzz test case the way a member runs a task, and throws if anything goes wrong. */
 import { assert } from '../../../base/assert.ts';
 import { earliest, never } from '../../../base/deadline.ts';
 import type { Millis } from '../../../base/deadline.ts';

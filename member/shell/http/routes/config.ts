@@ -59,7 +59,7 @@ function get(exchange: Exchange, api: ConfigApi): PlainReply {
   if (section === '') return failure(400, "section not specified, do you have an extra trailing '/'?");
   const elements = api.section(section);
   if (element === undefined) {
-    // As in 1.5.4, a list section without elements counts as unknown.
+    // As in 1.5.4, a `[[list]]` section with no elements is reported as unknown.
     return elements === undefined || elements.length === 0
       ? failure(404, `unknown section: ${section}`)
       : compact(sectionJson(section, elements));

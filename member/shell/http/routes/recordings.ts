@@ -23,7 +23,7 @@ export interface RecordingApi {
   recordPoints(body: WireValue): Promise<Result<Recording, ApiError>>;
   /** Stops a stream recording early. */
   stop(id: string): Result<void, ApiError>;
-  /** Returns at most `limit` points. While a stream is still being recorded, it returns counts but no points. */
+  /** Returns at most `limit` points. For a stream recording that is still running, returns only the counts so far. */
   data(id: string, limit: number): Promise<Result<RecordedData, ApiError>>;
   remove(id: string): Promise<Result<void, ApiError>>;
 }

@@ -17,7 +17,8 @@ import type { GoJson } from '../go-json.ts';
 
 export interface ScriptPrinter {
   /**
-   * Formats a script. If that fails, the script is shown unchanged, so that a change in the syntax can't hide a task.
+   * Formats a script. If that fails, the API shows the script unformatted, so a task is still listed even if its script
+   * no longer parses.
    */
   format(script: string): Result<string, unknown>;
   lambdaText(lambda: LambdaNode): string;

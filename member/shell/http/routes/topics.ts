@@ -275,7 +275,10 @@ function handlerJson(spec: HandlerSpec): GoJson {
   };
 }
 
-/** Sorts keys at every level. Kapacitor 1.5.4 stores options in a Go map, which is printed in byte order. */
+/**
+ * Sorts keys at every level. Kapacitor 1.5.4 stores options in a Go map, which is printed with its keys sorted
+ * bytewise.
+ */
 function sorted(value: JsonValue): GoJson {
   if (Array.isArray(value)) return value.map(sorted);
   if (typeof value !== 'object' || value === null) return value;

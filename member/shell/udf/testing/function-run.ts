@@ -55,7 +55,7 @@ export function programOf(program: FunctionProgram, args: readonly string[], tim
 const wallNs = (): bigint => BigInt(Date.now()) * 1_000_000n;
 const realMs = (): number => performance.now();
 
-/** `nowMs` is the clock that measures how long a UDF has been silent. Use the same one for the run. */
+/** `nowMs` is the clock that measures how long a UDF has been silent. The `FunctionRun` must use the same clock. */
 export function udfService(functions: Readonly<Record<string, UdfFunction>>, nowMs = realMs): UdfService {
   const sink = { write: () => undefined, close: () => Promise.resolve() };
   const logger = createLog({ sink, level: 'error', now: () => Date.now() });
@@ -96,7 +96,7 @@ export class FunctionRun {
     if (this.run.nextDeadline() <= this.nowMs()) this.run.wake(this.nowMs());
   }
 
-  /** Steps once per turn of the event loop until the condition holds. Fails after twenty seconds. */
+  /** Calls `step` once per turn of the event loop until the condition holds. Fails after twenty seconds. */
   async until(holds: () => boolean, what: string): Promise<void> {
     const endMs = realMs() + 20_000;
     for (this.step(); !holds(); this.step()) {

@@ -36,7 +36,10 @@ const rows: readonly EffectRow[] = [
   { key: 'bytesPerSecond', name: 'Gossip bytes sent per member', text: (value) => `${value.toFixed(0)} /s` },
 ];
 
-/** Shows the three most important predictions, each with its value under the current settings. */
+/**
+ * Shows the three most important predictions for the proposed settings, each next to the prediction for the current
+ * settings.
+ */
 export function Figures({
   running,
   settings,

@@ -70,7 +70,7 @@ export interface Prediction {
 /** The time from a crash until the member is suspected: the wait for the next probe, plus the probe itself. */
 const suspectedAfterMs = 1_800;
 const suspicionMs = 4_000;
-/** One probe and one reply per second. */
+/** Each member sends one probe and one reply per second. */
 const packetsPerSecond = 2;
 const packetBytes = 104.5;
 /** The size of a full sync between two members, counting both directions. */
@@ -128,7 +128,7 @@ function median(values: readonly number[]): number {
   return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? 0;
 }
 
-/** The newest measurement with the same settings and members. */
+/** The newest measurement that was taken with the same settings and the same number of members. */
 export function measurementOf(
   measurements: readonly Measurement[],
   settings: ClusterSettings,

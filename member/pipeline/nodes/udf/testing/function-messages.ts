@@ -120,7 +120,7 @@ function readBody(reader: Reader, field: number): FunctionRequest {
   }
 }
 
-/** Reads the only field in a message. */
+/** Reads a message that has just one field, and returns that field's value. */
 function readOnly<T>(reader: Reader, read: () => T): T | undefined {
   let value: T | undefined;
   for (let field = reader.field(); field !== 0; field = reader.field()) {
