@@ -12,7 +12,7 @@ import type { LabDoor } from './lab-door.ts';
 
 const lookEveryMs = 1_000;
 
-export class ClusterWatch {
+export class ClusterListWatch {
   private readonly look: () => Promise<ClusterList>;
   private readonly listeners = new Set<(list: ClusterList) => void>();
   private timer: NodeJS.Timeout | null = null;

@@ -14,7 +14,7 @@ import { defaultFolder, newFolder, type LabFolder } from '../lab/folder/lab-fold
 import type { Programs } from '../lab/processes/programs.ts';
 import { openProfile } from '../lab/profile/open-profile.ts';
 import { channelServer } from './channel-server.ts';
-import { ClusterWatch, listClusters } from './cluster-list.ts';
+import { ClusterListWatch, listClusters } from './cluster-list.ts';
 import { ConnectionBook } from '../remote/connection-book.ts';
 import { desktopSecrets } from '../remote/secrets/desktop-secrets.ts';
 import { memorySecrets } from '../remote/secrets/memory-secrets.ts';
@@ -178,7 +178,7 @@ export class PageHost implements WireServer {
   }
 
   private windowHost(): ReturnType<typeof serveContract> {
-    const clusters = new ClusterWatch(async () => ({
+    const clusters = new ClusterListWatch(async () => ({
       first: this.doors[0]?.folder.name ?? '',
       clusters: [
         ...(await listClusters(this.home, this.doors)),

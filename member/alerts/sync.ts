@@ -24,7 +24,7 @@ import { call, isReachable } from './peers.ts';
 import type { AlertsState, Peer, Topic } from './state.ts';
 import { forgetEvents, fromWireRegister, mergeRegister, registersHash, registersOf, toWireRegister } from './topics.ts';
 
-/** The maximum size of a sync response's entries, measured as JSON. Leaves a margin below the 1 MiB message limit. */
+/** The maximum size of a sync response's entries, measured as JSON. Keeps the whole response below 1 MiB. */
 const answerLimitBytes = 900_000;
 const digestLimitBytes = 200_000;
 const callTimeoutMs = 10_000;

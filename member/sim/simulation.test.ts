@@ -4,7 +4,7 @@ import { failureText, runSeed, type RunReport } from './random-run.ts';
 /** Seeds that once violated an invariant, each with the bug that it revealed. */
 const regressions = [
   [42, 'events that waited in the store were handled before the handlers were known'],
-  [76, 'what gossip said before the start of the cluster core took up waiting events without handlers'],
+  [76, 'gossip that arrived before the cluster core had started released waiting events without handlers'],
   [215, 'a removal and a later membership in one message erased the newer record from the disk'],
 ] as const;
 

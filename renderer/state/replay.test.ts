@@ -118,7 +118,7 @@ test('plays what members noticed in its true order, up to a hundred times slower
   expect(replay.isPast).toBe(false);
 });
 
-test('a step goes to the next thing that was worth noticing, also one that was asked for before the past was read', () => {
+test('stepping goes to the next notable event, even if the step is requested before the history has loaded', () => {
   const { feed, sendPast } = openFeed();
   vi.advanceTimersByTime(wait);
   const { replay } = feed;

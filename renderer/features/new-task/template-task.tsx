@@ -248,7 +248,7 @@ function VariableRow({
           {isChanged && preset !== null ? (
             <button
               type="button"
-              aria-label={`Restore the default for ${name}, ${preset}`}
+              aria-label={`Reset ${name} to its default (${preset})`}
               title={`Default: ${preset}`}
               onClick={() => onChange(null)}
               className="text-2xs text-focus hover:underline"
