@@ -23,7 +23,7 @@ function openPlace(tabs: ClusterTabs, { cluster, at, screen, alert, member }: Pl
   if (name === null) {
     showNote({
       title: `There is no lab or connection named ${cluster} here.`,
-      text: 'If the lab is someone else’s, ask them to save a film and send you the file.',
+      text: 'If the lab is someone else’s, ask them to save its history as a film and send you the file.',
       icon: Link2Off,
       tone: 'bad',
     });

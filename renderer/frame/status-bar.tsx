@@ -70,7 +70,7 @@ function PastFacts(): ReactElement {
     <>
       <span className="flex items-center gap-[5px] text-focus">
         <Icon of={History} size={12} />{' '}
-        {replay.isFilm ? `Film, ${behind} before the end` : `History, ${behind} behind live`}
+        {replay.isFilm ? `Saved film, ${behind} from the end` : `History, ${behind} behind live`}
       </span>
       {!replay.isFilm && (
         <>
@@ -138,7 +138,7 @@ function LabFacts(): ReactElement {
       {isLab && <Sep />}
       {!isLab ? null : isInTerminals ? (
         <span className="overflow-hidden text-ellipsis">
-          kapacitor, kapacitord and kapacitorctl are on the PATH of these shells
+          kapacitor, kapacitord and kapacitorctl are on the PATH in these terminals
         </span>
       ) : (
         <>

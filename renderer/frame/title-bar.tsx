@@ -163,7 +163,7 @@ function PaletteField(): ReactElement {
     >
       <Spoken layout="through" name="Command palette">
         <Icon of={Search} size={14} />
-        <span aria-hidden="true">Search or run</span>
+        <span aria-hidden="true">Find or run a command</span>
         <span className="ml-auto flex items-center gap-[5px]">
           <Kbd isHint>{isMac ? '⌘' : keyText('Ctrl')}</Kbd> <Kbd isHint>K</Kbd>
         </span>

@@ -20,7 +20,7 @@ export function useFilmSaver(): (isMomentShared?: boolean) => Promise<void> {
     const moment = isMomentShared ? momentNow(feed.replay.moment.getState().at ?? wallNow()) : null;
     const saved = await savedFilm({ kind: 'film', format: 1, name, moment }, await wholeFilm(bridge));
     if (!saved.ok) {
-      showNote({ title: 'Could not save the film.', text: saved.error, icon: FilmIcon, tone: 'bad' });
+      showNote({ title: 'Could not save the history.', text: saved.error, icon: FilmIcon, tone: 'bad' });
       return;
     }
     const { file, without } = saved.value;

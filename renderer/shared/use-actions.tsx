@@ -79,7 +79,7 @@ export interface Actions {
 const nextSteps: Readonly<Record<HostError['code'], string>> = {
   'invalid-input': 'Change the input, then try again.',
   'not-found': 'It may have been removed in the meantime.',
-  'wrong-state': 'Resolve this, then try again.',
+  'wrong-state': 'Fix the problem, then try again.',
   'port-taken': 'Free the port or choose other ports.',
   'member-failed': "See the member's log for the cause.",
   refused: 'Nothing was changed.',
@@ -237,13 +237,13 @@ function labActions({ ask }: Tools): LabActions {
               icon: Inbox,
               durationMs: shortNoteMs,
             }
-          : { title: 'Handlers now reach their real targets.', icon: Send },
+          : { title: 'Alerts now go to their real targets.', icon: Send },
       );
     },
     emptyInbox: async () => {
       if ((await ask('inbox.empty', { isEmpty: true }, 'Could not empty the inbox.')) === null) return;
       const undo = async (): Promise<void> => {
-        await ask('inbox.empty', { isEmpty: false }, 'Could not restore the deliveries.');
+        await ask('inbox.empty', { isEmpty: false }, 'Could not restore the inbox.');
         readAgain();
       };
       showNote({ title: 'Inbox emptied.', icon: Eraser, actions: [{ label: 'Undo', run: () => void undo() }] });
@@ -272,9 +272,9 @@ function labActions({ ask }: Tools): LabActions {
       showNote({ title, text: left.hint, icon: LogOut, durationMs: Infinity, actions: [drop] });
     },
     incident: async (name, incident) =>
-      void (await ask('data.incident', { host: name, incident }, `Could not change the data for ${name}.`)),
+      void (await ask('data.incident', { host: name, incident }, `Could not change sample data for ${name}.`)),
     shape: async (name, shape, afterSeconds = 0) =>
-      void (await ask('data.shape', { host: name, shape, afterSeconds }, `Could not change the data for ${name}.`)),
+      void (await ask('data.shape', { host: name, shape, afterSeconds }, `Could not change sample data for ${name}.`)),
     pauseData: async (paused) =>
       void (await ask('data.pause', { paused }, `Could not ${paused ? 'pause' : 'resume'} the sample data.`)),
     testAlert: async (topic, member) => {
@@ -339,7 +339,7 @@ function linkActions({ host, ask, faultNote }: Tools): LinkActions {
       const others = host().members.filter((member) => member.name !== name);
       const links = others.flatMap((other) => bothWays(name, other.name));
       if (await setLinks(links, cutFault, `Could not isolate ${name}.`))
-        faultNote(`You isolated ${name} from all others.`, Unlink);
+        faultNote(`You isolated ${name} from the other members.`, Unlink);
     },
     faultLink: async (a, b, fault, isOneWay = false) => {
       const links = isOneWay ? [{ from: a, to: b }] : bothWays(a, b);

@@ -318,9 +318,9 @@ export function rankOf(alert: AlertRecord, member: string): number | null {
   return rank < 0 ? null : rank;
 }
 
-/** Text such as `2 s for the first owner`: how long an owner with this rank waits, and for whom. */
-export function waitText(rank: number, delayPerMemberMs: number): string {
-  return `${duration(rank * delayPerMemberMs)} for ${rank === 1 ? 'the first owner' : 'the earlier owners'}`;
+/** Text such as `waits 2 s for the first owner`: how long an owner with this rank waits, and for whom. */
+export function waitText(verb: 'waits' | 'Waited', rank: number, delayPerMemberMs: number): string {
+  return `${verb} ${duration(rank * delayPerMemberMs)} for ${rank === 1 ? 'the first owner' : 'the earlier owners'}`;
 }
 
 function afterText(ms: number): string {
@@ -357,7 +357,7 @@ function stepWords(
       };
     case 'waiting':
       return {
-        did: `Waited ${waitText(rank ?? 1, delayMs)}`,
+        did: waitText('Waited', rank ?? 1, delayMs),
         outcome: 'held',
         tone: 'plain',
       };

@@ -437,7 +437,7 @@ function waitBar(layout: Layout, step: AlertStep): readonly LifeMark[] {
   const [x1, x2] = [scale.x(step.at), scale.x(ended?.at ?? now)];
   const rank = step.rank ?? 1;
   const delay = host.lab.plan.delayPerMemberMs;
-  const labels = [`waits ${waitText(rank, delay)}`, `waits ${duration(rank * delay)}`];
+  const labels = [waitText('waits', rank, delay), `waits ${duration(rank * delay)}`];
   return [
     {
       kind: 'bar',

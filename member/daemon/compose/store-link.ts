@@ -26,7 +26,7 @@ export class StoreLink {
     return this.#store.rows(table);
   }
 
-  /** Queues set-aside data to be written with the next synced batch. */
+  /** Saves data that is taken out of use, such as a conflicting handler (rule D9), with the next synced batch. */
   setAside(name: string, content: JsonValue): void {
     this.#asideWrites.push({ table: 'set-aside', key: name, value: content });
   }

@@ -299,7 +299,7 @@ function NoAlerts(): ReactElement {
       >
         {isLab
           ? 'Raise the load on one host and watch what the cluster does.'
-          : 'Alerts appear here as soon as the cluster raises one.'}
+          : 'Alerts appear here as soon as the cluster raises them.'}
       </EmptyPanel>
     </div>
   );

@@ -73,7 +73,7 @@ function SectionHelp({ entry }: Pick<OptionInspectorProps, 'entry'>): ReactEleme
       <p className="pr-8 text-ink-2">
         {isIdle
           ? `[${section}] is read and checked, but has no effect here.`
-          : 'Put the cursor on an option to see what it does, which value applies, and the trade-offs of changing it.'}
+          : 'Place the cursor on an option to see what it does, its current value and its trade-offs.'}
       </p>
     </Part>
   );
@@ -157,7 +157,7 @@ function Option({
         </Part>
       )}
       {Object.values(settingPaths).includes(path) && (
-        <Part title={isDelay ? 'With the first owner down' : 'Not sure?'}>
+        <Part title={isDelay ? 'If the first owner is down' : 'Not sure?'}>
           {isDelay && (
             <OwnerDown
               values={config.values}
@@ -166,7 +166,7 @@ function Option({
             />
           )}
           <Button icon={SlidersHorizontal} onClick={() => goTo('configuration', 'what-if')}>
-            Open what-if
+            Try other values
           </Button>
         </Part>
       )}

@@ -66,7 +66,7 @@ export function AccessStep({ draft, onDraft, failure }: AccessProps): ReactEleme
             <span>
               Accept any certificate{' '}
               <span className="text-xs text-ink-3">
-                Anybody between this computer and the cluster can then read and change the traffic.
+                Anyone who intercepts the connection can then read and change the traffic.
               </span>
             </span>
           </CheckField>

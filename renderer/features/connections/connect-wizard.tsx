@@ -43,7 +43,7 @@ export function ConnectWizard({ edited, onClose }: WizardProps): ReactElement {
           <span className="ml-auto flex items-center gap-2">
             {isBusy && (
               <span role="status" className="flex items-center gap-2 text-xs text-ink-2">
-                <StatusGlyph of="starting" size={12} /> Trying each member, for up to 10 s
+                <StatusGlyph of="starting" size={12} /> Contacting the members (up to 10 s)
               </span>
             )}
             {step !== 'Address' && (

@@ -238,7 +238,7 @@ function Behaviour({ settings }: DetailProps): ReactElement {
     void tabs.window
       .request('connections.save', { settings: { ...settings, ...part }, secrets: {}, before: name })
       .then((saved) => {
-        if (!saved.ok) fail(`Could not change ${name}.`, saved.error.message);
+        if (!saved.ok) fail(`Could not save the settings for ${name}.`, saved.error.message);
       });
   const remove = async (): Promise<void> => {
     tabs.close(name);

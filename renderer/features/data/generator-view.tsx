@@ -64,7 +64,7 @@ function FirstShape(): ReactElement {
   };
   return (
     <div className="grid flex-1 place-content-center gap-5 p-6 text-center">
-      <p className="text-md font-semibold">This lab has no data. Choose what its sample hosts send.</p>
+      <p className="text-md font-semibold">This lab has no data. Choose which sample data to send.</p>
       <div className="grid grid-cols-[repeat(4,minmax(0,176px))] gap-3">
         {shapes.options.map((each) => (
           <button

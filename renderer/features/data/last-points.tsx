@@ -30,7 +30,7 @@ export function LastPoints({ second, taken }: { readonly second: number; readonl
     <section aria-label="Latest points" className="flex min-h-[200px] flex-1 flex-col">
       <div className="flex h-9 shrink-0 items-center gap-2 border-b border-line-1 pr-1.5 pl-5">
         <h2 className="font-semibold">Latest points</h2>
-        <span className="min-w-0 truncate text-xs text-ink-2">newest first, cpu-total for each host</span>
+        <span className="min-w-0 truncate text-xs text-ink-2">total CPU usage per host, newest first</span>
         <span className="ml-auto" />
         <SwitchButton label="Pause list" on={heldAt !== null} onChange={hold}>
           Pause list

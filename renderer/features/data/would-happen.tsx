@@ -42,7 +42,7 @@ export function WouldHappen({ lines, place, pace, tasks }: WouldHappenProps): Re
         : isWrong
           ? 'Correct the marked line first.'
           : expected === null
-            ? 'Running the enabled tasks'
+            ? 'Checking against the enabled tasks'
             : 'No alert.';
   return (
     <SideSection title="What would happen">

@@ -168,7 +168,7 @@ function Progress(): ReactElement {
           ? capital(lab.error.message)
           : isStopping
             ? 'The members leave one at a time. Their data is kept, so you can restart the lab here.'
-            : 'The steps below start real processes. The map shows what the members themselves report.'}
+            : 'Each member runs as a real process. The map shows what the members report.'}
       </p>
       {!isStopping && (
         <ol aria-label="Startup steps" className="rounded-md bg-raised shadow-line">

@@ -86,7 +86,7 @@ function InboxActions({ isEmpty }: { readonly isEmpty: boolean }): ReactElement 
   const why = !isBundled
     ? 'This lab runs a custom kapacitord, which always sends to the real targets.'
     : keepsAlerts
-      ? 'This lab contains copied tasks, so its alerts must not reach the real targets.'
+      ? 'This lab runs imported tasks, so its alerts must not reach the real targets.'
       : 'Applies only to alerts that would leave this computer. Programs on this computer still get their alerts.';
   return (
     <>

@@ -90,7 +90,7 @@ function Outcome({
 }): ReactElement | null {
   if (typeof before === 'string' || typeof after === 'string') return null;
   const isSame = before.isWhole && after.isWhole && before.times.length === after.times.length;
-  const strong = `${countText(after)}${isSame ? ', the same number as without it' : ` instead of ${countText(before)}`}.`;
+  const strong = `${countText(after)}${isSame ? ', the same as before' : ` instead of ${countText(before)}`}.`;
   return (
     <p role="status" className="mt-2">
       <Sentence parts={[`With this change, ${name} would have raised `, { strong }]} />

@@ -139,7 +139,7 @@ function Figures({ name, before, now, isBack }: FiguresProps): ReactElement {
       <thead className="text-2xs text-ink-3">
         <tr>
           <td />
-          <th className="w-13 pb-1 text-right" title="Between the comparison and the start of the rollout">
+          <th className="w-13 pb-1 text-right" title="Measured from the comparison until the rollout started">
             before
           </th>
           <th className="w-14 pb-1 text-right" title="After the rollout to this member">

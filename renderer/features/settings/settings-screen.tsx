@@ -78,7 +78,7 @@ export function SettingsScreen(): ReactElement {
               <AskingFirst />
               <Clusters />
               <Part name="Keyboard">
-                <Line title="Keyboard shortcuts" text="Everything can be done without a mouse.">
+                <Line title="Keyboard shortcuts" text="You can do everything without a mouse.">
                   <Button icon={Keyboard} onClick={() => session.setState({ isKeyTableOpen: true })}>
                     Show shortcuts
                   </Button>
@@ -149,7 +149,7 @@ function Appearance(): ReactElement {
           ]}
         />
       </Line>
-      <Line title="Density" text="Compact tables show about a quarter more rows.">
+      <Line title="Density" text="Compact tables show about 25% more rows.">
         <Segmented<Density>
           label="Density"
           value={density}
@@ -172,7 +172,7 @@ function Appearance(): ReactElement {
           ]}
         />
       </Line>
-      <Line title="Status shapes" text="Each status has a shape and a word as well as a colour.">
+      <Line title="Status shapes" text="Each status has a shape and a label as well as a colour.">
         {/* Stop the sample spinner, or the browser would lay out the page on every frame. */}
         <span className="flex gap-3.5 [&_.spin]:animate-none">
           {shapes.map((shape) => (
@@ -211,7 +211,7 @@ function Times(): ReactElement {
           ]}
         />
       </Line>
-      <Line title="Times in lists" text="Hold Alt to see the other format.">
+      <Line title="Times in lists" text="Hold Alt to swap absolute and relative times.">
         <Segmented<TimeStyle>
           label="Times in lists"
           value={timeStyle}
@@ -232,7 +232,7 @@ function AskingFirst(): ReactElement {
     <Part name="Asking first">
       <Line
         title="Undo instead of asking"
-        text="Disables or deletes tasks, templates and handlers without asking, and offers Undo for 10 s. Changes in production still need confirmation."
+        text="Skips confirmation when you disable or delete a task, template or handler. You have 10 s to undo. Changes in production still need confirmation."
       >
         <SwitchButton
           label="Undo instead of asking"

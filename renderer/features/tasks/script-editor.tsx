@@ -66,7 +66,9 @@ export function ScriptEditor(props: ScriptEditorProps): ReactElement {
         </span>
         {script !== saved && (
           <>
-            <Chip tone={isOutdated ? 'suspect' : 'focus'}>{isOutdated ? 'edited here and elsewhere' : 'edited'}</Chip>
+            <Chip tone={isOutdated ? 'suspect' : 'focus'}>
+              {isOutdated ? 'changed since you began editing' : 'edited'}
+            </Chip>
             <Button look="ghost" bare icon={Undo2} aria-label="Discard changes" onClick={() => edit(null)} />
           </>
         )}

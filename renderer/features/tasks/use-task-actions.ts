@@ -26,7 +26,7 @@ export function useTaskActions(): TaskActions {
   const api = useMemberApi();
   const changes = useTaskChanges();
   const enableOn = (id: string, members: readonly string[]): Promise<readonly string[]> =>
-    onEach(members, `Could not enable ${id} on every member.`, (member) => changes.setStatus(member, id, 'enabled'));
+    onEach(members, `Could not enable ${id} on some members.`, (member) => changes.setStatus(member, id, 'enabled'));
   return {
     async enable({ id, holders }) {
       const done = await enableOn(id, holders);
@@ -34,7 +34,7 @@ export function useTaskActions(): TaskActions {
         showNote({ title: `${id} is running on ${placeOf(done)}.`, icon: Play, durationMs: shortNoteMs });
     },
     async disable({ id, holders, enabledOn }) {
-      const done = await onEach(holders, `Could not disable ${id} on every member.`, (member) =>
+      const done = await onEach(holders, `Could not disable ${id} on some members.`, (member) =>
         changes.setStatus(member, id, 'disabled'),
       );
       if (done.length === 0) return;
@@ -46,7 +46,7 @@ export function useTaskActions(): TaskActions {
       });
     },
     async reload({ id, enabledOn }) {
-      const done = await onEach(enabledOn, `Could not reload ${id} on every member.`, (member) =>
+      const done = await onEach(enabledOn, `Could not reload ${id} on some members.`, (member) =>
         changes.reload(member, id),
       );
       if (done.length > 0)
@@ -64,13 +64,13 @@ async function remove({ id, holders }: TaskRow, api: MemberApi, changes: TaskCha
       holders.map(async (member) => [member, await api.read(member, taskPath(id), taskDetail)] as const),
     ),
   );
-  const done = await onEach(holders, `Could not delete ${id} from every member.`, async (member) => {
+  const done = await onEach(holders, `Could not delete ${id} from some members.`, async (member) => {
     const known = kept.get(member);
     return known?.ok === false ? known : changes.remove(member, id);
   });
   if (done.length === 0) return;
   const restore = (): Promise<readonly string[]> =>
-    onEach(done, `Could not restore ${id} on every member.`, async (member) => {
+    onEach(done, `Could not restore ${id} on some members.`, async (member) => {
       const known = kept.get(member);
       if (known?.ok !== true) throw new Error(`${member} deleted ${id}, but no copy was saved`);
       return changes.define(member, contentOf(known.value), known.value.status);
@@ -83,13 +83,13 @@ async function remove({ id, holders }: TaskRow, api: MemberApi, changes: TaskCha
 }
 
 async function removeTemplate({ id, model, holders }: TemplateRow, changes: TaskChanges): Promise<void> {
-  const done = await onEach(holders, `Could not delete ${id} from every member.`, (member) =>
+  const done = await onEach(holders, `Could not delete ${id} from some members.`, (member) =>
     changes.removeTemplate(member, id),
   );
   if (done.length === 0) return;
   const content = { id, isTemplate: true, script: model.script, templateId: '', dbrps: [], vars: {} };
   const restore = (): Promise<readonly string[]> =>
-    onEach(done, `Could not restore ${id} on every member.`, (member) => changes.define(member, content, 'disabled'));
+    onEach(done, `Could not restore ${id} on some members.`, (member) => changes.define(member, content, 'disabled'));
   showNote({
     title: `The template ${id} was deleted from ${placeOf(done)}.`,
     text: 'Its tasks keep running, but can no longer be changed.',

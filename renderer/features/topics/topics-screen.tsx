@@ -96,7 +96,7 @@ function NoTopics({ publisher }: { readonly publisher: string | null }): ReactEl
       title="No topics yet"
       action={publisher !== null && <Button onClick={() => openTask(publisher)}>Open {publisher}</Button>}
     >
-      A topic appears when a task publishes to it. Name one with <span className="mono">.topic(&apos;cpu&apos;)</span>{' '}
+      A topic appears when a task publishes to it. To publish, use <span className="mono">.topic(&apos;cpu&apos;)</span>{' '}
       in a script.
     </EmptyPanel>
   );

@@ -60,7 +60,7 @@ export function HealSection(): ReactElement {
   return (
     <Section title="When the split is healed" className="flex-1">
       <p className="text-xs text-ink-2">
-        The sides compare which alerts they have handled, and send none of them again.
+        Members check with each other which alerts were already sent, so those are not sent again.
       </p>
     </Section>
   );
@@ -109,7 +109,7 @@ export function DownSections(): ReactElement {
           <span className="text-ink-2">without a running member</span>
         </div>
       </Section>
-      <Section title="What is safe">
+      <Section title="Saved data">
         <ul className="flex flex-col gap-1.5 text-xs">
           <Point icon="safe">Tasks, handlers and the state of every topic are on disk.</Point>
           {open !== '' && (

@@ -82,5 +82,5 @@ function hintOf(drag: Drag, links: readonly LinkFacts[]): string {
     if (link === undefined || drag.towards === null) return 'Drag to a member to cut the link in that direction';
     return `Cut towards ${numberOf(drag.towards === 'there' ? link.b : link.a)}`;
   }
-  return drag.isFar ? `Isolate ${drag.name} from all others` : `Pull ${drag.name} outward to isolate it`;
+  return drag.isFar ? `Isolate ${drag.name} from the other members` : `Pull ${drag.name} outward to isolate it`;
 }

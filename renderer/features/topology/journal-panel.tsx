@@ -28,8 +28,8 @@ export function JournalPanel(): ReactElement {
           bare
           icon={ListFilter}
           iconSize={15}
-          aria-label="Show probes and copies too"
-          title="Show probes and copies too"
+          aria-label="Show routine entries, such as probes"
+          title="Show routine entries, such as probes"
           aria-pressed={hasRoutine}
           onClick={() => setRoutine(!hasRoutine)}
           className={classes('ml-auto', hasRoutine && 'bg-press')}

@@ -135,7 +135,7 @@ function OwnerSection({ name }: { readonly name: string }): ReactElement | null 
   return (
     <Section title="Owner of">
       {owned.length === 0 ? (
-        <p className="text-xs text-ink-3">No topics. This member sends its alerts to each topic’s owners.</p>
+        <p className="text-xs text-ink-3">This member owns no topics. It forwards its alerts to the owners.</p>
       ) : (
         <ul className="flex flex-col gap-1.5">
           {owned.map(({ topic, rank, duty }) => {

@@ -76,7 +76,7 @@ function PaletteBody(): ReactElement {
           value={query}
           onValueChange={setQuery}
           autoFocus
-          placeholder="Search or run"
+          placeholder="Find or run a command"
           className="min-w-0 flex-1 bg-transparent text-[16px] outline-none placeholder:text-ink-3"
         />
         <span className="num text-xs text-ink-3">

@@ -168,7 +168,7 @@ function DefineDialog({ shown, onChoose, onRun, onClose }: DefineDialogProps): R
 
 function sentence(outcomes: Outcomes): string {
   const local = 'Each member has its own tasks.';
-  if (outcomes.size === 0) return `${local} Choose which members get this one.`;
+  if (outcomes.size === 0) return `${local} Choose where to define this task.`;
   const failed = [...outcomes.values()].filter(({ isOk }) => !isOk).length;
   const accepted = outcomes.size - failed;
   if (accepted === 0)

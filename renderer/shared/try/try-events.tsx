@@ -55,7 +55,7 @@ export function TryEvents({ of: shown }: { readonly of: PreviewShown }): ReactEl
           </tbody>
         </table>
       )}
-      {shown.cutAlerts > 0 && <p className="px-2.5 py-1.5 text-ink-3">{figure(shown.cutAlerts)} more are not shown.</p>}
+      {shown.cutAlerts > 0 && <p className="px-2.5 py-1.5 text-ink-3">{figure(shown.cutAlerts)} more not shown.</p>}
       {sending.map(({ name, sent, cutSent }) => (
         <div key={name} className="px-2.5 py-2">
           <span className="mono font-medium">{name}</span>
@@ -68,7 +68,7 @@ export function TryEvents({ of: shown }: { readonly of: PreviewShown }): ReactEl
             ))}
           </ul>
           {sent.length + cutSent > shownEffects && (
-            <p className="mt-1 text-ink-3">{figure(sent.length + cutSent - shownEffects)} more are not shown.</p>
+            <p className="mt-1 text-ink-3">{figure(sent.length + cutSent - shownEffects)} more not shown.</p>
           )}
         </div>
       ))}

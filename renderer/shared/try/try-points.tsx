@@ -104,7 +104,7 @@ function NodePoints({ of: node }: { readonly of: PreviewNode }): ReactElement {
           ))}
         </tbody>
       </table>
-      {node.cutPoints > 0 && <p className="px-2.5 py-1.5 text-ink-3">{figure(node.cutPoints)} more are not shown.</p>}
+      {node.cutPoints > 0 && <p className="px-2.5 py-1.5 text-ink-3">{figure(node.cutPoints)} more not shown.</p>}
     </div>
   );
 }

@@ -82,7 +82,7 @@ export function CrashChart({
         ))}
         {owners < 2 && (
           <Lane name="The alert">
-            <Mark at="0%">waits until the only owner is back</Mark>
+            <Mark at="0%">waits for its only owner to return</Mark>
           </Lane>
         )}
         {measured !== null && (

@@ -7,7 +7,7 @@ import { settingText } from './setting-words.ts';
 
 const hints: Readonly<Record<SettingName, string>> = {
   redundancy: 'How many members own a topic and can deliver its alerts.',
-  delayMs: 'How long each owner waits for the one before it.',
+  delayMs: 'How long each owner waits for the previous owner to deliver an alert.',
   gossipIntervalMs: 'How often each member gossips its updates.',
   gossipMembers: 'How many members receive each round of gossip.',
   syncIntervalMs: 'How often two members sync their full state.',
