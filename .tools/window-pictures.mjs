@@ -294,7 +294,7 @@ async function editHandler(page) {
 async function createHandler(page) {
   await page.getByRole('button', { name: 'New handler' }).click();
   await page.getByRole('textbox', { name: 'Name' }).fill('phone-lead');
-  await page.getByRole('combobox', { name: 'Kind' }).selectOption('pushover');
+  await page.getByRole('combobox', { name: 'Type' }).selectOption('pushover');
   await page.getByRole('textbox', { name: 'Device' }).fill('phone');
   await page.getByRole('button', { name: 'Create handler' }).click();
   await page.getByRole('alert').waitFor();

@@ -27,7 +27,7 @@ export interface HostOptions extends ServeOptions {
 }
 
 export interface Host extends Served {
-  /** Stops the lab and closes everything that was opened for pages. */
+  /** Stops the lab and releases the host's resources, such as its terminals. */
   close(): Promise<void>;
 }
 

@@ -14,7 +14,7 @@ export function PastActions(): ReactElement {
   const { replay } = useLab().feed;
   const { isNarrow } = useFrame();
   const saveFilm = useFilmSaver();
-  if (replay.isFilm) return <span className="text-xs whitespace-nowrap text-ink-3">Saved films are read-only</span>;
+  if (replay.isFilm) return <span className="text-xs whitespace-nowrap text-ink-3">Saved history is read-only</span>;
   return (
     <>
       {!isNarrow && <span className="text-xs whitespace-nowrap text-ink-3">History is read-only</span>}

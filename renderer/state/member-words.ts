@@ -1,4 +1,4 @@
-/** The text under a member's name, and its accessible name. The caller passes in the current time. */
+/** Builds a member's caption on the map and its label for screen readers. The caller passes in the current time. */
 import type { Owner } from './deliveries.ts';
 import type { MemberFacts } from './members.ts';
 import { shortEvent } from './topics.ts';

@@ -98,8 +98,8 @@ export function wayBack(scene: Scene, now: Scene): readonly (ScenarioItem | SetL
   });
   const isHot = (event: string): boolean =>
     scene.incidents.some(({ host, kind }) => kind === 'hot' && event.endsWith(`:${host}`));
-  // Wait only for alerts raised since the scene was recorded, and for alerts on hosts that had a `hot` incident at that
-  // time. Other older alerts may never clear, for example because their task was deleted.
+  // Only two kinds of alerts must clear: those raised since the scene was recorded, and those on hosts that had a `hot`
+  // incident at that time. The rest may never clear, for example because their task was deleted.
   const isNew = ({ event, key }: Scene['alerts'][number]): boolean =>
     isHot(event) || !scene.alerts.some((before) => before.key === key);
   return [

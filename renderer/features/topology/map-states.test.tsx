@@ -73,7 +73,9 @@ describe('when the first owner is silent', () => {
     await renderLab('takeover-waiting', { selection: { kind: 'member', name: 'kapacitor-2' } });
     expect(within(map()).getByRole('button', { name: /^kapacitor-2, alive, holds web-03 for 0\.\d s$/ })).toBeTruthy();
     expect(map().textContent).toMatch(/delivers web-03 in 0\.\d s/);
-    expect(within(inspector()).getByRole('progressbar', { name: "Progress of the second owner's wait" })).toBeTruthy();
+    expect(
+      within(inspector()).getByRole('progressbar', { name: 'Time until the second owner takes over' }),
+    ).toBeTruthy();
   });
 
   test('announces the takeover while the first owner is still gone, and draws the line from the member that delivers', async () => {

@@ -61,7 +61,7 @@ function Waits({ wait, event }: { readonly wait: Waiting; readonly event: string
         <span className="text-ink-2">until it delivers {event}</span>
       </div>
       <Bar
-        label={`Progress of the ${ownerWord(wait.rank)}'s wait`}
+        label={`Time until the ${ownerWord(wait.rank)} takes over`}
         fraction={left / Math.max(1, wait.until - wait.from)}
         className="mt-2"
         valueText={countdown(left)}
@@ -79,7 +79,7 @@ function Delivered({ alert, rank }: { readonly alert: AlertRecord; readonly rank
         <span className={large}>{measured(first.at - alert.at)}</span>
         <span className="text-ink-2">from event to delivery; sent {timesWord(alert.deliveries.length)}</span>
       </div>
-      <Bar label={`Progress of the ${ownerWord(rank)}'s wait`} fraction={1} className="mt-2" valueText="over" />
+      <Bar label={`Time until the ${ownerWord(rank)} takes over`} fraction={1} className="mt-2" valueText="over" />
     </Section>
   );
 }
