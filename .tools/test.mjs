@@ -7,7 +7,7 @@
 // command is printed. Nothing is installed automatically.
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { findChromium, missing, onPath } from './needs.mjs';
 
@@ -66,6 +66,15 @@ function fail(what, count = 1) {
   failures.push(what);
 }
 
+/** The start of an error message. The summary repeats it, because a CI service may show only the end of the log. */
+function excerpt(message = '') {
+  return message
+    .split('\n')
+    .slice(0, 6)
+    .map((line) => `    ${line.slice(0, 300)}`)
+    .join('\n');
+}
+
 function skip(what, install, count = 1) {
   counts.skipped += count;
   console.log(`skipped: ${what}${install === null ? '' : `; to run it: ${install}`}`);
@@ -98,13 +107,15 @@ async function unit() {
   const report = freshReport('unit.json');
   await run([bin('vitest'), 'run', '--reporter=default', '--reporter=json', `--outputFile.json=${report}`]);
   if (!existsSync(report)) return fail('unit (no report was written)');
-  const { numPassedTests, numFailedTests, numPendingTests, numFailedTestSuites, testResults } = JSON.parse(
-    readFileSync(report, 'utf8'),
-  );
+  const { numPassedTests, numPendingTests, testResults } = JSON.parse(readFileSync(report, 'utf8'));
   pass(numPassedTests);
-  if (numFailedTests > 0) fail('unit', numFailedTests);
-  // A file that fails to load reports no failed tests, but must still count as a failure.
-  else if (numFailedTestSuites > 0) fail('unit (a test file did not load)', numFailedTestSuites);
+  for (const { name, status, message, assertionResults } of testResults) {
+    const file = relative(root, name);
+    const failed = assertionResults.filter((result) => result.status === 'failed');
+    for (const { fullName, failureMessages } of failed) fail(`${file} › ${fullName}\n${excerpt(failureMessages[0])}`);
+    // A file that fails to load reports no failed tests, but must still count as a failure.
+    if (status === 'failed' && failed.length === 0) fail(`${file}\n${excerpt(message)}`);
+  }
   if (numPendingTests > 0) {
     const names = testResults.flatMap(({ assertionResults }) =>
       assertionResults.filter(({ status }) => status === 'pending' || status === 'skipped'),
@@ -144,7 +155,8 @@ async function endToEnd() {
   const repeated = testsOf(suites).filter(({ status }) => status === 'flaky');
   for (const { title } of repeated) console.log(`passed only at the second try: ${title}`);
   pass(stats.expected + Math.min(repeated.length, mostRepeated));
-  if (stats.unexpected > 0) fail('end-to-end', stats.unexpected);
+  for (const { projectName, title, status, results } of testsOf(suites))
+    if (status === 'unexpected') fail(`${projectName} › ${title}\n${excerpt(results.at(-1)?.error?.message)}`);
   if (repeated.length > mostRepeated) fail('end-to-end (too many second tries)', repeated.length - mostRepeated);
   if (stats.expected + stats.unexpected === 0) fail('end-to-end (no test was run)');
   for (const [why, count] of reasonsToSkip(suites)) {
