@@ -5,7 +5,10 @@ import type { HostOptions } from './e2e/fixtures/window-test.ts';
 delete process.env['NO_COLOR'];
 
 const inWindow = '**/window/*.spec.ts';
-/** These tests check only the page, so the host makes no difference and they are not repeated in Electron. */
+/**
+ * These tests check only the page, which is the same in a browser and in Electron, so they are not repeated in
+ * Electron.
+ */
 const ofThePage = '**/window/accessibility.spec.ts';
 /**
  * The stand-in is a fake Electron that shows the page in Chromium. The browser tests already cover the page, so the

@@ -111,7 +111,7 @@ function median(values) {
   return sorted.length % 2 === 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
 }
 
-/** Rounds to three digits, because the measurements are not more accurate than that. */
+/** Rounds to three significant digits, because the measurements are no more accurate than that. */
 function short(value) {
   if (!Number.isFinite(value)) return '–';
   if (Math.abs(value) >= 100) return Math.round(Number(value.toPrecision(3))).toLocaleString('en-US');

@@ -80,7 +80,7 @@ const parts = {
       'electron/contract',
       'member/api',
       'member/base',
-      // The page runs TICKscripts using the same code as a member.
+      // These folders are sources of the UI too, because it runs TICKscripts with the same code as a member.
       ...['alerts', 'handlers', 'influx', 'pipeline', 'tasks', 'tick'].map((core) => `member/${core}`),
       'vite.config.ts',
       'package-lock.json',

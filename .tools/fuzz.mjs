@@ -203,7 +203,8 @@ if (options.case !== undefined) {
 console.log(`fuzz: seed ${seed}, ${options.minutes} minutes`);
 const { totals, nodes, samples } = await fuzz();
 await closeWorker();
-// Code is still being compiled during the first ten thousand cases or so, so the first half of the samples is ignored.
+// V8's JIT compiler is still warming up during the first ten thousand cases or so, so ignore the first half of the
+// memory samples.
 const settled = samples.slice(Math.floor(samples.length / 2));
 const heapSlope = slopePerMinute(settled, ({ heapUsed }) => heapUsed);
 const [first, last] = [settled[0], settled.at(-1)];

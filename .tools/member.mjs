@@ -7,9 +7,9 @@ import { join } from 'node:path';
 const logLimit = 100_000;
 
 /**
- * Runs `node ...args -config …` and resolves once the member is listening. `ask` calls its API with text or JSON, and
- * returns the JSON response or null. `ended` resolves with the exit code. `log` holds the member's output, up to a
- * limit.
+ * Runs `node ...args -config …` and resolves once the member is listening. In the result, `ask` sends a request with a
+ * text or JSON body to the member's API, and returns the parsed response (null if it is empty). `ended` resolves with
+ * the exit code. `log` returns the member's output, truncated if it is very long.
  */
 export async function startMember(folder, args, environment = {}) {
   const config = join(folder, 'kapacitor.conf');

@@ -1,6 +1,6 @@
 /**
- * Tests exactly-once delivery on real processes, with redundancy 2 and a delay of 2 s per member. Without a fault, an
- * event is delivered once. If the first owner is killed or frozen just before the event, the second one delivers it
+ * Tests exactly-once delivery on real processes, with redundancy 2 and a `delay-per-member` of 2 s. Without a fault, an
+ * event is delivered once. If the first owner is killed or frozen just before the event, the second owner delivers it
  * once. Inline handlers deliver once per member. `FAILOVER_RUNS` sets the number of rounds (use 20 before a release).
  */
 import { expect, test } from '@playwright/test';

@@ -13,8 +13,8 @@ const here = fileURLToPath(import.meta.url);
 const root = join(dirname(here), '../..');
 const words = process.argv.slice(2).filter((word) => word !== '--browser');
 /**
- * A crash within this time means that Electron never opened a window, for example because its sandbox can't start on
- * this system.
+ * If Electron crashes within this time after launch, we assume that it never opened a window, for example because its
+ * sandbox can't start on this system.
  */
 const earlyMs = 10_000;
 const crashes: readonly (NodeJS.Signals | null)[] = ['SIGTRAP', 'SIGABRT', 'SIGILL', 'SIGSEGV'];
@@ -28,8 +28,8 @@ function hasDisplay(): boolean {
 }
 
 /**
- * Runs a host in this terminal and exits when the host does. `takesOver` is called first: if it starts a fallback host
- * and returns true, this process keeps running.
+ * Runs a host in this terminal. When the host exits, `takesOver` is called. If it starts a fallback host and returns
+ * true, this process keeps running. Otherwise this process exits too.
  */
 function run(
   program: string,

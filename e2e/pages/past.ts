@@ -27,7 +27,10 @@ export class Past {
     return Number(await this.moment.getAttribute('aria-valuenow'));
   }
 
-  /** Uses the keyboard to move the playhead by minutes and seconds, until it is within half a second of `at`. */
+  /**
+   * Uses the keyboard to move the playhead, in steps of a minute and then a second, until it is within half a second of
+   * `at`.
+   */
   async goTo(at: number): Promise<void> {
     await this.moment.focus();
     const seconds = Math.round(((await this.at()) - at) / 1000);

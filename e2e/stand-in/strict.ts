@@ -5,7 +5,7 @@
 export function strict<T extends object>(name: string, object: T): T {
   return new Proxy(object, {
     get(target, key) {
-      // `await` reads `then` from every value, so reading it is allowed.
+      // Allow reading `then`, because `await` checks every value for that property.
       if (typeof key === 'string' && key !== 'then' && !(key in target)) unmodelled(`${name}.${key}`);
       const value: unknown = Reflect.get(target, key, target);
       return typeof value === 'function' && !isClass(value) ? value.bind(target) : value;

@@ -50,7 +50,7 @@ test('each member that runs the inline example delivers its alert: three deliver
   await lab.runFromPalette('hot web-05', 'Make web-05 run hot');
   const option = await lab.alerts.choose('CRITICAL', 'cpu_inline:web-05');
   await expect(option).toContainText('delivered 3 times', { timeout: 20_000 });
-  await expect(lab.alerts.detail.getByText('inline, one per member')).toBeVisible();
+  await expect(lab.alerts.detail.getByText('inline handler, one per member')).toBeVisible();
   await expect(lab.alerts.outcome).toContainText('Delivered three times');
   await expect(async () => {
     const rows = await lab.alerts.rows();

@@ -151,7 +151,7 @@ test('D6: predicts what other settings would do, and measures it on the lab with
   for (const name of [/^Time to detect a dead member/, /^Time until the second owner delivers/, /^Gossip bytes/]) {
     await expect(row(name).getByRole('cell').last()).toHaveText(/^[\d.]+ (ms|s|\/s)$/, { timeout: 200_000 });
   }
-  // The members' previous settings are restored.
+  // After the measurement, the members return to their previous settings.
   await until(
     async () => (await labCommand(home, 'config', 'kapacitor-1')).includes('delay-per-member = "2s"'),
     60_000,

@@ -1,6 +1,6 @@
 /**
- * Tests connecting the app to the address of a cluster that another process runs. The connection is read-only until the
- * user allows changes.
+ * Tests connecting the app to a remote cluster, which here runs in another process. The connection is read-only until
+ * the user allows changes.
  */
 import { execFileSync } from 'node:child_process';
 import { hasSshd, someSshd, type SomeSshd } from '../../electron/remote/testing/some-sshd.ts';
@@ -31,7 +31,7 @@ const test = base.extend<{
     const sshd = await someSshd();
     await use(sshd);
     sshd.stop();
-    // Remove the host key that ssh added to this user's known_hosts file when the test confirmed it.
+    // When the test accepted the server's host key, ssh added it to this user's known_hosts file. Remove it again.
     execFileSync('ssh-keygen', ['-R', `[127.0.0.1]:${sshd.settings.port}`], { stdio: 'ignore' });
   },
 });

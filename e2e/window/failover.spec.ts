@@ -44,7 +44,7 @@ test('the failover scenario: every step completes, and the second owner delivers
 
   const answer = await fetch(`${await inboxOf(lab.home)}/deliveries`);
   const { deliveries }: { deliveries: readonly InboxRecord[] } = await answer.json();
-  // Check only this topic. Other tests on the same lab put handlers in the script, and those deliver once per member.
+  // Check only this topic. Other tests on the same lab use inline handlers, which deliver each alert once per member.
   const shared = deliveries.filter(({ topic }) => topic === 'cpu-alerts');
   expect(shared.filter(({ count }) => count !== 1)).toEqual([]);
 });

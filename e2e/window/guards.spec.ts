@@ -116,7 +116,8 @@ test('M19, D13: production asks once before a task is redefined, and its tab ret
   await expect(remote.note(`${id} is defined on two members.`)).toBeVisible();
   await expectRunning('after');
 
-  // The command shown for changing an option contains the member's address and quotes the value (S1 in acceptance.md).
+  // The command shown for changing an option must work in a terminal (S1 in acceptance.md), so it contains the member's
+  // address and quotes the value.
   await remote.goTo('Configuration');
   await page.getByRole('button', { name: 'Change smtp.from' }).click();
   await page.getByRole('table').getByRole('textbox').fill(`"it's"`);

@@ -1,8 +1,8 @@
 /**
- * Measures how smoothly the UI runs while three members receive 20,000 points and raise 200 alerts per second. Opens
- * every screen once, each for the same length of time. This is not a test and not part of the suite. Run
- * `MEASUREMENTS=1 npx playwright test --project=measurements` on an otherwise idle computer. `LOAD_MINUTES` sets the
- * duration, which defaults to 5. The members run at the lowest priority, unless `EQUAL_PRIORITY` is set.
+ * Measures how smoothly the UI runs while, every second, three members receive 20,000 points and raise 200 alerts. Each
+ * screen is measured for the same length of time. This is not a test and not part of the suite. Run `MEASUREMENTS=1 npx
+ * playwright test --project=measurements` on an otherwise idle computer. `LOAD_MINUTES` sets the duration, which
+ * defaults to 5. The members run at the lowest priority, unless `EQUAL_PRIORITY` is set.
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { constants, setPriority } from 'node:os';

@@ -48,7 +48,7 @@ test('a fourth member joins and is removed; all lists are updated within 5 s', a
   await topology.expectBelief('kapacitor-1', ['self', 'alive', 'alive'], 5000);
 });
 
-/** The destinations of this InfluxDB's subscriptions, one entry each. */
+/** Returns the destination URLs of all subscriptions on this InfluxDB server, as one flat list. */
 async function subscriptions(influx: string): Promise<readonly string[]> {
   const response = await fetch(`${influx}/query?q=SHOW+SUBSCRIPTIONS`, { method: 'POST' });
   const body: { results: { series?: { columns: string[]; values: unknown[][] }[] }[] } = await response.json();

@@ -194,7 +194,7 @@ async function narrow(lab: LabWindow): Promise<void> {
   await lab.page.setViewportSize({ width: 1440, height: 900 });
 }
 
-/** In a small window, the app may already have closed this panel automatically. */
+/** Closes a panel if it is still open. When the app's window is small, the app may already have closed it. */
 async function closeIfOpen(page: Page, name: string): Promise<void> {
   const button = page.getByRole('button', { name });
   if (await button.isVisible()) await button.click();

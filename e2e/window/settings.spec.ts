@@ -3,7 +3,7 @@ import { expect, test } from '../fixtures/window-test.ts';
 
 test('every list shows times as chosen: local, UTC or relative; a reload keeps the choice', async ({ lab }) => {
   const { page } = lab;
-  // Local time must differ from UTC, but the computer that runs this test may be set to UTC.
+  // Override the time zone, because this test needs local time to differ from UTC, and the computer may be set to UTC.
   const session = await page.context().newCDPSession(page);
   await session.send('Emulation.setTimezoneOverride', { timezoneId: 'Asia/Kolkata' });
   await page.reload();

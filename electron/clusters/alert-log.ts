@@ -65,7 +65,10 @@ export class AlertLog {
   private readonly moments = new Map<string, readonly Entry[]>();
   private readonly touched = new Set<Entry>();
   private held: InboxDelivery[] = [];
-  /** The time since which all members have been running and connected. Null if any member is down or disconnected. */
+  /**
+   * The start of the current period in which all members are running and connected. Null while any member is down or
+   * disconnected.
+   */
   private wholeSince: number | null = null;
 
   /** `known` contains the records from earlier runs, newest first. */

@@ -210,8 +210,8 @@ export class ClusterWatch {
   private async readTopics(): Promise<void> {
     this.topicsAt = Date.now();
     const { store, canAnswer } = this.options;
-    // Always queries the same member. Otherwise the list would flip back and forth when two sides of the cluster see
-    // different owners.
+    // Always query the first responsive member. If members took turns, the topic list would flip back and forth
+    // whenever the two sides of a split disagree about the owners.
     const first = store.state.members.find(({ name }) => this.watched.has(name) && canAnswer(name));
     const answer = await this.watched.get(first?.name ?? '')?.client.topics();
     if (answer?.ok !== true) return;

@@ -62,8 +62,8 @@ export class LineStream {
     };
     response.on('data', (chunk: Buffer) => {
       text += decoder.write(chunk);
-      // Servers often send each line as a separate chunk. Chunks that arrive together are emitted back to back, and
-      // `take` runs after the last one.
+      // Servers often send each line as a separate chunk. Node emits chunks that arrive together back to back, so
+      // deferring `take` to a microtask lets it process all of them in one call.
       if (!isWaiting) queueMicrotask(take);
       isWaiting = true;
     });

@@ -1,6 +1,6 @@
 /**
  * Calls one member's API for the lab. Responses are validated, because the member may be running a different
- * implementation.
+ * implementation of Kapacitor.
  */
 import { request, type ClientRequest, type IncomingMessage } from 'node:http';
 import { request as secureRequest } from 'node:https';

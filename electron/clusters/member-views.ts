@@ -10,8 +10,8 @@ import { instantMs } from './instant.ts';
 type Names = (memberId: string) => string;
 
 /**
- * Applies this member's response to `GET /cluster`. For a member that is still suspect, the time at which it will be
- * declared dead (`deadAt`) is kept from an earlier observation.
+ * Updates `member` with its response to `GET /cluster`. If it still suspects another member, the time at which it will
+ * declare that member dead (`deadAt`) is kept from an earlier observation.
  */
 export function withClusterView(member: LabMember, view: ClusterView, nameOf: Names, seenAt: number): LabMember {
   const views = view.members.map((other): MemberView => {
@@ -57,9 +57,9 @@ export function withObservation(member: LabMember, observation: StampedObservati
       );
     }
     case 'forgotten':
-      // Gossip forgets a dead member after 30 s, but the cluster still lists it, so its view must stay. The filter
-      // compares a view's name with a member ID, so it drops only members that the app doesn't know, which use their ID
-      // as their name. Known members stay until they disappear from the member list.
+      // Gossip forgets a dead member after 30 s, but the cluster still lists it, so its entry in `views` must stay.
+      // This filter drops only members that the app doesn't know: `observation.member` is an ID, and only unknown
+      // members have their ID as their name. Known members stay until they disappear from the member list.
       return { ...member, views: member.views.filter((view) => view.member !== observation.member) };
     case 'cluster-state':
       return { ...member, clusterState: observation.state, clusterId: observation.clusterId };

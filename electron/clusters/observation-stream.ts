@@ -43,7 +43,7 @@ export class ObservationStream {
   private take(text: string): ReadObservation[] {
     const observation = readObservation(text);
     if (observation === null) return [];
-    // A new process is responding, so the sequence numbers start over.
+    // A different `run` means that the member has restarted, so its sequence numbers start over.
     if (observation.run !== this.run) {
       this.run = observation.run;
       this.seq = 0;

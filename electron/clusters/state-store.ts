@@ -148,8 +148,8 @@ function merged(changes: readonly Change[]): Change[] {
 }
 
 /**
- * Called when a change replaces the whole alert list. Later changes to single alerts must stay after it in the batch.
- * If they were merged into earlier changes, the new list would overwrite them.
+ * Called when a change replaces the whole alert list. It stops `merged` from moving later changes to individual alerts
+ * ahead of that replacement, which would overwrite them.
  */
 function forgetAlerts(places: Map<string, number>): void {
   for (const key of places.keys()) if (key.startsWith('alert')) places.delete(key);

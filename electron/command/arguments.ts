@@ -157,7 +157,10 @@ export function parseCommand(
   return name === 'import' ? importCommand(own, environment['KAPACITOR_UNSAFE_SSL']) : clientCommand(name, own);
 }
 
-/** Resolves a lab name, given as `--lab NAME` or `up NAME`, to a folder inside the user's lab home. */
+/**
+ * Resolves a lab name, given as `--lab NAME` or `up NAME`, to that lab's folder in the directory that holds the user's
+ * labs.
+ */
 function labNamed(
   command: CommandName,
   values: Flags['values'],

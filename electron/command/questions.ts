@@ -9,7 +9,7 @@ const echo = new Writable({
   },
 });
 let isHidden = false;
-/** Created when the first question is asked, because reading standard input keeps the program running. */
+/** Not created until the first question is asked, because reading standard input keeps the program from exiting. */
 let lines: AsyncIterator<string> | null = null;
 
 /** Returns the answer, or an empty string at the end of the input. If `hidden`, the typed text is not shown. */

@@ -28,7 +28,7 @@ export function readActions(text: unknown): readonly DesktopAction[] | null {
 }
 
 export interface Desktop {
-  /** Replaces the page's actions in the menu. `run` is called with the ID of the one that the user chooses. */
+  /** Sets which of the page's actions appear in the application menu. When the user picks one, `run` gets its ID. */
   showActions(actions: readonly DesktopAction[], run: (id: string) => void): void;
   /**
    * Calls `open` with the destination whenever the user follows a link to the app or clicks a notification. If that

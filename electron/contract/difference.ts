@@ -63,8 +63,8 @@ export function withDifference(before: Json, difference: Difference): Json {
 function listDifference(before: readonly Json[], after: readonly Json[]): Difference | null {
   const places = new Map<Json, number>();
   before.forEach((item, index) => places.set(item, index).set(identityOf(item) ?? item, index));
-  // An item that has no key, name or ID (see `identityOf`), such as an alert's step, is compared with the old item at
-  // the same index.
+  // An item that has no key, name or ID (see `identityOf`), such as an entry in an alert's `steps`, is compared with
+  // the old item at the same index.
   const placeOf = (item: Json, index: number): number | null => {
     const identity = identityOf(item);
     return identity === null ? index : (places.get(identity) ?? null);

@@ -13,7 +13,8 @@ export const inboxDelivery = z.object({
   eventAt: z.number(),
   message: z.string(),
   /**
-   * The event's series and values. They are shown if the inbox can't preview this kind of message. Empty if unknown.
+   * Label and value pairs for the event's data: the series, then the values of its last row. They are shown if the
+   * inbox can't preview this kind of message. Empty if unknown.
    */
   fields: z.array(z.tuple([z.string(), z.string()])),
   /** Member ID of the sender. Null if the sender is a different Kapacitor implementation. */

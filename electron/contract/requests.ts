@@ -153,8 +153,8 @@ export const requests = {
   'lab.mark': call(mark, nothing, true),
   'member.add': call(nothing, z.object({ name: memberName }), true),
   /**
-   * Removes the member from the cluster, then stops its process. `left` is the leftover subscription that still sends
-   * data to the member, or null if there is none.
+   * Removes the member from the cluster, then stops its process. `left` is the InfluxDB subscription that still sends
+   * data to the removed member, or null if there is none.
    */
   'member.remove': call(z.object({ name: memberName }), z.object({ left: leftSubscription.nullable() }), true),
   'member.crash': call(z.object({ name: memberName }), nothing, true),
@@ -182,8 +182,8 @@ export const requests = {
    */
   'data.incident': call(z.object({ host: z.string(), incident: incident.nullable() }), nothing, true),
   /**
-   * Changes the shape of a host's sample data, such as `steady` or `flapping`, after `afterSeconds`. Pass `all` as the
-   * host to change every host. A `spike` or `gap` ends automatically.
+   * Makes a host's sample data follow a pattern, such as `steady` or `flapping`, starting in `afterSeconds` seconds.
+   * Pass `all` as the host to change every host. A `spike` or `gap` ends automatically.
    */
   'data.shape': call(
     z.object({ host: z.string(), shape, afterSeconds: z.number().int().min(0).max(3_600) }),
@@ -191,7 +191,7 @@ export const requests = {
     true,
   ),
   'data.pause': call(z.object({ paused: z.boolean() }), nothing, true),
-  /** Returns the number of sample points that each member has accepted, for each of the last 60 seconds. */
+  /** Returns how many points of sample data each member accepted in each of the last 60 seconds. */
   'data.taken': call(
     nothing,
     z.array(z.object({ name: z.string(), taken: z.array(z.object({ second: z.number(), points: z.number() })) })),
@@ -383,7 +383,10 @@ export const requests = {
    */
   'connections.save': call(
     z.object({ settings: connectionSettings, secrets: connectionSecrets, before: connectionName.nullable() }),
-    /** `memory`: the system has no key store, so the user has to type the secrets again after a restart. */
+    /**
+     * Where the secrets are kept. `memory` means that the system has no key store, so the user has to type them again
+     * after a restart.
+     */
     z.object({ secretsIn: z.enum(['system', 'memory']) }),
     false,
   ),

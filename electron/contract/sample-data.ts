@@ -50,8 +50,8 @@ export function incidentAt(spans: readonly IncidentSpan[], second: number): Inci
 }
 
 /**
- * Makes a host's sample data follow a pattern, such as a spike, starting at `from` (in seconds). This replaces any
- * incidents that were scheduled for later.
+ * Makes a host's sample data follow a pattern, such as a spike, starting at `from` (in seconds since 1970). This
+ * replaces any incidents that were scheduled for later.
  */
 export function withShape(spans: readonly IncidentSpan[], chosen: Shape, from: number): IncidentSpan[] {
   const begun = shapeIncidents[chosen];

@@ -106,7 +106,7 @@ export const alertStep = z.object({
 });
 
 export const alertRecord = z.object({
-  /** All members use the same key for an event (rule D15). */
+  /** Identifies the event. All members compute the same key for it (rule D15). */
   key: z.string(),
   topic: z.string(),
   event: z.string(),
@@ -274,8 +274,8 @@ export const connectionState = z.object({
     z.object({ member: z.string(), url: z.string(), report: probeReport.nullable(), nextTryAt: z.number().nullable() }),
   ),
   /**
-   * The kinds of information that the responding members can't provide, for example because they run Kapacitor 1.5.4.
-   * The value `members` stands for their view of which members are alive, and `alerts` for the outcome of each alert.
+   * What the responding members can't report, for example because they run Kapacitor 1.5.4. `members`: their view of
+   * which members are alive. `alerts`: the outcome of each alert.
    */
   lacks: z.array(z.enum(['members', 'alerts'])),
   /** The latest rollout since the app was opened. */

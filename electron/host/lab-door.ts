@@ -21,7 +21,7 @@ export class LabDoor implements WireServer {
   private place: LabFolder;
   private opening: Promise<Result<OpenedHost, string>> | null = null;
   private opened: OpenedHost | null = null;
-  /** Functions that disconnect the pages served by this process's own host. */
+  /** One disconnect function for each page that is served by this process, rather than forwarded to another one. */
   private readonly ownPages = new Set<() => void>();
   private readonly timer: NodeJS.Timeout;
 
@@ -107,7 +107,10 @@ export class LabDoor implements WireServer {
     };
   }
 
-  /** If another process has started this lab in the meantime, hands the waiting pages over to that process. */
+  /**
+   * If another process has started this lab in the meantime, disconnects the pages so that they reconnect to that
+   * process.
+   */
   private async followOther(): Promise<void> {
     const own = this.opened;
     if (own === null) return;

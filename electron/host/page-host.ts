@@ -34,7 +34,7 @@ export interface PageHostOptions {
   readonly kind: HostState['host'];
   readonly programs: Programs;
   readonly newLink: () => string | null;
-  /** Where connection secrets are stored. Defaults to the desktop's secret service or this process's memory. */
+  /** Where connection secrets are stored. Defaults to the desktop's secret service, or to memory if there is none. */
   readonly secrets?: SecretStore;
   readonly onTrouble: (message: string) => void;
   /** A saved history file (`.kapfilm`) to show immediately. */

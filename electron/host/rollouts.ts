@@ -42,8 +42,9 @@ export class Rollouts {
   private work: Promise<void> | null = null;
   private isClosed = false;
   /**
-   * Each member's counters from when a lab was first compared with this cluster. They are used to compute the load
-   * before a rollout. The oldest reading is kept, because a longer period gives more reliable averages.
+   * Each member's counters, as read when a lab was first compared with this cluster. They are the baseline for
+   * computing the member's load before a rollout. The oldest reading is kept, because a longer period gives more
+   * reliable averages.
    */
   private readonly earlier = new Map<string, MemberCounts>();
 

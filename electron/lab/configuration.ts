@@ -67,7 +67,7 @@ export async function checkConfig(plan: Plan, name: string, text: string): Promi
 /** The command line that has the same effect as replacing the member's kapacitor.conf with `text`. */
 export async function applyCommand(plan: Plan, name: string, text: string): Promise<string> {
   const changes = tomlChanges((await readMemberConfig(plan, name)) ?? '', text);
-  // If no option has changed (only comments, for example), the closest command is to open the file in an editor.
+  // If no option has changed (only comments, for example), the closest equivalent is opening the file in an editor.
   if (changes.length === 0) return `$EDITOR ${labFiles.memberConfig(plan.dir, name)}`;
   return configCommand(name, changes, (path) => optionAt(path)?.field.secret === true);
 }

@@ -61,7 +61,7 @@ export function clientOf(plan: Pick<Plan, 'secret'>, member: PlannedMember): Mem
   return new MemberClient(ownerUrl(plan, member.api));
 }
 
-/** Planned members that are running and responding. */
+/** The members in the lab's plan that are running and responding. */
 export function runningMembers(context: Pick<LabContext, 'store' | 'plan'>): PlannedMember[] {
   return context.plan.members.filter(({ name }) => memberState(context, name)?.process === 'running');
 }

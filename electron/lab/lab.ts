@@ -530,7 +530,10 @@ export class Lab {
     return state === 'frozen' ? this.thaw(name) : this.startMember(name);
   }
 
-  /** Returns success if the process is already in this state, for example after a double click. Otherwise null. */
+  /**
+   * Returns a successful result if the member's process is already in the requested state, for example because the user
+   * double-clicked a button. Otherwise returns null.
+   */
   private isAlready(name: string, process: LabMember['process']): Promise<Result<void, LabError>> | null {
     return this.isUp && memberState(this, name)?.process === process ? Promise.resolve(ok(undefined)) : null;
   }

@@ -68,8 +68,8 @@ export async function measure(running: RunningLab, order: MeasureOrder): Promise
 }
 
 /**
- * Applies the settings to each member, stopping at the first failure. Saves each changed member's previous file in
- * `old`.
+ * Applies the settings to each member, stopping at the first failure. For each member that is changed, the previous
+ * text of its configuration file is saved in `old`.
  */
 async function applySettings(
   running: RunningLab,

@@ -185,7 +185,10 @@ export class RunningLab {
     await savePlan(this.context.plan);
   }
 
-  /** Removes the members from the state once the lab has stopped, so that the page lists the planned members again. */
+  /**
+   * Removes the members from the state once the lab has stopped, so that the page goes back to listing the members in
+   * the lab's plan.
+   */
   showNobody(): void {
     this.context.store.change(
       ...this.context.store.state.members.map(({ name }) => ({ part: 'member-gone' as const, name })),

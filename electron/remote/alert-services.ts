@@ -1,7 +1,7 @@
 /**
- * Copies the configuration of alert services into a lab, so that copied scripts find their endpoints and workspaces. No
- * other sections are copied, because the InfluxDB, scraper and autoscaling settings would connect the lab to
- * production.
+ * Copies the configuration of alert services into a lab, so that the HTTP endpoints and Slack workspaces that copied
+ * scripts refer to exist there. No other sections are copied, because the InfluxDB, scraper and autoscaling settings
+ * would connect the lab to production.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { secretNames } from '../../member/base/hide-passwords.ts';
@@ -51,7 +51,7 @@ function servicesIn(shown: ShownSections): readonly AlertService[] {
         Object.entries(given).filter(([option]) => option !== key),
       );
       // If a config section has only one element (such as one Slack workspace), that element is implicitly the default.
-      // Once it is copied to the lab, the section also has a built-in element, so the default must be set explicitly.
+      // In the lab, the section already has a built-in element, so the copy must be marked as the default explicitly.
       if (elements.length === 1 && 'default' in options) options['default'] = true;
       // HTTP POST endpoints can't be disabled, so the example endpoint that every Kapacitor has must be excluded by
       // name.

@@ -12,7 +12,7 @@ let folder = '';
 beforeEach(async () => void (folder = await mkdtemp(join(tmpdir(), 'kl-book-'))));
 afterEach(() => rm(folder, { recursive: true }));
 
-/** Inverts the bytes, so that no secret is readable and no key store is needed. */
+/** A fake cipher that flips every bit. It makes secrets unreadable without needing the system's key store. */
 const cipher: Cipher = {
   encrypt: (text) => Buffer.from(Buffer.from(text).map((byte) => 255 - byte)),
   decrypt: (bytes) => Buffer.from(bytes.map((byte) => 255 - byte)).toString(),

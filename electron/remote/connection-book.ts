@@ -1,4 +1,4 @@
-/** The saved connections. Their secrets are in the key store, keyed by connection name. */
+/** The saved connections. Their secrets are kept separately in a `SecretStore`, under the connection's name. */
 import { mkdir, readFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { z } from 'zod';

@@ -88,7 +88,7 @@ export async function copyIntoLab(
   const [first, ...others] = targets;
   if (first === undefined) return err('this lab has no members');
   const items: CopyResult['items'] = [];
-  // Copy the services first, because a task looks up its endpoints and the global services when it starts.
+  // Copy the alert services first. When a task starts, it looks up its endpoints and the services with `global = true`.
   for (const service of servicesOf(setup))
     items.push({ ...configName(service.id), ...(await copyService(service, targets)) });
   const copied = await copyDefinitions(withoutSecrets(setup).definitions, {

@@ -12,7 +12,10 @@ import { TunnelKeeper } from './ssh/tunnel-keeper.ts';
 const limitMs = 60_000;
 
 export interface ClusterSetup extends Definitions {
-  /** The alert services in use. If the member refuses to list them, its definitions can still be copied. */
+  /**
+   * The alert services in use, or an error if the member refuses to list them. The definitions can be copied either
+   * way.
+   */
   readonly services: Result<readonly AlertService[], string>;
 }
 

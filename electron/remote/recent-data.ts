@@ -7,7 +7,7 @@ import type { KapacitorApi } from '../lab/import/kapacitor-api.ts';
 
 /**
  * Reads recent points from the InfluxDB that a remote member uses. Fails if that InfluxDB needs a login, because the
- * member reveals its address but not the credentials.
+ * member's API reveals InfluxDB's address but not the credentials.
  */
 export async function recentElsewhere(api: KapacitorApi, seconds: number): Promise<Result<RecentWrite[], string>> {
   const answer = await api.call('GET', '/config');

@@ -31,8 +31,8 @@ it("reads the documented output of the vendor's kapacitorctl", () => {
 });
 
 /**
- * A fake `kapacitorctl`. It prints the documented output only if its GET succeeds, its DELETE is refused, and its URL
- * doesn't contain the password. Otherwise it fails.
+ * A fake `kapacitorctl`. It sends a GET and a DELETE to `KAPACITOR_URL`. It prints the sample output (`documented`)
+ * only if the GET succeeds, the DELETE is refused, and the URL doesn't contain the credentials. Otherwise it fails.
  */
 const program = `#!/usr/bin/env node
 const http = require('node:http');

@@ -17,8 +17,8 @@ export interface Arrived {
 
 const firstByteLimitMs = 5_000;
 /**
- * How long the download may stall. This is longer than the initial timeout, because giving up now would discard what
- * has already been downloaded.
+ * How long the download may stall once it has begun. This is longer than `firstByteLimitMs`, because giving up midway
+ * would discard what has already been downloaded.
  */
 const pauseLimitMs = 30_000;
 
@@ -83,6 +83,6 @@ process.on('disconnect', () => {
   rmSync(dirname(installer), { recursive: true, force: true, maxRetries: 3 });
   process.exit(1);
 });
-// The channel must not keep this process alive after the installer has finished.
+// The IPC channel to the parent must not keep this process alive after the installer has finished.
 process.channel?.unref();
 createRequire(here)(installer);

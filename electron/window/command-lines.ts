@@ -16,7 +16,10 @@ export function commandFolder(environment = process.env): string {
     : join(homedir(), '.local/bin');
 }
 
-/** Installs the launchers in `folder`. Returns a message that tells the user what was installed and any conflicts. */
+/**
+ * Installs the launchers in `folder`. Returns a message for the user that lists the installed commands and any
+ * conflicts with other programs.
+ */
 export async function installCommands(
   folder: string,
   launchers: readonly Launcher[],
@@ -63,7 +66,7 @@ async function install(file: string, text: string): Promise<boolean> {
   );
 }
 
-/** A symbolic link is never ours, no matter where it points. */
+/** Whether the file is a launcher that this app installed. A symbolic link never counts, no matter where it points. */
 async function isOurs(file: string): Promise<boolean> {
   const isFile = await lstat(file).then(
     (found) => found.isFile(),

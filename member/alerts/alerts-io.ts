@@ -1,7 +1,7 @@
 /**
  * The inputs and outputs of the alerts core. The outputs of a step must be processed in the given order. After a
- * `persist` with durability `sync`, the outputs that follow it in the same step wait until the data is on disk. Other
- * steps never wait for it. Batches are committed in the order of the steps. Rule D21 depends on this order: handlers
+ * `persist` with durability `sync`, the remaining outputs of that step wait until the data is on disk. The outputs of
+ * other steps do not wait. Batches are committed in the order of the steps. Rule D21 depends on this order: handlers
  * start and publications are sent before the data is on disk, but acknowledgements and completions are sent only
  * afterwards.
  */
@@ -67,8 +67,8 @@ export interface MemberSeen {
   readonly id: MemberId;
   readonly status: MemberStatus;
   /**
-   * Whether the member may own topics. False for a new member until it has the current state of the topics that it will
-   * own (rule D20). Its core then emits `synced`.
+   * Whether the member may own topics. False for a new member until it has received the current state of the topics
+   * that it will own (rule D20). At that point, its alerts core emits `synced`.
    */
   readonly mayOwn: boolean;
 }

@@ -277,8 +277,8 @@ function handleHere(
   const key = eventKey(publication, trail.ordinal);
   // In a cluster, events from a replay do not change the shared state (rule D22).
   if (publication.replay === null || topic.isInline || !state.view.isInitialized) {
-    // `group` is null, because it is needed only when a topic's owners compare states, and this event does not go
-    // through owners.
+    // `group` is null. It is needed only when a topic's owners compare their states, and this event is handled locally,
+    // without involving the owners.
     const facts = {
       member: state.options.self,
       key: '',

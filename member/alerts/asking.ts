@@ -130,8 +130,8 @@ function stateOf(state: AlertsState, key: string): AskedState {
     return { key, state: 'waiting', rank: pending.rank };
   if (pending?.phase === 'handling' && hasProgress(state, pending.publication.topic))
     return { key, state: 'handling', rank: pending.rank };
-  // After this response, the member that asked may handle the event. So if a copy arrives here a little later, this
-  // member must ask the other owners before handling it.
+  // After an `unknown` response, the member that asked may handle the event. So if a copy of the event arrives here a
+  // little later, this member must ask the other owners before handling it.
   state.disclaimed.set(key, state.nowMs);
   return { key, state: 'unknown' };
 }
@@ -207,8 +207,8 @@ function notAsked(context: HandlingContext, pending: Pending, id: MemberId): voi
 
 /**
  * Called after the event loop was blocked. During the stall, other owners may have handled events that this member had
- * not started on (rule D19). Events that have only just arrived are safe, because other owners wait for
- * `delayPerMemberMs` before taking over.
+ * not started on, so it must ask them before handling those (rule D19). Events that have only just arrived are exempt,
+ * because other owners wait for `delayPerMemberMs` before taking over.
  */
 export function doubtAll(context: HandlingContext): void {
   const { state } = context;

@@ -41,8 +41,8 @@ export function handle(context: HandlingContext, pending: Pending, cause: Handli
     pending.phase = 'waiting';
     return undefined;
   }
-  // `cause` says why this member handles the event. If the reason is just that it is the topic's first owner, and the
-  // event was forwarded from another topic, keep the cause from that other topic.
+  // `cause` says why this member is handling the event. If the reason is simply that this member is the first owner,
+  // and the event was forwarded from another topic, keep the cause recorded for that topic (such as a takeover).
   pending.cause = cause === 'first-owner' ? trail.cause : cause;
   const topic = ensureTopic(state, publication.topic);
   const staleness = staleOutcome(state, topic, pending);
@@ -58,8 +58,8 @@ export function handle(context: HandlingContext, pending: Pending, cause: Handli
   const confirmedMs = isFresh ? state.nowMs : null;
   const facts = { member: state.options.self, key, previousLevel, updatedWallMs: state.wallMs, group, confirmedMs };
   // Record the event in the register (the stored state of its event ID) even if it repeats the level, so that an older
-  // event arriving afterwards counts as late. The exception is a node that resends an unchanged level after an
-  // interval: there the register must keep the time when the level was last sent.
+  // event arriving afterwards counts as late. The exception is an alert node with `stateChangesOnly(interval)`, which
+  // resends an unchanged level after that interval. Its register must keep the time when the level was last sent.
   if (staleness === null || publication.stateChangesIntervalNs === 0n)
     mergeRegister(state, out, topic.id, publication.event, registerOf(publication, facts));
   if (staleness !== null) return complete(context, pending, staleness);
@@ -218,8 +218,8 @@ export function widenCompletion(context: HandlingContext, completion: Completion
 }
 
 /**
- * Processes another member's report that an event is complete. The report can arrive directly from that owner, as the
- * answer when this member asked about the event (`AskRequest`), or during a sync.
+ * Processes another member's report that an event is complete. The report can arrive in three ways: unprompted from the
+ * owner that handled the event, in response to this member's `AskRequest`, or during a sync.
  */
 export function receiveCompletion(
   context: HandlingContext,
@@ -270,7 +270,7 @@ function noteSecondDelivery({ state, out }: HandlingContext, known: Completion, 
   });
 }
 
-/** Whether this member has already forgotten the events that were completed at `atWallMs`. */
+/** Whether this member has already discarded its records of events that were completed at `atWallMs`. */
 export function isCompletedForgotten(state: AlertsState, atWallMs: number): boolean {
   return atWallMs <= state.completedSinceWallMs || ageMs(state, atWallMs) >= completedKeptMs(state);
 }

@@ -74,9 +74,7 @@ export type Matcher = (context: MatchContext) => Result<boolean, string>;
 
 /** What the core does when this handler gets an event. */
 export type HandlerEffect =
-  /**
-   * The alerts core requests that the event be sent. It later receives the result as an input with `kind: 'attempted'`.
-   */
+  /** The alerts core asks its caller to send the event. The result comes back as an input with `kind: 'attempted'`. */
   | { readonly kind: 'send' }
   /** Forwards the event to other topics. */
   | { readonly kind: 'publish'; readonly topics: readonly string[] }

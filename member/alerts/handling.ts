@@ -186,9 +186,9 @@ function doesMatch(context: HandlingContext, runtime: HandlerRuntime, event: Ale
 
 /**
  * Forwards an event to other topics, which have their own state, owners and handlers. If several owners forward the
- * same event, their copies get the same deduplication key. That is because the key depends on the event's repeat number
- * (`ordinal`) and the topics it has passed through, not on the owner. An event is never forwarded to a topic it has
- * already passed through; Kapacitor 1.5.4 would loop forever.
+ * same event, their copies get the same deduplication key. That is because the key does not depend on the owner. It
+ * depends on the topics that the event has passed through, and on `ordinal`, which tells otherwise identical events
+ * apart. An event is never forwarded to a topic it has already passed through; Kapacitor 1.5.4 would loop forever.
  */
 function forward(
   context: HandlingContext,

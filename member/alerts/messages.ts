@@ -129,7 +129,7 @@ export type BusyAnswer = {
 export type AskAnswer = {
   readonly kind: 'states';
   readonly states: readonly AskedState[];
-  /** The responding member's last known states for the requested events. The alerts' message texts are left out. */
+  /** The responding member's last known states for the requested events, without the alert messages. */
   readonly registers: readonly WireRegister[];
 };
 

@@ -3,8 +3,8 @@ import type { JsonValue, StoreWrite } from '../base/store.ts';
 import type { AlertsOutput, AlertsTable } from './alerts-io.ts';
 
 /**
- * Collects and orders the outputs of one step. Outputs that don't have to wait for the disk come first, then a single
- * batch of writes, then the outputs that depend on those writes (rule D21).
+ * Collects and orders the outputs of one `step` of the alerts core. Outputs that don't have to wait for the disk come
+ * first, then a single batch of writes, then the outputs that depend on those writes (rule D21).
  */
 export class Outgoing {
   readonly #before: AlertsOutput[] = [];

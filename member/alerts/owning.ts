@@ -47,8 +47,8 @@ export function receiveCopy(context: HandlingContext, copy: ReceivedCopy, from: 
 }
 
 /**
- * Accepts the events that this member published to topics that it owns itself. They stay in the outbox until the member
- * has room for more pending events.
+ * Accepts this member's own events for topics that it also owns. Each event waits in the outbox until the member has
+ * room for another pending event.
  */
 export function receiveOwn(context: HandlingContext): void {
   const { state, out } = context;
@@ -59,7 +59,10 @@ export function receiveOwn(context: HandlingContext): void {
   }
 }
 
-/** Why the other owners must be asked before handling a copy that arrives now (rule D19). Null if the copy is fresh. */
+/**
+ * Returns the reason why a newly arrived copy of an event may already have been handled, in which case this member must
+ * ask the other owners first (rule D19). Returns null if the copy is fresh.
+ */
 function doubt(
   state: AlertsState,
   copy: { readonly key: string; readonly sentWallMs: number; readonly isNewOwner: boolean },

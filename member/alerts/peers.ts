@@ -118,8 +118,8 @@ function takeBatch<Entry>(
 function sendPublications(state: AlertsState, out: Outgoing, peer: Peer): void {
   const sequences: number[] = [];
   const copies: PublicationCopy[] = [];
-  // A copy's age is measured from when the event was first published, even if the copy is being resent. The age tells
-  // the receiver how much time the other owners have had to take over the event (rule D19).
+  // The age of an event's copy is measured from when the event was first published, even if the copy is being resent.
+  // It tells the receiver how long the other owners have had to take over the event (rule D19).
   let oldestMs = 0;
   const { entries, bytes } = takeBatch(peer, peer.publications, (sequence) => state.outbox.get(sequence)?.bytes ?? 0);
   for (const sequence of entries) {
@@ -143,8 +143,8 @@ function sendPublications(state: AlertsState, out: Outgoing, peer: Peer): void {
 }
 
 /**
- * The first timeout is short, so that events lost in transit are resent before the next owner takes over. The timeout
- * doubles after each failure, so that a busy peer does not keep getting the same events.
+ * The timeout starts out short, so that events lost in transit are resent before the next owner takes over. It doubles
+ * after each failure, so that a peer that is merely slow is not sent the same events over and over.
  */
 function timeoutMs(state: AlertsState, { halvings }: Peer, bytes: number): Millis {
   return (2 * callTimeoutMs(state) + Math.floor(bytes / slowestBytesPerMs)) * 2 ** Math.min(halvings, 4);

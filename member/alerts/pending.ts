@@ -1,4 +1,7 @@
-/** Pending events. A topic's owner keeps each event in memory and on disk until it knows that it has been handled. */
+/**
+ * Pending events. A topic's owner keeps each event in memory and on disk until it knows that some owner has handled the
+ * event.
+ */
 import type { Millis } from '../base/deadline.ts';
 import { joinKey } from './event-key.ts';
 import type { Outgoing } from './outgoing.ts';
@@ -9,8 +12,8 @@ import { askedEvent } from './topics.ts';
 import { toWirePublication } from './wire.ts';
 
 /**
- * Creates the pending entry for a received copy of an event. Each copy lists the topic's owners. When restoring an
- * entry after a restart, pass the owners from all previously received copies in `facts.union`.
+ * Creates the pending entry for a received copy of an event. Each copy lists the topic's owners, and `union` collects
+ * the owners from all copies. When restoring an entry after a restart, pass its saved `union` in `facts.union`.
  */
 export function newPending(
   state: AlertsState,
@@ -83,7 +86,7 @@ export function hasPendingBefore(state: AlertsState, pending: Pending, sinceNs: 
   return false;
 }
 
-/** Schedules a call to `pendingDue` for the event. */
+/** Sets the event's timeout: `pendingDue` (in owning.ts) will be called at `atMs`. */
 export function wakePending(state: AlertsState, pending: Pending, atMs: Millis): void {
   state.timers.set(timerOf(pending), atMs, { kind: 'pending', key: pending.key });
 }

@@ -50,7 +50,7 @@ export function hasRoom({ pendingBytes, options }: AlertsState): boolean {
 }
 
 /**
- * Sends a publication to its topic's owners. If this member is itself an owner and its pending queue has room, the
+ * Sends a published event to its topic's owners. If this member is itself an owner and its pending queue has room, the
  * function returns this member's own copy for the caller to process.
  */
 export function publishShared(
@@ -95,8 +95,8 @@ function queueFor(state: AlertsState, owner: MemberId, sequence: number): void {
 }
 
 /**
- * Events for a topic that this member owns wait in the outbox while its queue of pending events is full. Takes the next
- * such event, or returns undefined if there is none or the queue is still full.
+ * While this member's queue of pending events is full, events that it publishes to topics it owns wait in the outbox.
+ * Takes the next such event, or returns undefined if there is none or the queue is still full.
  */
 export function nextOwn(state: AlertsState): OutboxEntry | undefined {
   while (state.ownPublications.length > 0 && state.view.isInitialized && hasRoom(state)) {
@@ -162,7 +162,7 @@ export function acknowledged(state: AlertsState, out: Outgoing, from: MemberId, 
 /**
  * Called when the set of owners changes. If an owner was removed before acknowledging an outbox entry, the entry is
  * also sent to the topic's current owners. The entry keeps its original owner list, so that a new owner can tell that
- * it was added later (rule D20).
+ * it was not among the original owners (rule D20).
  */
 export function reassignOutbox(state: AlertsState, out: Outgoing): void {
   const present = new Set(state.view.members.map(({ id }) => id));

@@ -60,7 +60,10 @@ export function topicEvents(
     .sort((a, b) => levelRank(b.level) - levelRank(a.level) || (a.id < b.id ? -1 : 1));
 }
 
-/** Returns the topic's state for an event ID. An alert node uses it to restore its level when it first sees a group. */
+/**
+ * Returns the stored state of the event with this ID in the topic. When an alert node first sees a group of points, it
+ * uses this to restore the group's alert level.
+ */
 export function eventState(state: AlertsState, topicId: string, event: string): EventState | undefined {
   const register = state.topics.get(topicId)?.events.get(event);
   return register === undefined ? undefined : stateOf(register);
@@ -99,7 +102,8 @@ export function pendingCount(state: AlertsState, topicId: string): number {
 /** Statistics about the events that this member has not finished processing. */
 export interface Waiting {
   /**
-   * Events in topics that this member owns. It keeps each one until it knows that some owner has finished handling it.
+   * Events in topics that this member owns. The member keeps each event until it knows that one of the owners has
+   * finished handling it.
    */
   readonly owned: number;
   /** Events published by this member's tasks that some owners have not received yet. */

@@ -22,8 +22,8 @@ export interface AlertsState {
   readonly owners: Map<string, readonly MemberId[]>;
   readonly topics: Map<string, Topic>;
   /**
-   * The event states of inline topics (a task's own topics) whose task is not running. They are restored when it starts
-   * again.
+   * Event states from the inline topics (a task's own topics) of tasks that are not running. They are restored when the
+   * task starts again.
    */
   readonly closedInline: Map<string, Map<string, Register>>;
   /** Bytes of event state added since the last memory check. */
@@ -40,14 +40,14 @@ export interface AlertsState {
   readonly outbox: Map<number, OutboxEntry>;
   outboxBytes: number;
   /**
-   * Outbox entries that this member must deliver to itself, because it owns their topic. They wait here until it has
-   * room for more pending events.
+   * Outbox entries whose recipient is this member itself, because it owns their topic. They wait here until there is
+   * room in `pending`.
    */
   readonly ownPublications: number[];
   nextSequence: number;
   /**
-   * How many times this member has published each event. Identical events are numbered from this count, so that they
-   * can be told apart. That number is called the ordinal (rule D15).
+   * How many times this member has published each event. The count so far becomes the next publication's "ordinal" (0,
+   * 1, 2, …), which tells otherwise identical events apart (rule D15).
    */
   readonly ordinals: Map<string, { count: number; atMs: Millis }>;
   readonly pending: Map<string, Pending>;
@@ -58,8 +58,8 @@ export interface AlertsState {
   readonly pendingChanges: Map<string, Set<Pending>>;
   pendingBytes: number;
   /**
-   * Events that other members asked about before this member received them, and when they asked. Those members may have
-   * handled the events.
+   * Events that another member asked about before this member had received them, each with the time it asked. The
+   * member that asked may have handled the event since.
    */
   readonly disclaimed: Map<string, Millis>;
   readonly completed: Map<string, Completion>;
@@ -89,13 +89,16 @@ export interface AlertsState {
    */
   syncedWallMs: number | null;
   /**
-   * Copies that arrive before this time may have waited in a buffer while the event loop was blocked. So the other
-   * owners are asked before such a copy is handled.
+   * Set after the event loop has been blocked. A copy of an event that arrives before this time may have been stuck in
+   * a buffer, so this member asks the other owners before handling it.
    */
   doubtUntilMs: Millis;
-  /** When the next heartbeat should wake this core. If it is woken much later, the event loop was blocked. */
+  /**
+   * The time at which the next heartbeat should wake this core. Waking much later means that the event loop was
+   * blocked.
+   */
   expectedByMs: Millis;
-  /** When a request or response last arrived from any other member. */
+  /** The last time that a request or response arrived from any other member. */
   heardMs: Millis;
 }
 
@@ -128,11 +131,14 @@ export interface Register {
   readonly key: string;
   readonly previousLevel: Level;
   readonly updatedWallMs: number;
-  /** The event's measurement and group. Null if an older version of this program stored the state. */
+  /**
+   * The event's measurement and group, as one string. Null if this state was stored by an older version of this
+   * program.
+   */
   readonly group: string | null;
   /**
-   * When this member last handled a fresh event (not a late or reprocessed one) with this level. Null if another member
-   * handled the event, or if it was handled before this member last started.
+   * The last time that this member handled a fresh event (not a late or reprocessed one) with this level. Null if
+   * another member handled the event, or if it was handled before this member last started.
    */
   readonly confirmedMs: Millis | null;
 }
@@ -176,19 +182,22 @@ export interface OutboxEntry {
 }
 
 /**
- * Why this member asks the other owners before handling an event. `same-level`: as far as this member knows, the event
- * is not a state change. The event is dropped if the other owners agree (rule D16).
+ * Why this member asks the other owners before handling an event. `same-level` means that, as far as this member knows,
+ * the event does not change the alert's level. The event is dropped if the other owners agree (rule D16).
  */
 export type AskReason = 'stale-copy' | 'stalled' | 'not-synced' | 'newer-owner' | 'same-level';
 
-/** An event in a shared topic that has not been completed yet. Each of the topic's owners keeps a copy until then. */
+/**
+ * An event, published to a shared topic, that no owner is yet known to have completed. Until then, each of the topic's
+ * owners keeps a copy.
+ */
 export interface Pending {
   readonly key: string;
   readonly publication: Publication;
   readonly trail: Trail;
   /**
-   * The topic's owners, as listed in the first copy of the event to arrive. An owner's position in this list is its
-   * rank.
+   * The topic's owners, taken from the first copy of the event that this member received. An owner's position in this
+   * list is its rank.
    */
   readonly owners: readonly MemberId[];
   readonly ownersVersion: number;
@@ -226,8 +235,8 @@ export interface Pending {
   attemptsLeft: number;
   hasStarted: boolean;
   /**
-   * Incrementing this withdraws the event from the handlers' queues, because queue entries with a lower `round` are
-   * skipped.
+   * Each entry in a handler's queue records the `round` in which it was queued, and is skipped if that round is over.
+   * So incrementing this withdraws the event from all the queues.
    */
   round: number;
 }
@@ -245,7 +254,10 @@ export interface HandlerRuntime {
 
 export interface QueuedEvent {
   readonly event: AlertEvent;
-  /** A reference to the event. It is created once and shared, because every observation about the event contains it. */
+  /**
+   * Identifies the event in observations. It is built once and reused, because every observation about the event needs
+   * it.
+   */
   readonly ref: EventRef;
   /**
    * The event's `Pending` entry, if this member is handling it as one of the topic's owners in a cluster. Otherwise
@@ -285,7 +297,10 @@ export interface Peer {
   readonly deletions: Set<string>;
   retryAtMs: Millis;
   backoffMs: Millis;
-  /** How many times calls carrying events have failed. Each failure halves the batch size and doubles the timeout. */
+  /**
+   * How many times the batch size for this peer has been halved (and the timeout doubled). Goes up when a call that
+   * carries events or completions fails, and back down when one succeeds.
+   */
   halvings: number;
   /** The times of the first and the latest failed call since the last successful one. Null while calls succeed. */
   silence: { readonly sinceMs: Millis; untilMs: Millis } | null;

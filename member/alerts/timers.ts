@@ -31,7 +31,7 @@ export class Timers<Task> {
     return this.#heap[0]?.atMs ?? never;
   }
 
-  /** Removes and returns the earliest task that is due, or undefined. */
+  /** Removes the earliest timer that is due and returns its payload (`task`). Returns undefined if none is due. */
   take(nowMs: Millis): Task | undefined {
     this.#dropStale();
     const first = this.#heap[0];

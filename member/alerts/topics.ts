@@ -42,7 +42,10 @@ export function setRegister(topic: Topic, event: string, register: Register): vo
   topic.hash = null;
 }
 
-/** Updates the level counts. Call this for each register that is removed from the topic's events. */
+/**
+ * Updates the topic's count of events per level. Call this whenever an event state (register) is removed from
+ * `topic.events`.
+ */
 export function uncount(topic: Topic, register: Register): void {
   topic.levelCounts[index(register.level)]--;
   topic.hash = null;

@@ -11,9 +11,7 @@ export interface ClusterMemberView {
   readonly roles: readonly string[];
   readonly status: MemberStatus;
   readonly incarnation: number;
-  /**
-   * When this member entered its current status, as seen by the member that answers the request. In RFC 3339 format.
-   */
+  /** When the listed member entered its current status, according to the member that answers the request (RFC 3339). */
   readonly since: string;
 }
 

@@ -1,6 +1,7 @@
 /**
- * Identifies the user on the other end of a local TCP connection. Linux lists every socket with its user in /proc/net,
- * so a lab's owner needs no password. This does not work on other systems, or for callers in another container.
+ * Identifies the user on the other end of a local TCP connection, so that the user who started a lab needs no password.
+ * It relies on /proc/net, where Linux lists every socket with its user. This does not work on other systems, or for
+ * callers in another container.
  */
 
 /** The addresses of both ends of a socket. */
@@ -58,7 +59,8 @@ export function callingUser(tables: string, connection: Connection): number | un
   const [callerPort, calledPort] = [remotePort, localPort].map((port) => hex(port, 4));
   // An IPv4 connection appears in /proc/net/tcp6 if the caller uses IPv6 sockets for everything, as Java does.
   for (const digits of isIpv4(remoteAddress) ? [8, 32] : [32]) {
-    // Both ends must match: another user may have a connection from the same port to somewhere else.
+    // Compare both the caller's and the server's address, because another user may have a connection from the same
+    // source port to a different destination.
     const ends = ` ${caller.slice(-digits)}:${callerPort} ${called.slice(-digits)}:${calledPort} `;
     const start = tables.indexOf(ends);
     if (start < 0) continue;

@@ -133,7 +133,7 @@ export const list = (
 ): Field<readonly string[]> => field('strings', help, value, options);
 export const map = (help: string, value: MapValue = unsetMap, options: FieldOptions<MapValue> = {}): Field<MapValue> =>
   field('map', help, value, options);
-/** Tables with names chosen by the user, as in `[udf.functions.NAME]`. */
+/** An option that holds TOML tables whose names the user chooses, as in `[udf.functions.NAME]`. */
 export const tables = (help: string): Field<MapValue> => field<MapValue>('tables', help, unsetMap, {});
 
 /**

@@ -27,14 +27,14 @@ interface SectionOptions {
 }
 
 /**
- * Options for a repeating section (`[[name]]`). As in Kapacitor 1.5.4, defaults are not applied when the file has
- * several such elements, so each element must set all the options that it needs.
+ * Options for a repeating section (`[[name]]`). As in Kapacitor 1.5.4, defaults are not applied to the elements in the
+ * file, so each element must set all the options that it needs. `soleIsBuiltIn` is the one exception.
  */
 interface RepeatingOptions extends SectionOptions {
   readonly builtIn?: Readonly<Record<string, string | boolean>>;
   /**
-   * If true and the file has only one `[[name]]` element, the options that it omits come from `builtIn` or their
-   * defaults.
+   * If true and the file has only one `[[name]]` element, any options that the element omits are taken from `builtIn`
+   * or from their defaults.
    */
   readonly soleIsBuiltIn?: boolean;
   /**

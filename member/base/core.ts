@@ -22,6 +22,6 @@ export interface Now {
 export interface Core<Event, Output> {
   /** Returns the outputs, which the caller must process in order. */
   step(event: Event, now: Now): readonly Output[];
-  /** The deadline for the next `wake`. It may change with each step. */
+  /** The time at which the caller must next pass in `{ kind: 'wake' }`. It may change with each step. */
   nextDeadline(): Millis;
 }

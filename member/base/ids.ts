@@ -5,7 +5,10 @@ type Branded<Name extends string> = string & { readonly [brand]: Name };
 
 /** A lower-case UUIDv4, created when a member first starts, and never changed. */
 export type MemberId = Branded<'MemberId'>;
-/** A lower-case UUIDv4. A member that joins a cluster adopts the cluster's ID. A removed member gets a new one. */
+/**
+ * A lower-case UUIDv4. A member that joins a cluster adopts the cluster's ID. If it is later removed, it generates a
+ * new cluster ID for itself.
+ */
 export type ClusterId = Branded<'ClusterId'>;
 
 const uuidPattern = /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$/;

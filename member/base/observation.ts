@@ -106,7 +106,7 @@ export interface EventFacts {
   /** The measurement. */
   readonly name: string;
   readonly task: string;
-  /** The duration in nanoseconds, as a decimal string. */
+  /** The alert's duration in nanoseconds, as a decimal string. */
   readonly duration: string;
   readonly tags: Readonly<Record<string, string>>;
 }

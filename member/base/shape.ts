@@ -44,8 +44,8 @@ export function written(wire: Wire, check: Check): Check {
 }
 
 /**
- * Attaches a wire format to `check`, which validates a container such as a list. The format is derived from that of the
- * items. Nested containers (a list of lists) get no wire format, because they can't be sent.
+ * Attaches a wire format to `check`, which validates a container such as a list. `wireOf` derives the container's
+ * format from its items' format. Nested containers (a list of lists) get no wire format, because they can't be sent.
  */
 function within({ wire }: Check, wireOf: (part: WirePart) => Wire, check: Check): Check {
   return wire !== undefined && isPart(wire) ? written(wireOf(wire), check) : check;
@@ -155,8 +155,8 @@ type VariantOf<Union, Tag extends keyof Union, Kind> = Union extends unknown
   : never;
 
 /**
- * Defines one message per variant of a union. Don't list the property that tells the variants apart (`kind` by default)
- * among a message's fields.
+ * Defines one message per variant of a union. Leave the discriminator property (`kind` by default) out of each
+ * message's fields.
  */
 export function messages<Union extends { readonly [Name in Tag]: string }, Tag extends string = 'kind'>(fields: {
   readonly [Kind in Union[Tag]]: MessageFields<VariantOf<Union, Tag, Kind>>;

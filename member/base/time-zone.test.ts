@@ -4,8 +4,8 @@ import { localZone } from './time-zone.ts';
 afterEach(() => vi.unstubAllEnvs());
 
 /**
- * Clock changes in 2026: in the northern and the southern hemisphere, by half an hour on Lord Howe Island, and around
- * Ramadan in Morocco.
+ * These zones cover the different kinds of clock change in 2026: daylight saving time in both hemispheres, a half-hour
+ * shift on Lord Howe Island, and Morocco's changes around Ramadan.
  */
 test.each([
   'America/New_York',
@@ -20,7 +20,7 @@ test.each([
   const { offset } = localZone();
   const start = Date.UTC(2026, 0, 1) / 1000;
   const wrong: number[] = [];
-  // Visits every 15-minute step in a year, jumping back and forth.
+  // Check times throughout the year on a 15-minute grid, jumping back and forth instead of going in order.
   for (let i = 0; i < 365 * 96; i++) {
     const seconds = start + 900 * (i % 3 === 0 ? i : 365 * 96 - i) + (i % 2) * 899.5;
     if (offset(seconds) !== -60 * new Date(seconds * 1000).getTimezoneOffset()) wrong.push(seconds);

@@ -6,7 +6,7 @@ export function decodeUtf8(bytes: Uint8Array): string {
   return decoder.decode(bytes);
 }
 
-/** For strings longer than this, `TextDecoder` is faster. */
+/** `textOf` decodes strings of up to this many bytes itself. For longer ones, `TextDecoder` is faster. */
 const longestShort = 32;
 /** Reusable arrays of character codes, one for each string length. */
 const scratch = Array.from({ length: longestShort + 1 }, (_, length) => new Array<number>(length).fill(0));

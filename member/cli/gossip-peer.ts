@@ -188,8 +188,8 @@ class GossipPeer {
         return;
       case 'status':
       case 'forgotten':
-        // memberlist has no `status` or `forgotten` events, so they are not printed here. Use `-watch` to see status
-        // changes.
+        // The output must match that of HashiCorp's memberlist, which has no `status` or `forgotten` events. So they
+        // are not printed. Use `-watch` to see status changes.
         return;
     }
   }

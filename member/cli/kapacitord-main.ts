@@ -78,7 +78,8 @@ async function main(args: readonly string[]): Promise<void> {
   const [first = 'run'] = args;
   const isCommand = first !== '' && !first.startsWith('-');
   const command = isCommand ? first : 'run';
-  // A running member must not exit just because nobody is reading its log.
+  // Other commands exit when their output pipe is closed. `run` must not, because a member has to keep running even if
+  // nobody is reading its log.
   if (command !== 'run') endWhenCutOff();
   if (args.some((word) => /^--?h(elp)?$/.test(word))) {
     help(isCommand ? [command] : []);

@@ -53,8 +53,8 @@ export class Adder {
   }
 
   /**
-   * Whether an invitation to this new member is in flight. If so, only the response to that invitation may decide
-   * whether it was accepted.
+   * Whether an invitation to this new member is in flight. If so, wait for the response instead of separately asking
+   * the member whether it accepted.
    */
   isInviting(member: MemberId): boolean {
     return [...this.#addings].some((adding) => adding.member === member && adding.phase === 'invite');
@@ -288,8 +288,8 @@ export class Adder {
   }
 
   /**
-   * If two members invite each other, the one with the lower cluster ID wins. Here the peer has won, so this member
-   * waits for the peer's invitation and continues once it has accepted it.
+   * If two members invite each other, the one with the lower cluster ID wins. Here the peer has won, so the `member
+   * add` operation waits until this member has received and accepted the peer's invitation.
    */
   #yield(adding: Adding): void {
     const { member } = adding;

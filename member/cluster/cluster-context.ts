@@ -37,7 +37,10 @@ export class ClusterContext {
   readonly departed: Map<string, Departure>;
   readonly invitations = new Map<MemberId, Invitation>();
   identity: Identity;
-  /** The cluster that this process most recently left. Its ID appears in the names of the files that hold its data. */
+  /**
+   * The cluster that this member most recently left, if that happened since startup. Its ID is used to name the files
+   * in which the member saves that cluster's data.
+   */
   departure: { readonly clusterId: ClusterId; readonly epoch: number } | undefined;
   /** The address that this member advertised in its previous run. Undefined on first start. */
   formerRpc: string | undefined;
@@ -138,8 +141,8 @@ export class ClusterContext {
   }
 
   /**
-   * Verifies a claim that a membership has ended. Only cluster members can create the proof, so the claim can be
-   * trusted even if it comes from an outsider.
+   * Verifies a claim that `member` has left this cluster or was removed from it. Creating the proof requires a cluster
+   * key, so a valid proof can be trusted even if an outsider presents it.
    */
   isProvenEnd(member: MemberId, epoch: number, proof: string): boolean {
     const { clusterId, keys } = this.identity;
@@ -235,8 +238,8 @@ export class ClusterContext {
   }
 
   /**
-   * Saves data that this member loses when its membership ends (rule D11). Call this before any other durable change in
-   * this step.
+   * Saves a copy of data that this member would otherwise lose when it leaves its cluster (rule D11). Call this before
+   * any other durable change in this step.
    */
   setAside(name: string, content: JsonValue): void {
     this.#early.push({ kind: 'set-aside', name, content });

@@ -99,7 +99,7 @@ export type ClusterEvent =
   | { readonly kind: 'start' }
   | { readonly kind: 'wake' }
   | { readonly kind: 'command'; readonly request: number; readonly command: ClusterCommand }
-  /** A call from another member has been accepted. Respond with `answer-call` and the same token. */
+  /** Another member has called this one. The core responds with an `answer-call` output that has the same `token`. */
   | {
       readonly kind: 'call';
       readonly token: number;
@@ -109,12 +109,15 @@ export type ClusterEvent =
       readonly request: ClusterRequest;
     }
   | { readonly kind: 'called'; readonly call: number; readonly result: Result<ClusterResponse, RpcFailure> }
-  /** Another member refused a call that one of our other components, such as the alerts core, had made. */
+  /** Another member refused a call made by a different part of this member, such as the alerts core. */
   | { readonly kind: 'refused'; readonly member: MemberId; readonly refusal: Refusal }
   | { readonly kind: 'gossip-event'; readonly event: GossipEvent }
   /** The result of `join-gossip`. */
   | { readonly kind: 'gossip-joined'; readonly member: MemberId; readonly isReached: boolean }
-  /** The alerts core has finished syncing the topics' state, so this member may now own topics (rule D20). */
+  /**
+   * The alerts core has finished syncing topic state with the other members, so this member may now own topics (rule
+   * D20).
+   */
   | { readonly kind: 'topics-synced' };
 
 export type ClusterOutput =
@@ -147,9 +150,9 @@ export type ClusterOutput =
   | { readonly kind: 'update-metadata'; readonly meta: Uint8Array }
   /** Leave the gossip group, then restart the gossip layer with no known peers. */
   | { readonly kind: 'restart-gossip'; readonly meta: Uint8Array }
-  /** The keys that this member accepts, or the key that it sends with, have changed. */
+  /** The keys that this member accepts have changed, or it now uses a different key for outgoing messages. */
   | { readonly kind: 'keys-changed' }
-  /** The member list, a member's profile or a member's status has changed. */
+  /** Something has changed in the member list, a member's status, or the details it announces (`MemberProfile`). */
   | { readonly kind: 'members-changed' }
   | { readonly kind: 'handlers-changed' }
   /**
@@ -158,7 +161,7 @@ export type ClusterOutput =
    */
   | { readonly kind: 'settled' }
   /**
-   * This member must shut down and report the reason: either another member with the same ID was started first, or this
+   * This member must shut down and report `reason`. Either another member with the same ID was started first, or this
    * member's cluster keys are outdated.
    */
   | { readonly kind: 'stay-out'; readonly reason: string }

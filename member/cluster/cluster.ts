@@ -2,9 +2,9 @@
  * The cluster core. It tracks membership, adds and removes members (rules D8 to D12), and replicates the shared state:
  * the member list and the standalone handlers.
  *
- * This core guarantees that an acknowledged change is durable and reaches every member, that a removed membership never
- * returns, and that two separate groups of members never keep the same cluster ID. It must not depend on sockets, gRPC,
- * disks or clocks, nor on what a handler does with an event.
+ * This core guarantees that an acknowledged change is durable and reaches every member, that a removed member never
+ * reappears unless it is added again, and that two separate groups of members never keep the same cluster ID. It must
+ * not depend on sockets, gRPC, disks or clocks, nor on what a handler does with an event.
  *
  * The caller's loop is the same for every core (`base/core.ts`). Outputs must be processed strictly in order, even
  * across steps. Everything after a synced `persist` waits until its data is on disk, so nobody learns of a change that
@@ -155,7 +155,7 @@ export class Cluster implements Core<ClusterEvent, ClusterOutput> {
     return this.#context.identity.state;
   }
 
-  /** The cluster that this process most recently left. */
+  /** Details of this member's most recent departure from a cluster, if it has left one since the process started. */
   get departure(): ClusterContext['departure'] {
     return this.#context.departure;
   }
@@ -173,7 +173,7 @@ export class Cluster implements Core<ClusterEvent, ClusterOutput> {
     const { membership, statuses, self } = this.#context;
     return membership.members().map((record) => {
       const seen = statuses.of(record.id);
-      // A member always sees itself as alive, even before its gossip has started or while it restarts.
+      // A member always sees itself as alive, even while its gossip layer has not started yet or is restarting.
       return { record, seen: record.id === self ? { ...seen, status: 'alive' } : seen };
     });
   }

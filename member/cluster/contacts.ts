@@ -25,8 +25,8 @@ interface Retry {
 
 interface Contact {
   /**
-   * The RPC and gossip addresses. A member with a new address gets a new contact, so that retry delays for the old
-   * address don't apply.
+   * The peer's RPC and gossip addresses. If they change, this `Contact` is replaced, so that the retry delays for the
+   * old addresses don't carry over.
    */
   readonly addresses: string;
   readonly sync: Retry;
@@ -35,7 +35,7 @@ interface Contact {
   syncedGeneration: number;
 }
 
-/** Each pair of members compares its data this often, or at the full-sync interval if that is shorter. */
+/** Any two members compare their data at least this often, or at the full-sync interval if that is shorter. */
 const longestSyncIntervalMs = 30_000;
 const syncTimeoutMs = 5_000;
 const firstBackoffMs = 250;

@@ -26,7 +26,7 @@ export type Refusal =
       readonly epoch: number;
       readonly by: MemberId;
     }
-  /** The called member is the one that has left the caller's cluster. `epoch` is its membership epoch when it left. */
+  /** The called member has left the caller's cluster. `epoch` is the membership epoch that it had when it left. */
   | { readonly kind: 'departed'; readonly clusterId: ClusterId; readonly member: MemberId; readonly epoch: number }
   | {
       readonly kind: 'versions';

@@ -20,7 +20,10 @@ import type { RpcFailure } from './rpc-port.ts';
 export interface HandlerChanging {
   readonly request: number;
   readonly change: HandlerChange;
-  /** The topic's owners, which must all respond. Other members are asked only for their clock readings. */
+  /**
+   * The topic's owners, which must all respond. Other members are asked only for their current time, which is used to
+   * check this member's clock.
+   */
   readonly owners: ReadonlySet<MemberId>;
   phase: 'probing' | 'spreading';
   /** Members that have not responded yet. */

@@ -64,9 +64,10 @@ export class HandlerReplication {
     const own = this.#ownMembership();
     const collected = summary
       .filter((item) => item.isDeleted && item.acks.includes(own) && handlers.get(item.key) === undefined)
-      // The peer still has a tombstone that this member acknowledged but no longer has. Normally this member dropped it
-      // on purpose, but it could also have been lost in a restore from backup. A restore would have lost all newer
-      // tombstones too, so `droppable` accepts a tombstone only if this member still has enough newer ones.
+      // The peer has a tombstone that this member once acknowledged but no longer stores. Normally this member dropped
+      // it on purpose, but it could also have been lost in a restore from backup. A restore would have lost all newer
+      // tombstones too. So it counts as dropped on purpose only if this member still has enough newer ones, which is
+      // what `droppable` checks.
       .filter(handlers.droppable())
       .map(({ key }) => key);
     for (const item of summary) if (item.isDeleted) this.#acknowledgeSame(item.key, item);

@@ -24,8 +24,9 @@ interface Request {
 }
 
 /**
- * The maximum number of proofs kept for retired keys. A proof tells a member that still uses such a key, for example
- * one restored from a backup, that the key is outdated. After more rotations than this, that member can't be told.
+ * How many retired keys are remembered, each as a MAC (its "proof"). The proof shows a member that still uses the key,
+ * such as one restored from a backup, that the key is outdated. A member that has missed more rotations than this can't
+ * be told.
  */
 const proofLimit = 64;
 /** If the rotation takes longer than this, the response to the user lists the members that are not done yet. */

@@ -24,7 +24,7 @@ export interface MemberRecord extends MemberProfile {
   readonly id: MemberId;
   /** Increases each time this member joins or creates a cluster. */
   readonly epoch: number;
-  /** Increases with each change to the profile. Only the member itself changes it. */
+  /** Increases whenever a `MemberProfile` field changes. Only the member itself makes such changes. */
   readonly revision: number;
   readonly addedBy: MemberId;
 }

@@ -72,7 +72,9 @@ export class MembershipKeeper {
     if (this.#context.invitations.delete(member)) this.#context.write(deletion('cluster-invitations', member));
   }
 
-  /** Removes another member. The decision was made here or reported by another member. */
+  /**
+   * Removes another member from the cluster, whether this member decided on the removal or learned of it from a peer.
+   */
   remove(removal: RemovedRecord): void {
     const context = this.#context;
     const record = context.membership.get(removal.id);

@@ -129,7 +129,10 @@ export class Membership {
     return told;
   }
 
-  /** Resets the membership to just this member, on first start or when it is alone again. Known removals are kept. */
+  /**
+   * Resets the membership to just this member, for example when it joins a cluster or is removed from one. Known
+   * removals are kept.
+   */
   reset(self: MemberRecord): void {
     this.#members.clear();
     this.#members.set(self.id, self);

@@ -14,8 +14,8 @@ import { memberWrite } from './stored-state.ts';
 /** Long enough for a busy member to respond. If the other host is down, startup is delayed by this long. */
 const askTimeoutMs = 5_000;
 /**
- * How long a member remembers the address of another member with the same ID. While both are running, each hears of the
- * other's address at least every 30 s and checks it again, so the address does not expire.
+ * How long a member remembers the address of another member with the same ID. The address does not expire while both
+ * are running, because each learns the other's address again at least every 30 s and rechecks it.
  */
 const rememberedMs = 120_000;
 /**

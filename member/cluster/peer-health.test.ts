@@ -34,7 +34,7 @@ test('does not warn about a dead member, because its status already shows that',
 
 test('does not warn about a member that has just come back and is not answering yet', () => {
   const { world, a, b } = pair();
-  // A call fails before gossip detects that member b is down.
+  // Make a call from member a to member b fail before gossip has detected that b is down.
   let isLost = false;
   world.fate = (from) => {
     isLost ||= from === a;

@@ -18,7 +18,10 @@ import type { RpcFailure } from './rpc-port.ts';
 export interface Removing {
   readonly request: number;
   readonly member: MemberId;
-  /** The member's current epoch. The removal supersedes every record of that member with this epoch or a lower one. */
+  /**
+   * The member's current epoch, which increases each time it joins a cluster. The removal overrides every record of
+   * that member with this epoch or a lower one.
+   */
   readonly epoch: number;
   readonly rpc: string;
   phase: 'draining' | 'spreading';
@@ -149,16 +152,16 @@ export class Remover {
     else if (telling !== undefined) this.#backOff(telling, result);
     if (!result.ok && result.error.kind === 'refused') this.#keeper.refused(member, result.error.refusal);
     const removal = this.#context.membership.removal(member);
-    // An `untrusted` error may mean that the removed member has already learned of its removal from another member and
-    // deleted the cluster key. Ask it whether that is the case.
+    // An `untrusted` error may mean that the removed member has already heard of its removal from another member, and
+    // has therefore deleted its cluster key. Ask the removed member whether it has left.
     if (!result.ok && result.error.kind === 'untrusted' && removal !== undefined)
       return this.#keeper.askWhetherOver(member, removal.rpc);
     this.askedWhetherTold(member);
   }
 
   /**
-   * Called when an attempt to notify the removed member has ended. Records whether it confirmed its removal. Either
-   * way, the command stops waiting for it.
+   * Called when an attempt to notify the removed member has ended. Records whether that member confirmed its removal.
+   * Either way, the `member remove` command stops waiting for it.
    */
   askedWhetherTold(member: MemberId): void {
     const isTold = this.#context.membership.removal(member)?.isTold === true;

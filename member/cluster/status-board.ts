@@ -34,7 +34,7 @@ export class StatusBoard {
       this.#seen.set(id, { status: 'alive', incarnation: 0, sinceWallMs: wallMs, isInGossip: false });
   }
 
-  /** Returns true if the status has changed. */
+  /** Records the status that gossip reports for a member. Returns true if the status has changed. */
   heard(id: MemberId, member: GossipMember, wallMs: number): boolean {
     const before = this.#seen.get(id);
     const isChanged = before?.status !== member.status;

@@ -15,7 +15,7 @@ import { areClusterKeys, isHandlerEntry, isMemberRecord, isRemovedRecord } from 
 export interface Identity {
   readonly memberId: MemberId;
   readonly clusterId: ClusterId;
-  /** The secret of the key in use. */
+  /** The secret of the cluster key that is currently in use. */
   readonly key: string;
   /** All keys that this member accepts, including the one in use, oldest first (rule D28). */
   readonly keys: readonly ClusterKey[];
@@ -156,7 +156,7 @@ function readIdentity(value: JsonValue): Identity | undefined {
     (state !== 'initialized' && state !== 'uninitialized')
   )
     return undefined;
-  // Earlier versions had a single key.
+  // Earlier versions of this program stored only `key`, with no list of keys.
   const held = keys === undefined ? [{ id: originalKeyId, generation: 0, secret: key }] : keys;
   if (!areClusterKeys(held) || !held.some(({ secret }) => secret === key)) return undefined;
   return {

@@ -12,9 +12,15 @@ import { udfFunctions } from './udf-functions.ts';
 
 type ConfigCheck = (config: MemberConfig) => string | null;
 
-/** Checks each element separately. On failure, the API rejects the change with status 400. */
+/**
+ * Checks each element (such as one `[[httppost]]` block) on its own. On failure, the API rejects the change with status
+ * 400.
+ */
 export const elementProblem = firstOf(neededOptions, httppost, unnamedWorkspace, dns, kubernetes);
-/** Checks all elements of a section together. On failure, the API rejects the change with status 500. */
+/**
+ * Checks all of a section's elements together, such as all `[[influxdb]]` blocks. On failure, the API rejects the
+ * change with status 500.
+ */
 export const listProblem = firstOf(influxdb, uniqueEndpoints, mqtt);
 /**
  * These checks run only when the file is read. For example, a section in the file must not mix named and unnamed
@@ -32,7 +38,7 @@ function firstOf(...checks: readonly ConfigCheck[]): ConfigCheck {
   };
 }
 
-/** Finds required options that are missing from an enabled element. */
+/** Reports a required option that is missing from an enabled section or `[[list]]` block. */
 function neededOptions(config: MemberConfig): string | null {
   for (const [name, { fields, repeats, elementKey }] of Object.entries(sections)) {
     const needed = Object.entries(fields).filter(([, field]) => field.needed);
@@ -65,7 +71,8 @@ function workspaces(config: MemberConfig): string | null {
 }
 
 /**
- * Checks only the unnamed workspace (its `workspace` option is empty), as 1.5.4 does for changes made through the API.
+ * Like `workspaces`, but checks only an element whose `workspace` option is empty, as 1.5.4 does for changes made
+ * through the API.
  */
 function unnamedWorkspace(config: MemberConfig): string | null {
   return workspaceProblem(config, (name) => name === '');

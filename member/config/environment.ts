@@ -12,8 +12,8 @@ export type RawConfig = Record<string, unknown>;
 
 /**
  * Applies `KAPACITOR_<SECTION>_<KEY>` variables to the raw configuration. Lists need an index
- * (`KAPACITOR_INFLUXDB_0_URLS_0`), and only existing elements can be set, as in Kapacitor 1.5.4. Returns one line for
- * each invalid value.
+ * (`KAPACITOR_INFLUXDB_0_URLS_0`), and only existing elements can be set, as in Kapacitor 1.5.4. Returns an error
+ * message for each invalid value.
  */
 export function applyEnvironment(raw: RawConfig, environment: Environment): string[] {
   const problems: string[] = [];

@@ -98,9 +98,9 @@ function shownText(field: Field<unknown>, value: WireValue | undefined): string 
 }
 
 /**
- * Finds the line that a message refers to. Most messages from `loadConfig` begin with the position or the option: `line
- * 3, column 4:`, `[alert] redundancy = …`, `[[influxdb]] number 2 name = …`, `[[slack]] "ops" default: …` or `hostname
- * = …`. For an unknown key, the name appears later in the message.
+ * Finds the line that a message refers to. Most messages from `loadConfig` begin with the position or the option:
+ * `line 3, column 4:`, `[alert] redundancy = …`, `[[influxdb]] number 2 name = …`, `[[slack]] "ops" default: …` or
+ * `hostname = …`. For an unknown key, the name appears later in the message.
  */
 function lineOf(message: string, file: string, entries: readonly TomlEntry[]): number | null {
   const [, line] = /^line (\d+), column/.exec(message) ?? [];

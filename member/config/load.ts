@@ -129,7 +129,10 @@ function isSole(value: unknown): value is readonly [RawConfig] {
   return Array.isArray(value) && value.length === 1 && isTable(value[0]);
 }
 
-/** Licence options can also be set through environment variables that do not follow the usual naming. */
+/**
+ * The licence options can also be set through shorter variable names that omit the section, such as
+ * `KAPACITOR_LICENSE_KEY`.
+ */
 function licenseVariables(environment: Environment): Environment {
   return {
     KAPACITOR_ENTERPRISE_LICENSE_KEY: environment['KAPACITOR_LICENSE_KEY'],

@@ -49,7 +49,10 @@ function plainFields(fields: Fields): [string, Field<unknown>][] {
   return Object.entries(fields).filter(([, field]) => field.kind !== 'map' && field.kind !== 'tables');
 }
 
-/** Maps come after the plain keys, because in TOML every key after a table's header belongs to that table. */
+/**
+ * Prints a section's map options as TOML sub-tables. They must come after the section's plain keys, because in TOML
+ * every key after a table's header belongs to that table.
+ */
 function tableLines(section: string, fields: Fields, values: unknown): string[] {
   const lines: string[] = [];
   for (const [key, field] of Object.entries(fields)) {

@@ -5,7 +5,7 @@ import { err, ok, type Result } from '../base/result.ts';
 import type { AlertPort, GlobalHandler } from '../pipeline/environment.ts';
 import type { Member } from './compose/member.ts';
 
-/** The error prefix that Kapacitor 1.5.4 uses when it rejects a handler in a script. */
+/** For each handler kind, the error prefix that Kapacitor 1.5.4 uses when it rejects such a handler in a script. */
 const inlineRefusals: ReadonlyMap<string, string> = new Map([
   ['alerta', 'failed to create Alerta handler: '],
   ['kafka', 'failed to create kafka handler: '],

@@ -41,8 +41,8 @@ test('after SIGKILL at random moments, every acknowledged task and handler exist
   let kills = 0;
   while (next < writes) {
     const running = await members.start(folder);
-    // Kill the member after a random number of writes rather than after a fixed time, so that it is killed equally
-    // often on slow and fast machines.
+    // Kill the member after a random number of writes rather than after a fixed time, so that the number of kills does
+    // not depend on the machine's speed.
     const killedAfter = next + 10 + randomBelow(random, 40);
     let timer: NodeJS.Timeout | undefined;
     while (next < writes && running.process.exitCode === null && running.process.signalCode === null) {

@@ -46,7 +46,10 @@ describe.skipIf(!hasInfluxd)('with a real influxd (skipped when none is on PATH)
     const stats = /"http_out2": \{[^}]*"collected": (\d+)/.exec(await api.text('/tasks/cpu'));
     return Number(stats?.[1] ?? -1);
   };
-  /** Writes points repeatedly, because points written while nothing is listening are lost. */
+  /**
+   * Keeps writing points until the task has received more than `before` in total. A single write is not enough, because
+   * points are lost until the subscription is working.
+   */
   const pointsArrive = (before: number): Promise<number> =>
     until(
       async () => {

@@ -63,7 +63,8 @@ function perform(message: ToMember, orders: LabOrders): void {
       orders.redirectAlerts(message);
       break;
     case 'thaw':
-      // Nothing to do here. A frozen main thread receives no messages, so the helper thread handles this command.
+      // Nothing to do here. A frozen main thread receives no messages, so the lab thaws it by creating a file that a
+      // helper thread polls for (see freeze.ts).
       break;
   }
 }

@@ -77,7 +77,7 @@ test('SIGTERM stops cleanly: exit status 0, no pid file left, and the port is fr
   const pidFile = join(folder.dir, 'run', 'kapacitord.pid');
   const member = await members.start(folder, ['-pidfile', pidFile]);
   expect(Number(readFileSync(pidFile, 'utf8'))).toBe(member.process.pid);
-  // Shutdown must not wait for an open stream, which would take the full 60 s `shutdown-timeout`.
+  // Shutdown must not wait for this open stream to end. If it did, it would take the full 60 s `shutdown-timeout`.
   const stream = await fetch(`${folder.api.url}/cluster/observations`);
   const started = Date.now();
   expect(await member.end('SIGTERM')).toBe(0);

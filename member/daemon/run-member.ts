@@ -175,7 +175,7 @@ async function openAll(
   return ok({ api: api.value, gossip: gossip.value, rpc: rpc.value, store: store.value });
 }
 
-/** Restricts the permissions of the member's folders, because earlier versions let other users read them. */
+/** Restricts the permissions of the member's folders, because earlier versions left them readable by other users. */
 function tightenFolders({ data_dir: dataDir, replay }: MemberConfig, log: Log): void {
   for (const folder of [dataDir, replay.dir, join(dataDir, 'removed')]) {
     try {

@@ -1,6 +1,6 @@
 /**
  * Notifies systemd when the member is ready (`Type=notify`), then sends regular heartbeats (`WatchdogSec=`). Node can't
- * send to systemd's socket, so this runs systemd's own command.
+ * write to systemd's notification socket, so this runs `systemd-notify`.
  */
 import { execFile } from 'node:child_process';
 import type { Logger } from '../shell/log/log.ts';

@@ -94,7 +94,7 @@ import { deadmanOf, openUdfs, timingInterval } from './task-settings.ts';
 const subscriptionsLimitMs = 3_000;
 /** How long shutdown waits for tasks to process the points that have already arrived. */
 const lastPointsLimitMs = 1_000;
-/** How long shutdown waits for the last requests, such as alerts and points for InfluxDB. */
+/** How long shutdown waits for outgoing requests to finish, such as alert deliveries and writes to InfluxDB. */
 const lastRequestsLimitMs = 3_000;
 
 export interface ServicesOptions {
@@ -390,8 +390,8 @@ function deleteInlineTopics(member: Member, task: Task, language: TaskLanguage):
 }
 
 /**
- * An InfluxDB subscription left by an earlier member may still be sending points to this member's address. This member
- * would then get every point twice, and in a cluster it would send each alert twice. So the member drops that
+ * A member that used this address before may have left an InfluxDB subscription that still sends points here. This
+ * member would then get every point twice, and in a cluster it would send each alert twice. So it drops that
  * subscription before it joins a cluster.
  */
 function followCluster(member: Member, keepers: InfluxKeepers): void {

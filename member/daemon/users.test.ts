@@ -68,8 +68,8 @@ const routes: Readonly<Record<string, 'everybody' | 'ping' | 'write' | 'config' 
 };
 
 /**
- * The test users. Each has permissions, written as for `kapacitord user add`, and the groups of routes that it may
- * call.
+ * The test users. `permissions` uses the syntax of `kapacitord user add`. `opens` lists the groups of routes that the
+ * user may call.
  */
 const users: Readonly<Record<string, { readonly permissions: string; readonly opens: readonly string[] }>> = {
   admin: { permissions: 'KapacitorAPI,KapacitorConfigAPI,WriteData', opens: ['ping', 'write', 'config', 'api'] },

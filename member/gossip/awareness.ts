@@ -4,7 +4,9 @@
  */
 export interface Awareness {
   readonly score: number;
-  /** The score stays below this value. */
+  /**
+   * The maximum factor by which probing is slowed down. The factor is `score + 1`, so the score stays below this value.
+   */
   readonly maxMultiplier: number;
 }
 

@@ -52,7 +52,7 @@ function parseIpv6(text: string): Uint8Array | null {
   return isMappedIpv4(address) ? address.slice(12) : address;
 }
 
-/** Parses groups separated by colons. The last group may be an IPv4 address. */
+/** Parses the colon-separated groups of an IPv6 address. The last group may be an IPv4 address. */
 function parseGroups(text: string): Uint8Array | null {
   if (text === '') return new Uint8Array(0);
   const bytes: number[] = [];

@@ -63,8 +63,8 @@ export class MemberTable {
 
   /**
    * Returns the next record in the probe order for which `isProbed` is true. At the end of the list, calls `onRoundEnd`
-   * (which may remove records), shuffles the list and starts over. Returns null after as many attempts as there are
-   * records; starting over uses up one attempt.
+   * (which may remove records), shuffles the list and starts over. Gives up and returns null after n steps, where n is
+   * the number of records. Skipping a record and starting over each count as one step.
    */
   nextToProbe(isProbed: (record: MemberRecord) => boolean, onRoundEnd: () => void): MemberRecord | null {
     for (let skips = 0; skips < this.#probeOrder.length; skips++) {

@@ -107,7 +107,7 @@ function eventsOf(outputs: readonly GossipOutput[]): unknown[] {
   });
 }
 
-/** Converts a message to the test vector format, which does not distinguish nil from empty. */
+/** Converts a message to the format of the test vectors, in which a nil byte array looks the same as an empty one. */
 function describeBroadcast(bytes: Uint8Array): unknown {
   const message = readPacketMessage(bytes);
   if (!message.ok) return message.error;

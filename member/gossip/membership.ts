@@ -1,4 +1,4 @@
-/** How alive, suspect and dead messages update our view of each member. */
+/** Updates our view of each member when an `alive`, `suspect` or `dead` message about it arrives. */
 import { formatEndpoint, formatIp, isIpAddress } from './ip-address.ts';
 import { broadcast, endpointOf } from './dissemination.ts';
 import type { BroadcastToken } from './broadcast-queue.ts';

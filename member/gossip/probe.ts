@@ -16,7 +16,10 @@ import { writePacketMessage, writeStreamMessage } from './wire/message-codec.ts'
 
 export interface Probe {
   readonly member: string;
-  /** The member's incarnation when the probe began. If the probe fails, the suspicion applies to this incarnation. */
+  /**
+   * The probed member's incarnation number when the probe began. If the probe fails, only this incarnation is
+   * suspected, so a newer one overrides the suspicion.
+   */
   readonly incarnation: number;
   readonly target: { readonly address: Uint8Array; readonly port: number };
   readonly protocolMax: number;
@@ -62,7 +65,8 @@ function probe(state: GossipState, member: MemberRecord): void {
     sendMessage(state, endpointOf(member), ping);
     return;
   }
-  // The member is suspected of being down. Tell it so along with the ping, so that it can refute that immediately.
+  // The member is suspected of being down. Send it a `suspect` message with the ping, so that it can refute the
+  // suspicion immediately.
   const suspect: Suspect = { kind: 'suspect', incarnation: member.incarnation, node: member.name, from: state.name };
   sendToMember(state, member, [writePacketMessage(ping), writePacketMessage(suspect)]);
 }
@@ -99,7 +103,8 @@ export function handleStreamAck(state: GossipState, seqNo: number): void {
 }
 
 /**
- * Handles a packet that the operating system refused to send. There is then no point in waiting for a direct response.
+ * Called when the operating system refuses to send a packet. If it was addressed to the member being probed, no direct
+ * response can arrive, so other members are asked to relay the ping right away.
  */
 export function handlePacketFailure(state: GossipState, to: Endpoint): void {
   const current = state.probe;

@@ -10,8 +10,8 @@ import type { IndirectPing } from './wire/message.ts';
 
 export interface Relay {
   /**
-   * The requester's sequence number. The relayed ping has a separate sequence number, under which this record is
-   * stored.
+   * The sequence number in the requester's message. The ping that this member sends to the target has its own sequence
+   * number, which is this record's key in `state.relays`.
    */
   readonly requestedSeqNo: number;
   readonly origin: Endpoint;

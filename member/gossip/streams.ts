@@ -121,7 +121,9 @@ export function handleStreamBytes(state: GossipState, stream: StreamId, bytes: U
   return { kind: 'reply', to, purpose, message: reading.message };
 }
 
-/** Called when the peer has finished sending. A message that is still incomplete can no longer be completed. */
+/**
+ * Called when the peer has finished sending. Closes the stream. If we were still waiting for a reply, it has failed.
+ */
 export function handleStreamEnd(state: GossipState, stream: StreamId): StreamOutcome | null {
   const session = state.streams.get(stream);
   if (session === undefined) return null;

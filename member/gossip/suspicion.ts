@@ -44,8 +44,8 @@ export function confirmSuspicion(suspicion: Suspicion, accuser: string): Suspici
 }
 
 /**
- * The timeout is proportional to the logarithm of the cluster's size (the factor is at least 1). As in memberlist, the
- * logarithm is truncated to three decimal places.
+ * The timeout is `mult * intervalMs * log10(records)`, where `records` is the cluster's size. The logarithm counts as
+ * at least 1 and, as in memberlist, is truncated to three decimal places.
  */
 export function suspicionTimeoutMs(mult: number, records: number, intervalMs: number): number {
   const scale = Math.max(1, Math.log10(Math.max(1, records)));

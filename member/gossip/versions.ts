@@ -20,7 +20,7 @@ export const noVersions: ProtocolVersions = {
   delegateCurrent: 0,
 };
 
-/** Our own versions. `current` is the one we use, 2 by default. */
+/** The protocol versions that this member supports. `current` is the one it uses, 2 by default. */
 export function ownVersions(current: number): ProtocolVersions {
   return { ...noVersions, protocolMin: 1, protocolMax: 5, protocolCurrent: current };
 }

@@ -45,9 +45,12 @@ interface ServiceDefinition<Name extends string, S extends Section<Fields>, O ex
    * field of the test event. That event is then sent like any other.
    */
   readonly testOptions: (service: Service<S>) => TestOptions;
-  /** Maps test options to handler options or event fields, where the names differ. */
+  /**
+   * For each service test option whose name differs from the handler option or event field that it sets, gives the name
+   * of that option or field.
+   */
   readonly testNames?: { readonly [option: string]: (keyof O & string) | keyof AlertEvent };
-  /** Builds the test event's fields that have to be converted from the test options rather than just copied. */
+  /** Builds those fields of the test event that can't simply be copied from the test options, but need converting. */
   readonly testEvent?: (options: TestOptions) => Partial<AlertEvent>;
   /** The error to report while the service is disabled, if Kapacitor 1.5.4 has a specific message for that case. */
   readonly notEnabled?: string;
@@ -196,7 +199,7 @@ function judge(answer: Answer, { kind, section, address, accepted = [200] }: Jud
 
 type Judged = Pick<ServiceDefinition<string, Section<Fields>, Options>, 'kind' | 'section' | 'address' | 'accepted'>;
 
-/** Tells the user which options to check. */
+/** Builds the hint at the end of an error message that tells the user which options to check. */
 function check(section: string, options: readonly string[]): string {
   return options.length === 0 ? '' : `; check ${options.join(' and ')} in [${section}] of the configuration`;
 }

@@ -12,7 +12,7 @@ export interface HandlerForm {
 }
 
 export interface FormField {
-  /** The option's name in the definition. */
+  /** The option's name in a handler's definition, such as `channel`. */
   readonly name: string;
   readonly label: string;
   readonly help: string | null;

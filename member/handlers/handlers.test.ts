@@ -19,7 +19,7 @@ const recorded: readonly Recorded[] = JSON.parse(
   readFileSync(new URL('testdata/options.json', import.meta.url), 'utf8'),
 );
 
-/** Builds a member's environment from the given configuration file. */
+/** Builds the `HandlerEnvironment` for a member. `file` is the text of its configuration file. */
 function environmentOf(file = ''): HandlerEnvironment {
   const loaded = loadConfig({ file, dataDirWithoutFile: '/data', environment: {}, flags: {} });
   if (!loaded.ok) throw new Error(loaded.error);

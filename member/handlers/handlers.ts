@@ -1,9 +1,9 @@
 /**
  * Validates alert handler definitions, formats events for each receiver, and sends them.
  *
- * Definitions are accepted or rejected with the same messages as in Kapacitor 1.5.4. Rendering is pure. Sending goes
- * through the ports, returns an error string or null, and never throws. This module does not deal with topics, owners
- * or queues. Those belong to the alerts core, which uses `prepareForCore`.
+ * Definitions are accepted or rejected with the same messages as in Kapacitor 1.5.4. Formatting has no side effects.
+ * Sending uses the I/O functions in `HandlerPorts`, returns an error string or null, and never throws. This module does
+ * not deal with topics, owners or queues. Those belong to the alerts core, which uses `prepareForCore`.
  */
 import { errorStack } from '../base/error-text.ts';
 import { err, ok, type Result } from '../base/result.ts';
@@ -37,7 +37,7 @@ const handlerWork = 100_000_000;
 
 /**
  * Catches anything thrown by the user-written parts of a handler, such as templates, so that only that handler fails.
- * Sending is not covered here, because the ports return their errors instead of throwing.
+ * Sending needs no such protection, because the functions in `HandlerPorts` return errors instead of throwing.
  */
 function contained<T>(run: () => Result<T, string>): Result<T, string> {
   try {
@@ -48,8 +48,8 @@ function contained<T>(run: () => Result<T, string>): Result<T, string> {
 }
 
 /**
- * Validates a definition's contents. The API returns these errors with status 500, prefixed with `failed to create
- * handler: `.
+ * Validates a definition's contents. The API returns these errors with status 500, prefixed with
+ * `failed to create handler: `.
  */
 export function prepareHandler(spec: HandlerSpec, environment: HandlerEnvironment): Result<RunnableHandler, string> {
   const kind = handlerKind(spec.kind);

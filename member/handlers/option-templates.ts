@@ -32,7 +32,7 @@ export function compileTexts<const T extends Texts>(
       if (!all.ok) return err(`template of ${name}: ${all.error}`);
       rendered[name] = Array.isArray(template) ? all.value : (all.value[0] ?? '');
     }
-    // A string option is rendered to a string, and a list to a list.
+    // The cast is safe, because a string option renders to a string, and a list option renders to a list.
     return ok(rendered as Rendered<T>);
   });
 }

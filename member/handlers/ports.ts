@@ -1,6 +1,7 @@
 /**
- * How handlers interact with the outside world: requests (plain values, created by pure functions) and the ports that
- * execute them. The shell provides the real ports. Errors are human-readable messages, and nothing here throws.
+ * How handlers interact with the outside world: requests (plain values, created by pure functions) and the ports (I/O
+ * interfaces) that execute them. The real ports are implemented in `member/shell`. Errors are human-readable messages,
+ * and nothing here throws.
  *
  * If a server requires a login, the credentials go in the request's `server` field, because its `message` field may be
  * displayed.

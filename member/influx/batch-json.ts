@@ -39,7 +39,10 @@ export function formatBatch(batch: QueriedBatch): string {
   return `${text.replace(escaped, (c) => `\\u${c.charCodeAt(0).toString(16).padStart(4, '0')}`)}\n`;
 }
 
-/** Sorts the tags by name. JavaScript still puts integer-like names first. */
+/**
+ * Sorts the tags by name. Names that look like integers come first anyway, because JavaScript objects order them that
+ * way.
+ */
 function sorted(tags: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
   return Object.fromEntries(
     Object.keys(tags)

@@ -10,7 +10,7 @@ export interface QueriedField {
 export interface QueriedBatch {
   readonly name: string;
   readonly tags: Readonly<Record<string, string>>;
-  /** Whether batches of different measurements are separate groups. */
+  /** Whether the data is grouped by measurement as well as by tags. */
   readonly byName: boolean;
   /** Nanoseconds since 1970. Null if the batch has no timestamp yet. */
   readonly timeNs: bigint | null;

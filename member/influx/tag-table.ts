@@ -2,7 +2,7 @@ import { byteOrder } from '../base/byte-order.ts';
 import { grown } from '../base/grown.ts';
 import { setOwn } from '../base/own-members.ts';
 
-/** The tags of a series. Keys are unique and in byte order. Only pipeline nodes can create empty tag values. */
+/** The tags of a series. Keys are unique and in byte order. A value can be empty only if a pipeline node set it. */
 export class TagSet {
   /** The tag set's ID in the table. */
   readonly id: number;
@@ -31,7 +31,8 @@ export class TagSet {
 
 /**
  * Assigns an ID to each tag set, so that rows store only the ID and nodes can keep per-series data in arrays. Blocks
- * from the same measurement share a table. Anything cached by ID must be dropped when the table changes.
+ * from the same measurement share a table. IDs are valid only within one table, so anything cached by ID must be
+ * dropped when a block with a different table arrives.
  *
  * The sets are stored in an open-addressing hash table. A `Map` would need a string key for each set, and when we used
  * one, resizing it took a seventh of the time spent on points from new series.

@@ -40,13 +40,16 @@ function casesOf(group: string) {
   }));
 }
 
-/** Leaves out the parts of a recording that come from the member rather than the pipeline. */
+/**
+ * Returns the recorded results that the pipeline itself produces. Results from other parts of a member, such as the
+ * formatted script, are left out.
+ */
 function wantedOf({ expected }: Packed): Recording {
   const { formatted: _formatted, dbrps: _dbrps, vars: _vars, dot, ...wanted } = expected;
   return wanted['taskError'] === undefined && dot !== undefined ? { ...wanted, dot } : wanted;
 }
 
-/** Cases in which the member, not the pipeline, rejects the task. */
+/** Cases in which the task is rejected by the member's own checks, outside the pipeline code. */
 const refusedByMember = new Set(
   ['error-dbrp-none', 'error-dbrp-twice', 'error-empty-script'].map((name) => `language/${name}`),
 );

@@ -68,7 +68,7 @@ export interface PipelineDefinition {
   readonly watched: readonly WatchedField[];
   /**
    * Returns the queries that a batch task would have run in a time range, as one plan per `query` node in graph order.
-   * If the task could not be started, returns that error instead.
+   * If the task would fail to start, returns that error instead.
    */
   planQueries(options: PlanOptions): Result<readonly QueryPlan[], string>;
   /** Graphviz text for a task that is not running. */

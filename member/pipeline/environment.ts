@@ -1,6 +1,6 @@
 /**
- * A running pipeline's external dependencies, as synchronous, non-blocking functions. Slow operations deliver their
- * results through a callback, which is never invoked before the call returns.
+ * A running pipeline's external dependencies, as synchronous, non-blocking functions. A slow operation delivers its
+ * result through a callback, which is never invoked before the function that started the operation has returned.
  */
 import type { Millis } from '../base/deadline.ts';
 import type { Result } from '../base/result.ts';
@@ -16,8 +16,8 @@ import type { UdfPort } from './nodes/udf/udf-port.ts';
 export interface PipelineEnvironment {
   readonly taskId: string;
   /**
-   * `main` for live tasks, or a separate name for each replay. It is the first part of an inline topic's name (the
-   * topic for the handlers defined in a script).
+   * `main` for a live task, or the replay's ID in a replay. The name of each inline topic begins with this value. (An
+   * inline topic holds the handlers defined in a script.)
    */
   readonly taskMaster: string;
   /** For templates, such as `{{ .ServerInfo.Hostname }}`. */
@@ -73,7 +73,7 @@ export interface Clock {
 
 export interface GlobalHandler {
   readonly kind: string;
-  /** True if this handler makes every alert node publish only state changes. */
+  /** True if this global handler turns on `stateChangesOnly` for every alert node. */
   readonly isStateChangesOnly: boolean;
 }
 

@@ -15,7 +15,10 @@ import type { Node } from '../tick/syntax/node.ts';
 import type { TimeZone } from '../base/time-zone.ts';
 import { intFromBig } from '../tick/lambda/int64.ts';
 
-/** The functions that return event properties, each with its result type and a getter. */
+/**
+ * The functions that a `match` expression can call, such as `level()`. Each entry holds the result type and a getter
+ * that reads the value from the event.
+ */
 const rowFunctions: Readonly<Record<string, readonly [type: ValueType, read: (context: MatchContext) => Cell]>> = {
   level: ['int', (context) => context.level],
   changed: ['bool', (context) => context.changed],
@@ -28,8 +31,8 @@ const rowFunctions: Readonly<Record<string, readonly [type: ValueType, read: (co
 const compileWork = 50_000_000;
 const matchWork = 5_000_000;
 /**
- * After an expression exceeds its work limit, it fails at once for this long, without being evaluated. Otherwise one
- * request could trigger thousands of events that each use up the limit again.
+ * How long an expression is suspended after it exceeds its work limit. During that time it fails immediately, without
+ * being evaluated. Otherwise one request could trigger thousands of events that each use up the limit again.
  */
 const pauseMs = 100;
 

@@ -50,8 +50,9 @@ class Run implements PipelineRun {
   private readonly timer: ExecutionTimer;
   private readonly machines: Machine[] = [];
   /**
-   * `timed` lists the machines that can have a deadline, and `holding` those that can have a backlog of rows. Both are
-   * checked whenever data arrives, so it saves time to skip the other machines, which are the majority.
+   * `timed` lists the machines (running nodes) that can have a deadline, and `holding` those that can have a backlog of
+   * rows. Deadlines and backlogs are checked whenever data arrives. Most machines have neither, so these lists save
+   * time.
    */
   private timed: readonly Machine[] = [];
   private holding: readonly Machine[] = [];
@@ -245,7 +246,10 @@ class Run implements PipelineRun {
     if (problem !== undefined) throw problem.thrown;
   }
 
-  /** Returns the query machines in graph order, which matches the order of the definition's query plans. */
+  /**
+   * Returns the running `query` nodes in graph order. The pipeline's definition lists its query plans in the same
+   * order.
+   */
   private queries(): readonly QueryMachine[] {
     const children = this.machines[0]?.outputs.map(({ child }) => child) ?? [];
     return children.filter((machine) => machine instanceof QueryMachine);

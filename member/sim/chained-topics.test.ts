@@ -1,4 +1,6 @@
-/** Events must still be delivered if an owner forwards them to another topic, or if its queue is full at first. */
+/**
+ * Events must still be delivered if an owner forwards them to another topic, or has no room for them when they arrive.
+ */
 import { expect, test } from 'vitest';
 import type { HandlerSpec } from '../alerts/event.ts';
 import { present } from '../base/assert.ts';
@@ -63,7 +65,7 @@ test(
 
 test('publishers keep events for which the owners have no room, whatever fails', { timeout: 120_000 }, async () => {
   const problems: string[] = [];
-  // An owner has room for only four events, and the alert receiver is too slow.
+  // Each owner's queue has room for only four events, and the alert receiver is too slow to keep up.
   for (let seed = 1; seed <= 15; seed++)
     problems.push(...(await problemsOf(seed, { alertLimits: { queueBytesLimit: 2_400 }, receiverMs: 900 })));
   expect(problems).toEqual([]);

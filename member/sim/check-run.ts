@@ -20,8 +20,8 @@ export function checkExactlyOnce(ledger: Ledger, handlersOf: (topic: string) => 
 }
 
 /**
- * Invariant 2: once an event is on its publisher's or an owner's disk, it gets handled, unless all members that stored
- * it, or all its owners, have been removed.
+ * Invariant 2: an event is handled once its publisher or one of its owners has stored it on disk. There are two
+ * exceptions: all members that stored it have been removed, or all its owners have.
  */
 export function checkNothingLost(ledger: Ledger, handlersOf: (topic: string) => readonly string[]): void {
   const gone = new Set(ledger.departures.flatMap(({ member, id }) => [member, id]));

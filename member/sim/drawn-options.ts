@@ -52,7 +52,8 @@ export interface DrawnOptions {
 }
 
 /**
- * Short runs are fast enough that the unit tests can do a hundred of them. Long runs have longer waits and more faults.
+ * The length of a simulator run. Short runs are fast enough for the unit tests to include a hundred of them. Long runs
+ * have longer waits and more faults.
  */
 export type RunLength = 'short' | 'long';
 

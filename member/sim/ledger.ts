@@ -36,7 +36,7 @@ export interface Fault {
   toMs: number;
 }
 
-/** A `member add` or `member remove` that the run has requested. */
+/** A `member add` or `member remove` command issued during the simulation. */
 export interface MembershipOperation {
   readonly kind: 'add' | 'remove';
   readonly target: string;
@@ -50,7 +50,7 @@ export class Ledger implements Witness {
   readonly events = new Map<bigint, LoggedEvent>();
   readonly faults: Fault[] = [];
   readonly operations: MembershipOperation[] = [];
-  /** When each member, identified by name, learned that it had been removed. */
+  /** One entry for each time a member learned that it had been removed. `member` is its name. */
   readonly departures: { readonly member: string; readonly id: string; readonly atMs: number }[] = [];
   /** One entry for each time a member was started. */
   readonly starts: { readonly member: string; readonly atMs: number }[] = [];
@@ -178,7 +178,7 @@ export class Ledger implements Witness {
   }
 
   #eventOf(eventTime: string): LoggedEvent | undefined {
-    // The simulation gives each event a unique nanosecond part in its timestamp, so the timestamp identifies the event.
+    // The timestamp identifies the event, because the simulation gives every event a different number of nanoseconds.
     const match = /^(\d{4})-(\d{2})-(\d{2})T(\d{2}):(\d{2}):(\d{2})(?:\.(\d+))?Z$/.exec(eventTime);
     if (match === null) return undefined;
     return this.events.get(timeOf(match));

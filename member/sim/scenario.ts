@@ -40,7 +40,7 @@ export function printConversation(turns: readonly Turn[]): string {
   return turns.map(({ command, observed }) => `${command}\n----\n${observed === '' ? '' : `${observed}\n`}`).join('\n');
 }
 
-/** Runs the commands of a scenario. Returns them with the new observations. */
+/** Runs the commands of a scenario. Returns each command together with what was observed in this run. */
 export async function runConversation(turns: readonly Turn[]): Promise<readonly Turn[]> {
   const stage = new Stage();
   const played: Turn[] = [];

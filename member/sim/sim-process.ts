@@ -1,6 +1,6 @@
 /**
  * The process that a simulated member runs in: its clocks, its timers, and the events that queue up while it is paused.
- * Each start gets a new number, and anything left over from an earlier start is dropped.
+ * Each start gets a new incarnation number, and timers and events left over from an earlier incarnation are dropped.
  */
 import type { ClockPort } from '../daemon/compose/ports.ts';
 import type { Scheduler } from './scheduler.ts';

@@ -20,7 +20,7 @@ export class SimStore {
   readonly #onDurable: (write: StoreWrite) => void;
   readonly #tables = new Map<string, Map<string, JsonValue>>();
   #waiting: Waiting[] = [];
-  /** A synced write takes 0.2 ms plus a random time of up to this long. */
+  /** A synced write takes 0.2 ms, plus a random delay of up to `slownessMs`. */
   slownessMs = 4;
 
   constructor(random: Random, onDurable: (write: StoreWrite) => void = () => undefined) {

@@ -31,7 +31,10 @@ export interface ContainedRun {
   stack: string | undefined;
 }
 
-/** Runs one step with `points` incoming points. Returns undefined if an exception has terminated the run. */
+/**
+ * Runs one step. `points` is the number of incoming points, each of which raises the step's work limit. Returns
+ * undefined if an exception has terminated the run.
+ */
 export function contain<T>(contained: ContainedRun, step: (run: PipelineRun) => T, points = 0): T | undefined {
   const { run } = contained;
   try {

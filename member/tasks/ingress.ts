@@ -10,7 +10,7 @@ export interface IngressCount {
 
 export interface Ingress {
   count(body: WriteBody, db: string, rp: string): void;
-  /** The counts, in order of first arrival. */
+  /** The counts, in the order in which their first points arrived. */
   counts(): readonly IngressCount[];
 }
 

@@ -14,8 +14,8 @@ interface Case {
   readonly script: string;
   readonly recorded: Recorded;
   /**
-   * True if the case replaces its script with `template2.tick` partway through. The recorded formatter output then
-   * can't be compared with `script`.
+   * True if the case switches to a second script, `template2.tick`, partway through. The formatted script in the
+   * recording then no longer corresponds to `script`.
    */
   readonly isReplaced: boolean;
 }

@@ -12,7 +12,10 @@ import { useHost, useIsLab, useIsPast } from '../shared/lab-context.tsx';
 import { dockLimits, session, setPane, useSession, type DockTab } from '../shared/session.ts';
 import { dockTabsFor } from './places.tsx';
 
-/** The timeline's minimum height in history view, where an overview of the last hour appears below it. */
+/**
+ * The dock's minimum height while the timeline shows history. It leaves room for the overview of the last hour below
+ * the timeline.
+ */
 const pastPx = 300;
 
 export function Dock(): ReactElement {

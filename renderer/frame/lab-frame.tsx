@@ -84,7 +84,7 @@ function NothingShown({ name, wasRunning }: { readonly name: string; readonly wa
           action={replay.isFilm ? undefined : <ReturnToLive />}
         >
           {wasRunning
-            ? 'To see the past, use Topology, Alerts, the timeline or the logs.'
+            ? 'To see history, use Topology, Alerts, the timeline or the logs.'
             : 'Nothing was recorded at that time.'}
         </EmptyPanel>
       </div>

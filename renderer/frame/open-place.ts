@@ -7,7 +7,10 @@ import { goTo, isScreen, openAlert, select } from '../shared/session.ts';
 import type { Replay } from '../state/replay.ts';
 import { showNote } from '../ui/toasts.tsx';
 
-/** Handles navigation requests from the desktop app as soon as the labs and connections are known. */
+/**
+ * Starts handling the desktop app's navigation requests (links and notifications), but only once the list of labs and
+ * connections has loaded.
+ */
 export function followPlaces(desktop: Pick<Desktop, 'onOpen'> | undefined, tabs: ClusterTabs): void {
   const begin = (): void => desktop?.onOpen((place) => openPlace(tabs, place));
   if (tabs.store.getState().list !== null) return begin();
@@ -23,7 +26,7 @@ function openPlace(tabs: ClusterTabs, { cluster, at, screen, alert, member }: Pl
   if (name === null) {
     showNote({
       title: `There is no lab or connection named ${cluster} here.`,
-      text: 'If the lab is someone else’s, ask them to save its history as a film and send you the file.',
+      text: 'If it is someone else’s lab, ask them to save its history with “Save film” and send you the file.',
       icon: Link2Off,
       tone: 'bad',
     });
@@ -49,7 +52,7 @@ function showMoment(replay: Replay, cluster: string, at: number): void {
     if (!replay.isFilm) replay.leave();
     showNote({
       title: `${cluster} has no record of that moment.`,
-      text: 'A lab keeps only the last hour. For anything earlier, open a saved film.',
+      text: 'A lab keeps only the last hour. For anything earlier, open a saved history file.',
       icon: Link2Off,
       tone: 'bad',
     });

@@ -75,7 +75,7 @@ export interface ScreenPlace {
   readonly isApart?: boolean;
 }
 
-/** In sidebar order, which is also the order of Ctrl 1, Ctrl 2 and so on. */
+/** The screens in sidebar order. The shortcuts Ctrl 1, Ctrl 2 and so on follow the same order. */
 const screens: readonly ScreenPlace[] = [
   { id: 'topology', name: 'Topology', icon: Waypoints, body: <TopologyScreen /> },
   {

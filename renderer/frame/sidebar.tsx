@@ -61,7 +61,10 @@ export function Sidebar(): ReactElement {
   );
 }
 
-/** The number of different tasks on the running members. It is only polled in labs, to spare remote clusters the load. */
+/**
+ * The number of distinct tasks on the running members. It is polled only in labs, to avoid putting load on remote
+ * clusters.
+ */
 function useTaskCount(isShown: boolean): number {
   const members = useAnswering();
   const lists = useEachLive(isShown ? members : [], taskNamesPath, taskNames, { everyMs: 5_000 });
@@ -186,7 +189,8 @@ function MembersTitle(): ReactElement {
 }
 
 /**
- * Lists members in the same order as the map and the matrix: grouped by side of a split, with a divider between sides.
+ * Lists members in the same order as the map and the matrix. During a network split, they are grouped by side, with a
+ * divider between the sides.
  */
 function MemberLinks(): ReactElement {
   const host = useWorld((world) => world.host);

@@ -70,7 +70,7 @@ function PastFacts(): ReactElement {
     <>
       <span className="flex items-center gap-[5px] text-focus">
         <Icon of={History} size={12} />{' '}
-        {replay.isFilm ? `Saved film, ${behind} from the end` : `History, ${behind} behind live`}
+        {replay.isFilm ? `Saved history, ${behind} from the end` : `History, ${behind} behind live`}
       </span>
       {!replay.isFilm && (
         <>

@@ -50,7 +50,7 @@ function openPalette(): void {
   session.setState({ isPaletteOpen: true });
 }
 
-/** The tabs are hidden on first start, while the only lab is not running, because there is nothing to switch to. */
+/** The tabs are hidden on first start, until the one and only lab is running, because there is nothing to switch to. */
 function Tabs(): ReactElement {
   const tabs = useTabs();
   const open = useTabsState((state) => state.tabs);

@@ -8,7 +8,7 @@ export const filmBridge: LabBridge = {
     ok: false,
     error: {
       code: 'wrong-state',
-      message: 'This data was not recorded, so it is not available in a saved film.',
+      message: 'Saved history does not include this data.',
       details: null,
     },
   }),

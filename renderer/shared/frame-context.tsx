@@ -9,7 +9,7 @@ export interface Frame {
   readonly isSlim: boolean;
   /**
    * Whether the app is so narrow that even a list and its detail pane are stacked. Stacking takes up height, so these
-   * two are stacked only at a smaller width than other panes (see `isSlim`).
+   * two stay side by side down to a smaller width than other panes do (see `isSlim`).
    */
   readonly isStacked: boolean;
   readonly isLow: boolean;

@@ -4,7 +4,7 @@ import type { ConnectionSettings } from '../../electron/contract/connections.ts'
 import { Chip } from '../ui/chip.tsx';
 import { Icon } from '../ui/icon.tsx';
 
-/** Chips that show a connection's safeguards. */
+/** Chips that show whether a connection is marked as production or read-only. */
 export function GuardChips({ settings }: { readonly settings: ConnectionSettings }): ReactElement {
   return (
     <>

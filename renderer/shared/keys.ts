@@ -1,4 +1,4 @@
-/** This file lists the keyboard shortcuts, as shown in the shortcut table and in hints. */
+/** The keyboard shortcuts, as shown in the shortcut table and in hints. */
 export const isMac = typeof navigator !== 'undefined' && /mac/i.test(navigator.userAgent);
 
 /** Formats a shortcut such as `Ctrl Z` for the current operating system. */

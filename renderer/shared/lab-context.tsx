@@ -49,7 +49,7 @@ export function useWorldNow<T>(select: (world: World) => T): T {
   return useStore(useLab().feed.live, select);
 }
 
-/** Selects from the `Moment`: which point in time the app is showing, and whether it is playing. */
+/** Selects from the `Moment`, which says what point in time the app is showing, and whether playback is running. */
 export function useMoment<T>(select: (moment: Moment) => T): T {
   return useStore(useLab().feed.replay.moment, select);
 }
@@ -64,7 +64,7 @@ export function useWorldParts<T>(select: (world: World) => T): T {
   return useStore(useLab().feed.store, useShallow(select));
 }
 
-/** Selects from the host's state, for components that render only after the first snapshot. */
+/** Selects from the host's state. Use this only in components that render after the host has first sent its state. */
 export function useHost<T>(select: (host: HostState) => T): T {
   return useWorld((world) => select(presentHost(world)));
 }

@@ -1,5 +1,5 @@
 /**
- * Shows the steps of a connection test in one row: name, route, port, TLS, login, Kapacitor. The failed step is
+ * Shows the steps of a connection test in one row, such as name lookup, port, TLS and login. The failed step is
  * highlighted.
  */
 import { Check, Minus, X } from 'lucide-react';

@@ -36,7 +36,7 @@ export interface Session {
   /** The connection that is being created or edited in the dialog on top of the cluster list. */
   readonly connecting: ConnectionSettings | 'new' | null;
   readonly screen: Screen;
-  /** The view that was last open on each screen that has several. */
+  /** For each screen with several views, the view that was last open. */
   readonly views: Readonly<Partial<Record<Screen, string>>>;
   readonly selection: Selection;
   readonly alertKey: string | null;

@@ -11,8 +11,8 @@ interface TimeProps {
 }
 
 /**
- * A time in a list, in the user's chosen format: absolute (in the chosen time zone) or relative. Holding Alt or
- * hovering over it shows the other format.
+ * A time in a list, in the user's chosen format: absolute (in the chosen time zone) or relative. Holding Alt shows the
+ * other format. Hovering over a relative time shows the absolute time.
  */
 export function Time({ at, format = clock, className = 'num text-ink-3' }: TimeProps): ReactElement {
   const isRelative = useSession(({ timeStyle, isAltHeld }) => (timeStyle === 'relative') !== isAltHeld);

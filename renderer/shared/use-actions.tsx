@@ -233,7 +233,7 @@ function labActions({ ask }: Tools): LabActions {
       showNote(
         isOn
           ? {
-              title: 'Alerts that would leave this computer now go to the inbox.',
+              title: 'Alerts meant for other computers now go to the inbox.',
               icon: Inbox,
               durationMs: shortNoteMs,
             }
@@ -290,8 +290,8 @@ async function saveProfile({ host, ask }: Tools): Promise<void> {
   const { text, notes } = done.value;
   const file = `${host().lab.plan.name}.kaplab`;
   download(file, text);
-  // `notes` explains where the saved profile differs from the lab. If there are any, the toast stays until the user
-  // dismisses it.
+  // `notes` lists the ways in which the saved profile differs from the lab. If there are any notes, the toast stays
+  // until the user dismisses it.
   const rest =
     notes.length === 0
       ? { text: 'Open the file on any computer to recreate this lab.' }

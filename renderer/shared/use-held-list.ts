@@ -12,7 +12,7 @@ export interface HeldList<T> {
  * shown still update.
  */
 export function useHeldList<T extends { readonly key: string }>(items: readonly T[]): HeldList<T> {
-  /** Keys of the items that were listed when the user scrolled down. Null at the top. */
+  /** Keys of the items that were listed when the user scrolled down. Null while the list is scrolled to the top. */
   const [held, setHeld] = useState<ReadonlySet<string> | null>(null);
   const list = useMemo(() => (held === null ? items : items.filter((item) => held.has(item.key))), [held, items]);
   const setAtTop = (isAtTop: boolean): void => {

@@ -10,13 +10,16 @@ export interface AlertCounts {
   readonly events: number;
   readonly once: number;
   readonly inline: number;
-  /** The number of events delivered once, by an owner that had taken over. */
+  /** The number of events that were delivered exactly once, but by an owner that took over from an earlier owner. */
   readonly takenOver: number;
   readonly duplicates: number;
   readonly lost: number;
   /** The number of events that an owner handled but that no handler sent. */
   readonly unsent: number;
-  /** The number of events that their owner dropped because the topic already had the same level or a newer event. */
+  /**
+   * The number of events that an owner dropped, because the topic already had the same level or a newer event for that
+   * event ID.
+   */
   readonly unchanged: number;
   readonly pending: number;
   readonly deliveries: number;
@@ -67,7 +70,7 @@ export function filterAlerts(alerts: readonly AlertRecord[], filter: AlertFilter
   );
 }
 
-/** The second line of a row in the alert list: who handled the event, and how long after it happened. */
+/** The second line of a row in the alert list: which member handled the event, and how long that took. */
 export function handledBy(
   host: HostState,
   alert: AlertRecord,
@@ -151,7 +154,7 @@ export function alertSentence(host: HostState, history: History, alert: AlertRec
 
 function inlineSentence(host: HostState, alert: AlertRecord): readonly StoryPart[] {
   const senders = alert.deliveries.map(({ member }) => (member === null ? 'a member' : nameOf(host.members, member)));
-  if (senders.length === 0) return ['Not delivered to the inbox. The script sends it directly to its own target.'];
+  if (senders.length === 0) return ['Not delivered to the inbox. The script sends it directly to another destination.'];
   return [
     `Delivered ${timesWord(senders.length)}, by `,
     { strong: listed(senders) },
@@ -219,8 +222,8 @@ export function silentOwnersOf(
   const tookOver = alert.steps.findLast((step) => step.did === 'took-over');
   const held = alert.outcome === 'pending' ? alert.steps.findLast((step) => step.did === 'waiting') : undefined;
   const acting = tookOver ?? held;
-  // An owner counts as unresponsive only if another owner has taken over or is waiting to. Reporting late is not
-  // enough.
+  // An owner counts as unresponsive only if another owner has taken over from it or is waiting to do so. An owner whose
+  // steps are merely reported late does not count.
   if (alert.inline || acting === undefined) return [];
   const limit = acting.rank ?? alert.owners.indexOf(nameOf(host.members, acting.member));
   // An owner that learned of the event only after the takeover still counts as unresponsive.
@@ -252,8 +255,8 @@ export function alertRows(host: HostState, history: History, alert: AlertRecord)
     at: step.at,
     row: stepRow(host, alert, step, waits, index),
   }));
-  // Several members publish the same event within a few milliseconds. An unresponsive owner answered none of them, so
-  // its table row comes after the last of those publications.
+  // Several members publish the same event within a few milliseconds. An unresponsive owner replied to none of those
+  // members, so its table row comes after the last of their `published` steps.
   const first = alert.steps.find((step) => step.did === 'published')?.at ?? alert.at;
   const askedAt = alert.steps
     .filter((step) => step.did === 'published' && step.at - first < 500)

@@ -1,4 +1,7 @@
-/** The equivalent command line for each button (feature S1). Menus and the palette show it, and it can be copied. */
+/**
+ * The equivalent command line for each button (feature S1 in acceptance.md). Menus and the command palette show it, and
+ * it can be copied.
+ */
 import { shellWord } from '../../electron/contract/shell-word.ts';
 import type { Lab, LabMember } from '../../electron/contract/state.ts';
 

@@ -53,10 +53,7 @@ export interface TopicScene {
   readonly doubled: Arrival | null;
 }
 
-/**
- * The cases worth showing in which an owner is waiting for an earlier owner to deliver: those that have lasted at least
- * `quietWaitMs`.
- */
+/** Lists the owners that are waiting for an earlier owner to deliver. Waits shorter than `quietWaitMs` are omitted. */
 export function notableWaits(host: HostState, now: number): readonly Waiting[] {
   return allWaits(host)
     .filter((wait) => now - wait.from >= quietWaitMs && wait.before.length > 0)

@@ -26,8 +26,8 @@ export interface DeliveryRoute {
 }
 
 /**
- * The distance from a ring's centre to the start of its line. The line must clear the arc around an owner that is
- * waiting or has taken over.
+ * The distance from the centre of an owner's ring on the map to the start of its delivery line. It is larger if the
+ * owner is waiting or has taken over, so that the line does not touch the arc that is then drawn around the ring.
  */
 function outside(owner: Owner, radius: number): number {
   const hasArc = owner.role === 'waits' || owner.tookOver !== null;
@@ -99,8 +99,8 @@ function fromRing(
 }
 
 /**
- * During a split, the delivering owner's line is labelled "at once". Each side considers the other dead, and nobody
- * waits for a dead owner (rule D18).
+ * During a split, the delivering owner's line is labelled "at once", because it delivers without waiting: each side
+ * considers the other dead, and nobody waits for a dead owner (rule D18).
  */
 const splitWord = ({ role }: Owner): string | null => (role === 'delivers' ? 'at once' : null);
 
@@ -171,8 +171,8 @@ function fromAreas({ areas, inbox, card }: MapPlaces, owners: readonly Owner[]):
 }
 
 /**
- * Where a link's fault icon is drawn: in the middle of the link, or else at the nearest point that is at least 26 px
- * away from the topic's lines.
+ * Where the fault icon for the link from `a` to `b` is drawn. It goes in the middle of the link, but is moved along the
+ * link if that keeps it more than 26 px from the delivery lines in `avoid`.
  */
 export function signPlace(a: Point, b: Point, avoid: readonly (readonly [Point, Point])[]): Point {
   const at = (part: number): Point => ({ x: a.x + (b.x - a.x) * part, y: a.y + (b.y - a.y) * part });

@@ -11,7 +11,7 @@ export interface FaultGroup {
   readonly words: string;
 }
 
-/** Faults are grouped only if they begin within this time of each other, and also end within it. */
+/** Faults are grouped only if their start times, and also their end times, differ by less than this. */
 const togetherMs = 10_000;
 
 /** `members` contains the names of all members in the lab. */
@@ -80,8 +80,8 @@ function whatOf(group: readonly FaultSpan[], members: readonly string[]): string
 }
 
 /**
- * Describes a set of links, to follow a verb such as "cut": `1–3` for one link, `off kapacitor-2` for all of a member's
- * links, `1, 3 from 2, 4` for a split, and otherwise a count such as `three links`.
+ * Describes a set of links in words that can follow "cut". For example: "cut 1–3" for one link, "cut off kapacitor-2"
+ * for all of a member's links, "cut 1, 3 from 2, 4" for a split, and otherwise a count, as in "cut three links".
  */
 function linksInWords(pairs: readonly (readonly [string, string])[], count: number): string {
   const others = new Map<string, Set<string>>();

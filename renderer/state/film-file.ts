@@ -47,7 +47,7 @@ export async function savedFilm(
     const file = await new Response(stream).blob();
     if (file.size <= limitBytes) return ok({ file, without });
   }
-  return err(`The lab’s history is too large to save as a film: it is over ${Math.round(limitBytes / 1_000_000)} MB.`);
+  return err(`The lab’s history is too large to save: it is over ${Math.round(limitBytes / 1_000_000)} MB.`);
 }
 
 export async function openFilm(file: Blob): Promise<Result<OpenedFilm, string>> {
@@ -62,7 +62,7 @@ export async function openFilm(file: Blob): Promise<Result<OpenedFilm, string>> 
       unpacked.take(decoder.decode(part.value, { stream: true }));
     }
   } catch {
-    return err('The file is damaged or is not a saved film.');
+    return err('The file is damaged or is not a saved history file.');
   }
   return unpacked.end();
 }
@@ -84,7 +84,7 @@ export class FilmReader {
   /** Validates the recorded history, because the file is untrusted. */
   end(): Result<OpenedFilm, string> {
     const { film, title } = this;
-    if (title === null) return err('The file is damaged or is not a saved film.');
+    if (title === null) return err('The file is damaged or is not a saved history file.');
     const isSound = [film.from, film.to].every(
       (at) => at !== null && hostState.safeParse(film.worldAt(at).host).success,
     );

@@ -65,8 +65,8 @@ function withStatus(spans: readonly StatusSpan[], status: MapStatus, since: numb
   const last = spans.at(-1);
   if (last !== undefined && last.to === null && last.status === status) return spans;
   // A status normally starts at `since`, when members first saw it, which is shortly before the page hears of it
-  // (`at`). If `since` is older than the previous status, then some members saw it long ago but it has only now become
-  // the prevailing view. In that case it starts at `at`.
+  // (`at`). But `since` can be earlier than the start of the previous status: some members saw the new status long ago,
+  // and it has only now become the prevailing view. In that case it starts at `at`.
   const from = last !== undefined && since <= last.from ? at : Math.min(at, Math.max(since, last?.to ?? 0));
   return [...closed(spans, from), { status, from, to: null }].slice(-spanLimit);
 }
@@ -130,8 +130,8 @@ export function withPast(live: History, host: HostState, changes: readonly PastC
 }
 
 /**
- * Joins a member's spans from the journal (`before`) to its live ones. A status that continues across the boundary
- * becomes a single span.
+ * Joins a member's status spans from the lab's journal (`before`) to those that the page recorded live. If the status
+ * is the same on both sides of the boundary, the two spans are merged.
  */
 function joined(before: readonly StatusSpan[], live: readonly StatusSpan[], seenSince: number): readonly StatusSpan[] {
   const seen = live.filter((span) => span.to === null || span.to > seenSince);

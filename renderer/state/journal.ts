@@ -147,7 +147,10 @@ export function journalAround(sources: JournalSources, at: number, hasRoutine: b
   const { film, host } = sources;
   const place = countUntil(film.notices, at);
   const first = Math.max(0, place - noticesBefore);
-  /** Tracks which member suspects which. During a suspicion, further unanswered probes add nothing new. */
+  /**
+   * Tracks which member suspects which. Once a member is suspected, further unanswered probes to it count as routine
+   * lines.
+   */
   const suspicions = new Set<string>();
   const lines = film.notices.slice(first, place + noticesAfter).flatMap((notice, index): JournalLine[] => {
     const words = wordsOf(notice, host.members);

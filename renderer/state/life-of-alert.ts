@@ -22,7 +22,7 @@ export type LifeMark =
       readonly x2: number;
       readonly y: number;
       readonly label: string | null;
-      /** Used if other marks leave no room for the label. */
+      /** A shorter label, used if other marks leave no room for the full one. */
       readonly short?: string;
       /** The label's centre, if it is not centred on the bar. */
       readonly labelX?: number;
@@ -146,7 +146,7 @@ type Bar = Extract<LifeMark, { kind: 'bar' }>;
 function withFreeLabel(bar: Bar, marks: readonly LifeMark[]): Bar {
   if (bar.label === null || !(bar.look === 'wait' || bar.look === 'suspect')) return bar;
   const covered = marks.flatMap((mark): readonly (readonly [number, number])[] => {
-    // An arrow from this member first runs horizontally along this row, so it covers the bar up to the arrow's bend.
+    // An arrow that starts in this bar's row runs horizontally before it bends, so it covers the bar up to the bend.
     if (mark.kind === 'arrow' && mark.y1 === bar.y) return [[bar.x1, mark.x + 3]];
     const [first] = mark.kind === 'text' || mark.kind === 'bar' ? [] : boxesOf(mark);
     return first !== undefined && first.top < bar.y && first.bottom > bar.y ? [[first.left - 3, first.right + 3]] : [];
@@ -242,8 +242,8 @@ const faultWords = {
 } as const;
 
 /**
- * Draws a member's bars. The upper line shows its status as seen by the other members. The lower line shows any fault
- * in its process.
+ * Draws two rows of bars for a member. The upper one shows its status as seen by the other members. The lower one shows
+ * any process fault, such as a crash.
  */
 function memberBars({ history, scale, now, lineOf }: Layout, row: LifeRow): readonly LifeMark[] {
   const y = lineOf(row.key);
@@ -379,8 +379,7 @@ function stepMarks(layout: Layout): readonly LifeMark[] {
       case 'handled':
         return tookOver.has(step.member) ? [] : [{ kind: 'handled', x, y }];
       case 'told': {
-        // Label this step only if the owner was notified so late that the step is drawn after the break in the time
-        // axis.
+        // The time axis has a break, after which very late steps are drawn. Label this step only if it is one of those.
         if (scale.late === null || step.at < scale.late.from) return [];
         const text = `was notified, ${offset(step.at - startOf(alert))}`;
         const isEnd = x - 8 + text.length * 6 > scale.late.right;

@@ -8,8 +8,9 @@ import { answers, viewOf } from './sides.ts';
 import { duration, numberOf } from './words.ts';
 
 /**
- * `unanswered`: a probe got no ack, although the lab set no fault on this lane. `down`: nothing is sent, because the
- * sender is not running or considers the target gone. `not-yet`: the members have not discovered each other yet.
+ * The state of a lane (one direction of a link). `unanswered`: a probe got no ack, although the lab set no fault on
+ * this lane. `down`: nothing is sent, because the sender is not running or considers the target gone. `not-yet`: the
+ * members have not discovered each other yet.
  */
 export type LaneState = 'healthy' | LinkFaultKind | 'unanswered' | 'down' | 'not-yet';
 

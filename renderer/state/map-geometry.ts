@@ -23,8 +23,8 @@ export interface Frame {
 }
 
 /**
- * The style of the label outside a ring: its font size in px and its number of lines. With 0 lines, the member is
- * identified only by the number in its ring.
+ * The style of the label next to a member's ring (the circle that represents it): the font size in px and the number of
+ * lines. With 0 lines, the member is identified only by the number in its ring.
  */
 export interface LabelLook {
   readonly size: 15 | 12 | 11;

@@ -37,7 +37,9 @@ interface Box {
 
 const grow = (part: number): number => Math.max(-1, Math.min(1, 1.6 * part));
 
-/** The bounding box of a ring's label, positioned as in map-labels.tsx and sized for the longest name. */
+/**
+ * The bounding box of the label beside a member's ring, positioned as in map-labels.tsx and sized for the name `what`.
+ */
 function labelBox(what: string, spot: Spot, { radius, label }: MapPlaces): Box {
   const { x: ux, y: uy } = spot.text;
   const width = what.length * (label.size === 15 ? 7.7 : label.size === 12 ? 6.2 : 5.7);

@@ -63,8 +63,8 @@ export function placeMap(groups: readonly Group[], room: MapRoom): MapPlaces {
 export const smallStageBelow = 1224;
 
 /**
- * Lays out the map in presenter mode, to the right of the text. Up to three members are drawn large, and more are
- * arranged in a circle. The inbox is on the right.
+ * Lays out the map in presenter mode, to the right of the presentation text. With up to three members, each is drawn
+ * large. Larger clusters are arranged in a circle. The inbox is on the right.
  */
 export function placeStage(names: readonly string[], { width, height }: MapRoom, isSmall: boolean): MapPlaces {
   const card = isSmall ? { width: 136, height: 66 } : { width: 152, height: 74 };
@@ -97,8 +97,8 @@ function placeStageTriangle(names: readonly string[], { right, height }: Frame, 
 }
 
 /**
- * How far the map shifts right to make room for the card that covers its lower left corner (`leftInset`). It shifts
- * only if there is enough space.
+ * How far the map shifts right to make room for the scenario card, which covers its lower left corner (`leftInset`). It
+ * shifts only if there is enough space.
  */
 function insetShift(count: number, { width, leftInset = 0 }: MapRoom): number {
   const shift = Math.max(0, leftInset - edge.left - mapCard.width);

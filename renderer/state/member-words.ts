@@ -19,7 +19,10 @@ export function statusWord({ status, process }: Pick<MemberFacts, 'status' | 'pr
   }
 }
 
-/** The status with its time: `alive`, `suspect, dead in 2.2 s`, `dead for 68 s`, `starting`. */
+/**
+ * The status, with a countdown or duration where one applies: `alive`, `suspect, dead in 2.2 s`, `dead for 68 s`,
+ * `starting`.
+ */
 export function memberWord(facts: MemberFacts, now: number): string {
   switch (facts.status) {
     case 'suspect':

@@ -40,8 +40,8 @@ export interface MemberFacts {
   readonly badge: Badge | null;
   readonly byFault: boolean;
   /**
-   * The members that report this status. During a split, only reports from this member's own side are used. If it is on
-   * no side, those from the largest side are used (see `witnessesOf`).
+   * The members that report this status. During a network split, only members on this member's own side count. If it
+   * belongs to no side (for example, because it has crashed), the largest side counts (see `witnessesOf`).
    */
   readonly believedBy: readonly string[];
   /**
@@ -156,8 +156,8 @@ export interface Matrix {
 }
 
 /**
- * Builds the matrix of what each member believes about the others. A status counts as disputed only if running members
- * disagree about it. That includes members that are cut off from the others.
+ * Builds the matrix of what each member believes about the others. A status is disputed if running members disagree
+ * about it. The opinion of a member that is cut off from the others counts too.
  */
 export function beliefMatrix(host: HostState): Matrix {
   const { sides } = clusterSides(host);
@@ -191,8 +191,8 @@ function matrixSince(host: HostState, disputed: readonly string[], stamps: reado
 }
 
 /**
- * When the members began to disagree: the earliest start time of any view whose status differs from that of the oldest
- * view.
+ * When the members began to disagree about one member. The oldest view is the baseline, and the disagreement began with
+ * the first view that has a different status.
  */
 function disputeSince(views: readonly ViewOf[]): number {
   const oldest = views.toSorted((a, b) => a.view.since - b.view.since)[0];

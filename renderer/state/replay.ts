@@ -130,7 +130,7 @@ export class Replay {
   play(): void {
     const { at } = this.moment.getState();
     if (at === null || this.timer !== null) return;
-    // A saved history file (`.kapfilm`) that has reached its end starts again from the beginning.
+    // If a saved history file (`.kapfilm`) has been played to the end, playback restarts from the beginning.
     if (this.isFilm && at >= this.range().to) this.goTo(this.range().from);
     this.moment.setState({ isPlaying: true });
     let before = this.options.now();
@@ -215,8 +215,8 @@ export class Replay {
     const isRecorded = this.read.isRecordedAt(at);
     if (this.shown?.past === past && isRecorded === (this.shown.world.host?.lab.status === 'running')) return;
     const { host } = past;
-    // The journal does not record commands, so they come from the live state. The scenario is cleared, because it can't
-    // be resumed while the past is shown.
+    // The states in the journal omit the list of commands, so it comes from the live state. The scenario is cleared,
+    // because it can't be resumed while the past is shown.
     const commands = this.options.live.getState().host?.commands.filter((command) => command.at <= at) ?? [];
     const status = isRecorded ? host.lab.status : 'stopped';
     const world = { ...past, host: { ...host, commands, scenario: null, lab: { ...host.lab, status } } };

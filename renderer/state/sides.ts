@@ -65,8 +65,8 @@ export function witnessesOf(member: string, sides: Sides['sides']): readonly str
 }
 
 /**
- * A member's status is the median of what the other members on its side believe (see `witnessesOf`). If there are two
- * middle values, the healthier one wins.
+ * Determines a member's status from what the other members on its side believe (see `witnessesOf`). Their opinions are
+ * sorted by health, and the median is used. If there are two middle values, the healthier one wins.
  */
 function ringOf(member: string, sides: Sides['sides'], beliefs: Beliefs): RingStatus {
   const said = witnessesOf(member, sides)

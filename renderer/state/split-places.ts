@@ -32,8 +32,8 @@ export function mapGroups(
     .map((side) => {
       const down = rest.filter((name) => homeOf(name) === side);
       if (names.length > 3) return { side, members: [...side, ...down] };
-      // With three members, the highest-ranked responding owner goes at the bottom, where nothing blocks its line to
-      // the inbox.
+      // With three members, draw the responding owner that is first in line to deliver at the bottom of its side.
+      // There, nothing blocks its line to the inbox.
       return { side, members: [...down, ...side.toSorted((a, b) => rankOf(a) - rankOf(b))] };
     })
     .toSorted((a, b) => b.members.length - a.members.length);
@@ -93,7 +93,7 @@ interface Fit {
   readonly rows: number;
   readonly gap: number;
   readonly hasNames: boolean;
-  /** The narrowest area in which the caption fits. */
+  /** The minimum width that an area needs to fit its caption. */
   readonly least: number;
   readonly caption: number;
 }
@@ -110,8 +110,8 @@ const tight = { gap: 36, hasNames: true, least: 116, caption } as const;
 const bare = { gap: 28, hasNames: false, least: 116, caption } as const;
 
 /**
- * The layouts to try, in order of preference: full text, then shorter captions, then no names, then no captions either.
- * One row of rings is preferred if the map has little height (`isLow`), and two rows otherwise.
+ * The layouts to try, in order of preference: full text, then shorter captions, then without member names, then without
+ * captions too. One row of rings is preferred if the map is short (`isLow`), and two rows otherwise.
  */
 function fitsFor(isLow: boolean): readonly Fit[] {
   const rows = isLow ? [1, 2, 3, 4, 5] : [2, 3, 1, 4, 5];
@@ -149,7 +149,7 @@ function boxesOf(groups: readonly Group[], fit: Fit): readonly Box[] {
 const widthOf = (boxes: readonly Box[], gap: number): number =>
   boxes.reduce((sum, box) => sum + box.width, gap * (boxes.length - 1));
 
-/** The horizontal gap between the sides' areas and the cards to their left and right, such as the inbox. */
+/** The horizontal gap between the areas that show the split cluster and the cards beside them, such as the inbox. */
 const margin = 44;
 
 function placeBlocks(groups: readonly Group[], frame: Frame): Layout {

@@ -1,6 +1,6 @@
 /**
- * Keeps the page's copy of the lab up to date, using the host's notices. UI state, such as what is open or selected,
- * lives in the session instead.
+ * Keeps the page's copy of the lab's state up to date, using the updates (notices) that the host sends. UI state, such
+ * as what is open or selected, lives in the session store instead.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { LabBridge } from '../../electron/contract/bridge.ts';
@@ -18,8 +18,8 @@ export interface Feed {
   readonly live: WorldStore;
   readonly replay: Replay;
   /**
-   * Calls the listener with observations as they arrive or are replayed, to drive the pulses on links. Returns a
-   * function that removes the listener.
+   * Calls the listener with observations as they arrive or are replayed. The map uses them to animate pulses along the
+   * links between members. Returns a function that removes the listener.
    */
   watchObservations(listener: (notices: readonly ObservationNotice[]) => void): () => void;
   setConnected(isConnected: boolean): void;

@@ -493,9 +493,7 @@ function allAgree(count: number): string {
   return count === 2 ? 'Both members agree.' : `All ${inWords(count)} members agree.`;
 }
 
-/**
- * The fallback when no other story rule applies. It says that the members agree only after all of them have responded.
- */
+/** The fallback when no other story rule applies. It does not claim that the members agree until all have responded. */
 function allWell({ host, members }: Scene): Story {
   const silent = host.members.filter((member) => !answers(member)).map((member) => member.name);
   if (members.length === 0) return { tone: 'calm', glyph: 'unknown', parts: ['No member is running.'] };

@@ -28,8 +28,8 @@ const breakPx = 34;
 const latePart = 0.16;
 
 /**
- * An alert's timestamps. `life` holds those up to its last delivery, or up to now if it is still pending. `after` holds
- * those of follow-up steps, which may be drawn beyond a break in the time axis.
+ * An alert's timestamps. `life` covers everything up to its last delivery, or up to now if it is still pending. `after`
+ * covers anything that happened later, which may be drawn beyond a break in the time axis.
  */
 export interface LifeTimes {
   readonly event: number;
@@ -78,7 +78,7 @@ export interface Tick {
   readonly offsetMs: number;
 }
 
-/** About eight ticks, at round-number offsets from the event. */
+/** The ticks on the time axis: about 100 px or more apart, at round-number offsets from the event. */
 export function ticksOf(event: number, { main, x }: TimeScale): readonly Tick[] {
   const step = roundStep((main.to - main.from) / Math.max(3, (main.right - main.left) / 105));
   const ticks: Tick[] = [];

@@ -1,5 +1,5 @@
 /**
- * What the live timeline shows, as data: lanes for faults, members and the selected topic, with bars, points and
+ * Computes what the live timeline draws: lanes for faults, members and the selected topic, with bars, markers and
  * labels. Upcoming deadlines are to the right of the current time. Positions are in pixels relative to a fixed anchor
  * time, so the drawing only needs to be shifted as time passes.
  */
@@ -162,7 +162,8 @@ function membersWithNews(host: HostState, history: History, topic: string | null
   const shown = names
     .filter((name) => ranks[name] !== undefined || hasNews(name))
     .toSorted((a, b) => (ranks[a] ?? names.length) - (ranks[b] ?? names.length));
-  // If only one member would be left for the shared lane, give it its own lane instead of one called "one other".
+  // Members that are not shown share one lane. If there is only one such member, give it its own lane instead of a lane
+  // labelled "one other".
   return shown.length === names.length - 1 ? [...shown, ...names.filter((name) => !shown.includes(name))] : shown;
 }
 

@@ -99,7 +99,10 @@ export function clock(at: number, digits = 0): string {
   return `${base}.${String(shownDate(at).getUTCMilliseconds()).padStart(3, '0').slice(0, digits)}`;
 }
 
-/** Formats a time as `14:32:09` if it is today, and as `14 Mar 2024, 14:32:09` otherwise. */
+/**
+ * Formats a time as `14:32:09` if it is today, and as `14 Mar, 14:32:09` otherwise. The year is added if it is not the
+ * current one.
+ */
 export function dayAndTime(at: number, now: number, digits = 0): string {
   return dayName(at, now) === 'Today' ? clock(at, digits) : `${dateText(at, now)}, ${clock(at, digits)}`;
 }

@@ -18,9 +18,9 @@ export interface World {
   readonly connectionSince: number;
   readonly host: HostState | null;
   /**
-   * The latest state reported by the host. Normally the same as `host`. If the lab stopped because its host process
-   * exited, and a new host has replaced that process, `host` keeps the old state on screen and this holds the new
-   * host's state (see `hasEnded`).
+   * The latest state reported by the host process. Normally the same as `host`. They differ if the host process exited,
+   * which stops the lab, and a new one took its place. `host` then keeps the old state on screen, and `latest` holds
+   * the new process's state (see `hasEnded`).
    */
   readonly latest: HostState | null;
   /** Sequence number of the last notice applied. */

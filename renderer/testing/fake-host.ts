@@ -55,7 +55,7 @@ type LinkFault = RequestInput<'link.fault'>['links'][number] & Pick<RequestInput
 export interface FakeHostOptions {
   readonly state?: HostState;
   readonly now?: number;
-  /** Makes one call fail, to test how the screen reports the failure. */
+  /** These calls fail with the given error, to test how the screen reports the failure. */
   readonly failing?: Partial<Record<RequestName, HostError>>;
   /** These calls never get a response, so a screen that needs them keeps loading. */
   readonly unanswered?: readonly RequestName[];

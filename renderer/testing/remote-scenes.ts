@@ -116,7 +116,7 @@ export const remoteMany: Part = (now) => {
 
 const answering = { 'all answer': 3, 'one is away': 2, 'none answers': 0 };
 
-/** Three members. The third member's API has not responded for four minutes, unless `all answer` is passed. */
+/** Three members. The third member's API has not responded for four minutes, unless `reached` is `'all answer'`. */
 export const remote =
   (
     part: Partial<NonNullable<HostState['connection']>['settings']> = {},

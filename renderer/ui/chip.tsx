@@ -102,8 +102,8 @@ export function RoundFigure({
 }
 
 /**
- * A keyboard key. If the key is only a hint inside a control, it is hidden from screen readers, because the control has
- * its own name.
+ * Shows a keyboard key. If it is only a shortcut hint inside a control, it is hidden from screen readers, because the
+ * control already has an accessible name.
  */
 export function Kbd({
   isHint = false,

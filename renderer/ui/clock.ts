@@ -24,7 +24,7 @@ export function clockFace(at: number): readonly number[] {
   return face(at);
 }
 
-/** Makes charts use the user's chosen time zone. */
+/** Replaces the function that splits timestamps for chart axes, so that charts use the user's chosen time zone. */
 export function setClockFace(chosen: typeof face): void {
   face = chosen;
 }

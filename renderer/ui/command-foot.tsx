@@ -3,7 +3,7 @@ import type { ReactElement, ReactNode } from 'react';
 import { CopyButton } from './copy-button.tsx';
 import { Icon } from './icon.tsx';
 
-/** A column's footer: the equivalent command line for the selection above. */
+/** A pane's footer, which shows the command line equivalent to what the pane displays or does. */
 export function CommandFoot({
   line,
   copied = line,

@@ -295,7 +295,7 @@ function timeTicks(from: number, to: number, width: number): readonly number[] {
   return Array.from({ length: Math.max(0, Math.floor((to - first) / step) + 1) }, (_, index) => first + index * step);
 }
 
-/** Includes seconds only if a time on the axis needs them. */
+/** Formats a time for the axis. Seconds are shown only if one of `times` is not on a full minute. */
 function clockText(at: number, times: readonly number[]): string {
   const parts = clockFace(at).slice(0, times.some((time) => time % 60_000 !== 0) ? 3 : 2);
   return parts.map((part) => String(part).padStart(2, '0')).join(':');

@@ -22,7 +22,7 @@ export interface MenuItem {
   readonly isOff?: boolean;
   readonly isFault?: boolean;
   readonly isChecked?: boolean;
-  /** The equivalent command line, shown below while the item is hovered. */
+  /** The equivalent command line, shown at the bottom of the menu while the item is highlighted. */
   readonly command?: string;
   readonly run: () => void;
 }
@@ -226,9 +226,9 @@ function Item({
 const commandPlace = 'col-start-1 row-start-1 min-w-0 line-clamp-4 break-words';
 
 /**
- * Shows the command line that does the same as the highlighted menu item. Selecting it copies the command and leaves
- * the menu open. It is always tall enough for the menu's longest command (`lines`). Otherwise a menu that opens upwards
- * would shift under the pointer, and a click would hit the wrong item.
+ * The menu's last row, which shows the command line equivalent to the highlighted item. Selecting the row copies the
+ * command and leaves the menu open. The row is always tall enough for the longest command in `lines`. Otherwise a menu
+ * that opens upwards would shift under the pointer, and a click would hit the wrong item.
  */
 function CommandItem({ line, lines }: { readonly line: string; readonly lines: readonly string[] }): ReactElement {
   const [isCopied, setCopied] = useState(false);

@@ -163,7 +163,7 @@ async function listen(stage: Stage, step: ApiStep, session: LogSession): Promise
     response.on('error', () => request.destroy());
     return request;
   });
-  // Kapacitor 1.5.4 sends no response headers until its first log line, so wait at most a second for them.
+  // Kapacitor 1.5.4 sends no response headers until it has a log line to stream, so wait at most a second for them.
   await Promise.race([opening, delay(1000)]);
   const seen: Seen[] = [];
   for (const each of during) seen.push(await playStep(stage, each));

@@ -18,8 +18,8 @@ export class Arrivals<T> {
   }
 
   /**
-   * Waits until nothing has arrived for `quietMs`. If an `expected` count is given, waits longer for missing items, and
-   * only briefly once they have all arrived.
+   * Waits until nothing has arrived for `quietMs`. If an `expected` count is given, the quiet period is instead
+   * `patienceMs` while items are still missing, and `briefMs` once they have all arrived.
    */
   async settle(quietMs: number, expected?: number): Promise<void> {
     const beganMs = performance.now();

@@ -55,7 +55,7 @@ function compare(want: Outcome, got: Outcome, isUnordered: boolean): string | nu
   });
 }
 
-/** Servers may word errors differently. Only the status must match. */
+/** Removes the error messages from an outcome. Servers may word them differently, so only the status must match. */
 function withoutWording(outcome: Outcome): unknown {
   const refusals = ['defineError', 'replayError', 'writeError', 'templateError', 'templateUpdateError', 'taskError'];
   return JSON.parse(JSON.stringify(outcome), (key, value) => {

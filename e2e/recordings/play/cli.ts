@@ -169,7 +169,8 @@ async function call({ servers, folder }: Stage, step: CliStep, args: readonly st
   const program = step.forMs === undefined ? start(servers.url) : await listenFor(step.forMs, servers, step, start);
   const code = await program.ended;
   const stderr = program.stderr();
-  // Kapacitor 1.5.4 panics on about one in a hundred interrupts, after it has finished its work.
+  // When interrupted, the Kapacitor 1.5.4 CLI panics about one time in a hundred. It has finished its work by then, so
+  // that counts as success.
   const hasSlipped = step.forMs !== undefined && stderr.startsWith('panic: send on closed channel');
   return { code: hasSlipped ? 0 : code, stdout: program.stdout(), stderr };
 }

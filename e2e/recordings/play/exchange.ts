@@ -1,4 +1,4 @@
-/** Sends one HTTP request exactly as given, and returns the response without decoding it or following redirects. */
+/** Sends one HTTP request exactly as given, and returns the response without following redirects. */
 import { request, type ClientRequest, type IncomingHttpHeaders, type IncomingMessage } from 'node:http';
 import { gunzipSync, gzipSync } from 'node:zlib';
 

@@ -93,7 +93,7 @@ async function openStandIns(
   };
 }
 
-/** Accepts one JSON document per connection. */
+/** A fake Sensu socket, which accepts one JSON document per connection. */
 function sensuClient(receive: (body: unknown) => void) {
   return createServer((socket) => {
     let text = '';

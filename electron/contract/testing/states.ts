@@ -207,7 +207,7 @@ export function aHost(part: Partial<HostState> = {}): HostState {
   };
 }
 
-/** A lab that is planned but not started. */
+/** A host whose lab has a plan (members, ports, folders) but has not been started. */
 export function aPlannedHost(part: Partial<HostState> = {}): HostState {
   const base = aHost();
   return {

@@ -26,7 +26,9 @@ export class DeliveryStore {
   private bytes = 0;
   private last = 0;
   private first = 1;
-  /** The value of `first` before the inbox was emptied. */
+  /**
+   * The value of `first` (the first delivery to show) before the inbox was last emptied, so that this can be undone.
+   */
   private firstBefore = 1;
 
   constructor(path: string) {
@@ -37,7 +39,7 @@ export class DeliveryStore {
       else this.first = value.first;
     }
     this.firstBefore = this.first;
-    // Write errors are ignored. The deliveries are still in memory, so they are not lost until the next restart.
+    // Write errors are ignored. Deliveries that could not be written stay in memory, and are lost only on a restart.
     this.file = new BoundedFile(path, fileBytes, () => undefined);
   }
 

@@ -147,7 +147,8 @@ export class Inbox {
 }
 
 function answer(response: ServerResponse, status: number, body: unknown): void {
-  // Without `writeHead`, Node sends a Content-Length instead of chunks, which is cheaper for both sides.
+  // Don't call `writeHead`. Node then sends a Content-Length header instead of using chunked encoding, which is cheaper
+  // for both sides.
   response.statusCode = status;
   response.setHeader('Content-Type', 'application/json; charset=utf-8').end(`${JSON.stringify(body)}\n`);
 }

@@ -105,7 +105,9 @@ export class LabData {
     });
   }
 
-  /** If the lab was started without data, resuming turns on the sample data. */
+  /**
+   * Pauses or resumes the sample data. If the lab was started without a data source, resuming turns the sample data on.
+   */
   async pause(isPaused: boolean): Promise<Result<void, LabError>> {
     if (!isPaused && this.context.plan.data.kind === 'none') await this.turnOn();
     return this.change((generator) => {
@@ -174,7 +176,7 @@ export class LabData {
 
   /**
    * Returns the destinations for the sample data. If the lab has an InfluxDB, the data goes there, and InfluxDB
-   * forwards it to the members. Otherwise it goes directly to every member that has a process.
+   * forwards it to the members. Otherwise it goes directly to every running or frozen member.
    */
   private targets(): DataTarget[] {
     const influx = influxUrl(this.context.plan);

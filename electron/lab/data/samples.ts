@@ -55,7 +55,7 @@ export async function defineTasks(samples: Samples, client: MemberClient): Promi
   return ok(undefined);
 }
 
-/** All members of a cluster share their handlers, so call this for only one of them. */
+/** All members of a cluster share their handlers, so call this for only one member. */
 export async function defineHandlers(samples: Samples, client: MemberClient): Promise<Result<void, string>> {
   for (const { topic, ...handler } of samples.handlers) {
     // Update only the URL, because the inbox may have a new port. Keep any other changes that the user has made.

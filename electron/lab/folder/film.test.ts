@@ -54,7 +54,7 @@ test('the state read from the journal for any moment matches the live state at t
       member: memberName(1),
       observation: noticed({ kind: 'probe-started', member: 'b', seqNo: count }),
     });
-    // The journal records a change after a tenth of a second.
+    // Advance past the journal's write delay: it records each change 100 ms after it happens.
     vi.advanceTimersByTime(150);
     seen.push({ at: Date.now(), state: store.state });
   }

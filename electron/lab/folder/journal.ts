@@ -78,7 +78,7 @@ export class Journal {
     if (lines.length > 0) this.append(lines);
   }
 
-  /** Records the state until the journal is closed. */
+  /** Writes the store's state to the journal, now and as it changes, until the journal is closed. */
   follow(store: StateStore): void {
     const writeNow = (): void => {
       this.timer = null;
@@ -107,7 +107,8 @@ export class Journal {
   }
 
   private writeState(shown: HostState): void {
-    // Leave out the commands, because they may contain passwords. They are recorded separately when they finish.
+    // Leave out `commands`, because command lines may contain passwords. Each command is recorded separately when it
+    // finishes.
     const state: HostState = { ...shown, commands: [] };
     const { written } = this;
     const change = written === null ? null : differenceOf(written, state);

@@ -26,7 +26,9 @@ export interface Past {
 type Dated = JournalEntry & { readonly at: number };
 
 const keptChanges = 2_000;
-/** If a member's state changes several times in a row, less than this far apart, only the last change is kept. */
+/**
+ * If two consecutive changes to a member's state are less than this many milliseconds apart, only the second is kept.
+ */
 const repeatMs = 100;
 /** Matches the journal lines worth parsing. Most lines are about probes and data, and are skipped. */
 const wanted =
@@ -84,7 +86,7 @@ function read(line: string): Dated | null {
   }
 }
 
-/** Converts journal entries to the changes to members and faults that the UI would have received at the time. */
+/** Replays journal entries and returns the member and fault changes that the UI would have received at the time. */
 export function changesOf(entries: readonly Dated[]): PastChange[] {
   const names = new Map<string, string>();
   for (const entry of entries) if (entry.kind === 'observation') names.set(entry.observation.observer, entry.member);

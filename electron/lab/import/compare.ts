@@ -11,7 +11,7 @@ export interface MemberContent {
   readonly definitions: Definitions;
   /** The options by path. Null if the member does not expose them. */
   readonly values: Readonly<Record<string, ConfigValue>> | null;
-  /** Whether each member has its own value for this option, such as its address. */
+  /** Whether the option is expected to differ between members, as a member's address does. */
   readonly isOwn: (path: string) => boolean;
 }
 

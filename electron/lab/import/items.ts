@@ -1,6 +1,6 @@
 /**
- * Converts definitions into API requests for the member that they are copied to (the target). Each item has a path, a
- * request body, and the HTTP method to use if the target already has a different version.
+ * Converts definitions into the API requests that copy them to a member (the target). Each item has a path, a request
+ * body, and the HTTP method to use if the target already has a different version.
  */
 import {
   handlerSchema,
@@ -24,8 +24,8 @@ export interface Item {
    */
   readonly read: (answer: unknown) => Body | null;
   /**
-   * The HTTP method that replaces an existing definition. `DELETE` means delete it and create it again, because an
-   * update can't remove a task's variables or databases.
+   * The HTTP method that replaces an existing definition. `DELETE` means that the definition is deleted and then
+   * recreated, because an update can't remove a task's variables or databases.
    */
   readonly replaceWith: 'PATCH' | 'PUT' | 'DELETE';
   /** Why creating a new definition is not allowed, or null if it is allowed. */

@@ -15,7 +15,10 @@ import type { Plan, PlannedMember } from './plan.ts';
 
 type Table = { [key: string]: SettingValue | Table | Table[] };
 
-/** Returns the file's text. The error names the member, the key, the value and what is allowed. */
+/**
+ * Returns the text of a member's kapacitor.conf. If a setting is invalid, the error names the member, the key, the
+ * value and what is allowed.
+ */
 export function memberConfig(plan: Plan, member: PlannedMember): Result<string, string> {
   const config = labConfig(plan, member);
   for (const setting of plan.settings) {
@@ -40,9 +43,9 @@ export function memberConfig(plan: Plan, member: PlannedMember): Result<string, 
 }
 
 /**
- * Returns the configuration file for the next start. If the user has edited the current file, those edits are kept.
- * Only the options that the lab requires and the options that have changed in the plan are updated. `before` is the
- * plan from the previous start.
+ * Returns the configuration file for the next start, keeping any edits that the user has made to the current file. Only
+ * two kinds of option are overwritten: those that the lab must control, and those that differ between `plan` and
+ * `before`, the plan from the previous start.
  */
 export function keptConfig(
   plan: Plan,

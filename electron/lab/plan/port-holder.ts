@@ -88,8 +88,8 @@ async function fromNetstat(port: number): Promise<Holder | null> {
 }
 
 /**
- * Returns the program's output, or an empty string if the program is missing or fails. The port then counts as used by
- * an "unknown process".
+ * Runs a system tool such as `lsof` and returns its output. If the tool is missing or fails, returns an empty string,
+ * and the port is reported as used by an "unknown process".
  */
 function run(program: string, words: readonly string[]): Promise<string> {
   return new Promise((resolve) => {

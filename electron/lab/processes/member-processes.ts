@@ -13,7 +13,7 @@ import { launchersFor } from './launchers.ts';
 import type { Programs } from './programs.ts';
 import type { ProcessSpec } from './supervisor.ts';
 
-/** Checks every configuration before it writes the first file. */
+/** Writes the lab's files. If any member's configuration is invalid, nothing is written. */
 export async function writeLabFiles(plan: Plan, programs: Programs): Promise<Result<void, string>> {
   const texts = new Map<string, string>();
   for (const member of plan.members) {
@@ -48,8 +48,8 @@ async function copyFolder(from: string, to: string): Promise<void> {
 }
 
 /**
- * Writes a member's files. Call this before the new plan is saved: if the user has edited the configuration file, it is
- * not regenerated, and only the differences between the saved plan and the new one are applied to it.
+ * Writes a member's files. Call this before the new plan is saved, because it needs the old one. If the user has edited
+ * the configuration file, that file is not regenerated: only the differences between the two plans are applied to it.
  */
 export async function writeMemberFiles(plan: Plan, member: PlannedMember): Promise<Result<void, string>> {
   const text = await nextConfig(plan, member);
@@ -118,8 +118,8 @@ export function foreignControl(plan: Plan): string | null {
 }
 
 /**
- * Writes small launchers for the command-line programs into a folder that is on the PATH of the lab's terminals. The
- * launchers use the same binary that runs the lab.
+ * Writes small launcher scripts for the command-line programs into a folder that is on the PATH in the lab's terminals.
+ * The scripts run those programs with the same executable that runs the lab.
  */
 async function writeLaunchers(dir: string, programs: Programs): Promise<void> {
   const folder = labFiles.bin(dir);

@@ -1,7 +1,8 @@
 /**
  * Cross-platform functions to stop, reload, freeze, kill and measure processes. They use signals where available. On
- * Windows they use the private IPC channel instead, or a marker file to thaw a process. Bundled members are stopped
- * through that channel on every platform. No other file sends signals.
+ * Windows they use the private IPC channel instead, except that a frozen process is thawed by creating a marker file.
+ * Members that run the bundled kapacitord are stopped through the IPC channel on every platform. No other module sends
+ * signals.
  */
 import { execFile, type ChildProcess } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -110,7 +111,10 @@ function psOutput(pids: readonly number[]): Promise<string> {
   });
 }
 
-/** Parses lines such as `48207 62464 0:12.34`. The time may also include days and hours: `1-02:03:04`. */
+/**
+ * Parses lines from `ps` such as `48207 62464 0:12.34`: process ID, memory in kB, and CPU time. The time may also
+ * include days and hours: `1-02:03:04`.
+ */
 export function useFromPs(output: string): ReadonlyMap<number, ProcessUse> {
   const lines = output.split('\n').map((line) => line.trim().split(/\s+/));
   return new Map(

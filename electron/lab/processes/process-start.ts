@@ -16,7 +16,10 @@ export function processStart(pid: number): string {
   }
 }
 
-/** The process state from /proc (`R`, `S`, `T` for stopped, `Z`), or empty. */
+/**
+ * The process state from /proc: `R` (running), `S` (sleeping), `T` (stopped) or `Z` (zombie). Empty if it can't be
+ * read.
+ */
 export function processLetter(pid: number): string {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');

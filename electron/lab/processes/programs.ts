@@ -20,7 +20,9 @@ export interface Programs {
   readonly version: string;
 }
 
-/** Searches upwards from a file, bundled or not, for the folder that contains `dist/`. */
+/**
+ * Searches upwards from the file `from` for the folder that contains `dist/`. Works for both source and bundled files.
+ */
 export function findPrograms(from: string): Programs {
   for (let folder = dirname(realpathSync(from)); ; folder = dirname(folder)) {
     const dist = join(folder, 'dist');

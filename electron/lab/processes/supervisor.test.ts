@@ -144,8 +144,8 @@ describe('supervisor', () => {
 });
 
 /**
- * True once the guard's script has finished initializing and handles SIGHUP. Checking SIGINT or SIGTERM wouldn't work,
- * because Node catches them from the start.
+ * True once the guard (the watchdog process) has installed its SIGHUP handler, which shows that it has finished
+ * initializing. Checking SIGINT or SIGTERM wouldn't work, because Node catches them from the start.
  */
 function catchesHangup(pid: number): boolean {
   const [, caught = '0'] = /^SigCgt:\s*([0-9a-f]+)$/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8')) ?? [];

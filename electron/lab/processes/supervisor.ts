@@ -19,7 +19,10 @@ export interface ProcessSpec {
   readonly words: readonly string[];
   readonly cwd: string;
   readonly environment: Readonly<Record<string, string>>;
-  /** True for bundled members, which report on a private channel when they have started listening. */
+  /**
+   * True for members that run the app's bundled kapacitord. They report over a private IPC channel that they have
+   * started listening.
+   */
   readonly hasChannel: boolean;
   /** Checks whether the process is serving requests yet. Polled every 100 ms if `hasChannel` is false. */
   readonly isServing: () => Promise<boolean>;
@@ -82,8 +85,8 @@ export class Supervisor {
   }
 
   /**
-   * Resolves once the process is serving requests, or with the reason it failed to start. A second call waits for the
-   * same attempt.
+   * Resolves once the process is serving requests. If it fails to start, resolves with the reason. A second call waits
+   * for the same attempt.
    */
   async start(spec: ProcessSpec): Promise<Result<void, string>> {
     const known = this.table.get(spec.name);

@@ -1,4 +1,4 @@
-/** A lab profile: one YAML file that describes a lab without its ports, folders and secrets. */
+/** A lab profile: one YAML file that describes a lab. It leaves out the lab's ports, folders and secrets. */
 import { parse, stringify } from 'yaml';
 import { z } from 'zod';
 import { errorText } from '../../../member/base/error-text.ts';

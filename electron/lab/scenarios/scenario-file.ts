@@ -19,8 +19,8 @@ const level = z.enum(['OK', 'INFO', 'WARNING', 'CRITICAL']);
 const text = z.string().min(1);
 
 /**
- * A condition on an alert refers to the newest alert that has the given event ID and level and was raised since the
- * last incident began.
+ * The conditions that a scenario can check. Except for `is: level`, those with an `event` refer to the newest alert
+ * with the given event ID and level, and ignore alerts raised before the last `incident` (a change in the sample data).
  */
 export const condition = z.discriminatedUnion('is', [
   /** Every member is running and lists all the others as alive. */

@@ -50,7 +50,7 @@ export interface ScenarioMachine {
 }
 
 export type ScenarioInput =
-  /** Time passed, or the state changed. */
+  /** Time has passed, or the lab's state has changed. */
   | { readonly kind: 'look' }
   | { readonly kind: 'acted'; readonly error: string | null }
   | { readonly kind: 'next' }

@@ -93,8 +93,8 @@ export class ScenarioPlayer {
   }
 
   /**
-   * Ends the scenario. `heal` also clears all faults and reverts the scenario's changes. Does nothing if the user has
-   * already left the scenario.
+   * Ends the scenario. If `heal` is true, also clears all faults and reverts the scenario's changes. Does nothing if
+   * the user has already left the scenario.
    */
   async leave(heal: boolean): Promise<Result<void, LabError>> {
     const { playing } = this;

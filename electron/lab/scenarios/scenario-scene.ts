@@ -19,7 +19,7 @@ export interface Scene {
   readonly splitOff: readonly string[];
   /** The tasks that the scenario has enabled or disabled, with each task's status when the scene was recorded. */
   readonly tasks: Tasks;
-  /** Each event's newest alert: its key, and how many times it had been delivered. */
+  /** The newest alert for each event ID, including its key and how many times it had been delivered. */
   readonly alerts: readonly EventScene[];
 }
 

@@ -1,7 +1,8 @@
 /**
- * A fake kapacitord for lab tests. It has the private channel, the routes that the lab calls, simple membership based
- * on HTTP probes, and alerts on `usage_idle` with ranks and takeover. It persists its ID and keeps everything else in
- * memory. Run it as `fake-member.cjs -config FILE`.
+ * A fake kapacitord for lab tests. It implements the private IPC channel, the routes that the lab calls, and simple
+ * membership based on HTTP probes. It also raises alerts on the `usage_idle` field, and the next owner takes over if
+ * the first one fails. It persists its ID and keeps everything else in memory. Run it as `fake-member.cjs -config
+ * FILE`.
  */
 import { randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';

@@ -100,9 +100,9 @@ export async function writeReport(lab: Lab): Promise<string> {
 }
 
 /**
- * Returns a function that removes secrets from a text. The secrets are collected from the lab's files and its members'
- * definitions. An unresponsive member's handlers can't be read, so their secrets are removed only if they look like
- * secrets.
+ * Returns a function that removes secrets from a string. The secrets are collected from the lab's files and its
+ * members' definitions. An unresponsive member's handlers can't be read, so secrets in those handlers are removed only
+ * if they are recognizable by their form.
  */
 async function removerFor(lab: Lab): Promise<(text: string) => string> {
   const { plan } = lab;

@@ -1,4 +1,7 @@
-/** The network functions that the probe needs. Tests substitute fakes, so that no traffic leaves this computer. */
+/**
+ * The network functions that the connection check (probe.ts) needs. Tests substitute fakes, so that no traffic leaves
+ * this computer.
+ */
 import { lookup } from 'node:dns/promises';
 import { connect, type NetConnectOpts, type Socket } from 'node:net';
 import type { Detour } from '../access.ts';

@@ -62,7 +62,10 @@ const statistics = z.object({
   kapacitor: z.record(z.string(), z.object({ name: z.string(), tags: z.record(z.string(), z.string()) })),
 });
 
-/** Parses the `/debug/vars` response. Null if it has an unexpected format. */
+/**
+ * Reads from a `/debug/vars` response which databases and retention policies have received points, such as
+ * `telegraf.autogen`. Null if the response has an unexpected format.
+ */
 export function receivedPlaces(answer: unknown): readonly string[] | null {
   const read = statistics.safeParse(answer);
   if (!read.success) return null;

@@ -35,7 +35,9 @@ export interface CopyRecord {
   readonly copied: readonly Definition[];
   /** Definitions that were not copied from the cluster, but happen to have the same name as one there. */
   readonly unrelated: readonly Definition[];
-  /** The hosts whose URLs had a `user:password@` part in the cluster. That part is stripped from the lab's copies. */
+  /**
+   * The hosts of URLs that contained `user:password@` in the cluster's definitions. The lab's copies omit that part.
+   */
   readonly logins: readonly string[];
 }
 

@@ -177,8 +177,8 @@ function templateChecks(change: Change, member: Member, changes: readonly Change
     return [error(`Its template ${needed} would be missing on ${member.name}. Define the template first.`)];
   const isTemplate = change.kind === 'template' && step.had !== null;
   const users = isTemplate ? tasks.filter((task) => templateOf(task) === change.id) : [];
-  // A task keeps its own copy of its template's script, and the two can drift apart. Such a task can't be rolled back,
-  // because redefining it would give it the template's script instead of its own.
+  // A task keeps its own copy of its template's script, and the two can drift apart. If they have, the task can't be
+  // rolled back, because redefining it would give it the template's script instead of its own.
   const stray = [step.had, ...users]
     .filter(isTask)
     .find(

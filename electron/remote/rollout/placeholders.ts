@@ -23,7 +23,7 @@ function matchesIn(value: unknown, pattern: RegExp): readonly RegExpExecArray[] 
 }
 
 /**
- * Returns the hosts that these definitions refer to with `user:password@` in the URL. Copying definitions into a lab
+ * Returns the host of each URL in these definitions that contains `user:password@`. Copying definitions into a lab
  * removes these credentials without leaving a placeholder.
  */
 export function hostsWithLogin(definitions: readonly Definition[]): readonly string[] {

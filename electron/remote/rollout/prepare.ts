@@ -83,7 +83,8 @@ export function withoutLabsOwn(lab: Definitions, { copied, unrelated }: CopyReco
     const name = nameOf(one);
     const before = named(copied, name);
     const handler = samples.handlers.find(({ id, topic }) => id === name.id && topic === name.topic);
-    // At startup, the lab may point its sample handler at its own inbox. That does not count as a change by the user.
+    // At startup, the lab may change its sample handler to post to the lab's inbox. That does not count as a change by
+    // the user.
     if (before !== null) return 'options' in one && isDeepStrictEqual(one.options, handler?.options) ? [before] : [one];
     const isSample = handler !== undefined || (isTask(one) && samples.tasks.some(({ id }) => id === one.id));
     return isSample || isSame(named(unrelated, name), cleaned(one)) ? [] : [one];

@@ -64,7 +64,8 @@ function compile(
         ),
       );
     });
-    // If the program exits before reading all its input, the callback reports the cause.
+    // Writing fails if the program exits before reading all its input. Ignore that error, because the `execFile`
+    // callback above reports the cause.
     child.stdin?.on('error', () => undefined);
     child.stdin?.end(JSON.stringify(given));
   });

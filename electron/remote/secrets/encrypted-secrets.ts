@@ -1,4 +1,4 @@
-/** Stores secrets in a file that only the system's key store can decrypt, as with Electron's `safeStorage`. */
+/** Stores secrets in a file, encrypted by the system's key store (for example through Electron's `safeStorage`). */
 import { mkdir, readFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { z } from 'zod';

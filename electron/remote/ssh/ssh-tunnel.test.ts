@@ -69,7 +69,10 @@ describe.skipIf(!hasSshd)('a tunnel through a real sshd', () => {
   });
 });
 
-/** The environments of all processes, as `ps` shows them to the same user. Only Linux exposes them as files. */
+/**
+ * The environment variables of all processes that this user can inspect, as with `ps`. Empty except on Linux, the only
+ * system that exposes them as files.
+ */
 function environments(): string {
   if (process.platform !== 'linux') return '';
   const read = (pid: string): string => {

@@ -1,6 +1,7 @@
 /**
  * A tunnel through an SSH host, opened by the system's own ssh, so that agents, keys, jump hosts and known hosts work
- * as the user expects. Each member gets its own local tunnel endpoint, which only this user can open.
+ * as the user expects. Each remote member is reached through its own local Unix socket, which only the current user can
+ * open.
  */
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';

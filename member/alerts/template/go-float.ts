@@ -73,8 +73,8 @@ export function formatFloat(value: number, verb: 'e' | 'E' | 'f' | 'F' | 'g' | '
   if (verb === 'f' || verb === 'F') return sign + fixed(abs, precision);
   const count = precision === 0 ? 1 : precision;
   const decimal = count < 0 ? shortest(abs) : stripZeros(rounded(abs, count));
-  // `%g` switches to exponential notation when the exponent reaches `limit`. Without a precision, the limit is 6,
-  // whereas Go's JSON encoder uses 21.
+  // `%g` switches to exponential notation when the exponent reaches `limit`. If no precision is given, the limit is 6.
+  // (Go's JSON encoder differs: it switches at 21.)
   let limit = count;
   if (limit > decimal.digits.length && decimal.digits.length >= decimal.exponent + 1) limit = decimal.digits.length;
   if (count < 0) limit = 6;

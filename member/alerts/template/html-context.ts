@@ -41,7 +41,7 @@ export function planEscaping(
 /** The cost of finding one node's context, counted against the work limit (see `spend` in base/work.ts). */
 const nodeWork = 2_000;
 
-/** Thrown to abort escape planning at any recursion depth. Caught in this file. */
+/** Thrown to abort `planEscaping` from deep inside its recursion. Caught in this file. */
 class EscapeError extends Error {}
 
 interface Place {

@@ -98,7 +98,7 @@ class Lexer {
     return space.test(this.#text[at] ?? '') && this.#text.startsWith('-}}', at + 1);
   }
 
-  /** Reads text up to the next action. Returns false at the end of the template. */
+  /** Reads text up to the next action (`{{ … }}`). Returns false at the end of the template. */
   #lexText(): boolean {
     const open = this.#text.indexOf('{{', this.#at);
     if (open < 0) {

@@ -19,7 +19,7 @@ export type TemplateValue =
   | GoEnum
   | SafeText;
 
-/** Go's `int`, used for numbers in a template, lengths and counts. */
+/** Go's `int`, used for lengths, counts and integers written in a template. */
 export class GoInt {
   readonly value: bigint;
   constructor(value: bigint) {

@@ -1,6 +1,6 @@
 /**
- * Everything that a command may use from its environment. It is passed in, so that tests can run commands without a
- * process.
+ * Everything that a command may use from its environment. It is passed in, so that tests can run commands without
+ * spawning a process.
  */
 import type { Connection } from './connection.ts';
 

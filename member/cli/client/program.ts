@@ -98,7 +98,10 @@ function unsafeSsl(): boolean {
   }
 }
 
-/** Prints usage to standard error, like Kapacitor 1.5.4. The exit code is 0 if the command is known. */
+/**
+ * Runs `help COMMAND`: prints the command's usage to standard error, like Kapacitor 1.5.4. The exit code is 0 if the
+ * command is known.
+ */
 function help(program: Program, words: readonly string[]): void {
   const [name, ...more] = words;
   if (name === undefined || more.length > 0) throw new Failure(exit.noCommand, usage(program));

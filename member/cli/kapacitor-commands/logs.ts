@@ -1,7 +1,7 @@
 import type { Command, CommandContext } from '../client/context.ts';
 import { failed } from '../client/failure.ts';
 
-/** Copies a log session to standard output until interrupted. */
+/** Streams the member's log to standard output until interrupted. */
 async function follow(context: CommandContext, filters: readonly string[], task: string | null): Promise<void> {
   const query: Record<string, string> = task === null ? {} : { task };
   for (const filter of filters) {

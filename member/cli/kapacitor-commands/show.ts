@@ -54,7 +54,9 @@ function varsTable(vars: JsonObject): string {
   return row(['Name', 'Type', 'Value', ''], widths) + rows.join('');
 }
 
-/** Formats a variable's value: durations as Go prints them, lists in brackets, a star as `*`. */
+/**
+ * Formats a variable's value: durations as Go prints them, lists in brackets, and the wildcard (type `star`) as `*`.
+ */
 export function varText(variable: JsonObject): string {
   const { value } = variable;
   switch (textOf(variable, 'type')) {

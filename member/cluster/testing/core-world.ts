@@ -37,7 +37,7 @@ export class CoreBox {
   readonly setAside: { readonly name: string; readonly content: JsonValue }[] = [];
   readonly observations: ClusterObservation[] = [];
   readonly replies = new Map<number, Result<ClusterReply, ClusterError>>();
-  /** How far this member's wall clock is ahead of the simulated time. */
+  /** How far ahead of the simulated time this member's wall clock is. */
   clockOffsetMs: number;
   /** Number of alerts that this member still has to send. */
   undelivered = 0;

@@ -184,8 +184,8 @@ export const alert = {
       price: 'Some of them arrive very late.',
     },
   }),
-  // Our own options, for a lab's inbox. If set, all handlers and `httpPost` nodes send their requests there instead of
-  // to their targets. Empty means off.
+  // Our own options, for a lab's inbox. If `redirect-to` is not empty, handlers and `httpPost` nodes send their
+  // requests to that URL instead of to their targets.
   'redirect-to': text('Sends every alert to this URL instead of to its target. Labs use it for their inbox.'),
   'redirect-only-outside': bool('Applies `redirect-to` only to targets outside this computer.'),
 } as const;
@@ -232,11 +232,11 @@ export const rpc = {
   'enable-grpc-logging': bool('Writes the messages of the gRPC library to standard error.', false, {
     tradeOff: { gain: 'You see why members cannot call each other.', price: 'The log gets very long.' },
   }),
-  // Our own option (rule D28): a member can be added only by a member with the same secret. Without a secret, a member
-  // can be added only while it is new and has nothing to protect (no tasks, for example).
+  // Our own option (rule D28): only a member with the same secret can add this member to a cluster. If no secret is
+  // set, this member can be added only while it is new and has nothing to protect (no tasks, for example).
   'join-secret': secret('A member can be added only by one with the same secret.'),
-  // Our own options (rule D28): PEM files. Set either all three or none. If none is set, members create their own
-  // certificates.
+  // Our own options (rule D28): the paths of three PEM files. Set either all three or none. If none is set, members
+  // create their own certificates.
   'ssl-ca': text('File with the authority that signs the certificates of all members. Empty: members make their own.'),
   'ssl-cert': text('File with the certificate of this member. Set all three files or none.'),
   'ssl-key': text('File with the private key of that certificate.'),
@@ -274,7 +274,7 @@ export const auth = {
       price: 'An attacker can impersonate the meta service.',
     },
   }),
-  // Introduced in version 1.6: an admin login for the meta service, if it requires one.
+  // Introduced in Kapacitor 1.6: an admin login for the meta service, if it requires one.
   'meta-username': text('An administrator of the meta service, if it asks for a login.'),
   'meta-password': secret('The password of that administrator.'),
   // Our own option (rule D27): the file listing the users who may use the API when there is no meta service. Empty

@@ -133,8 +133,8 @@ export class AlertsLink {
       case 'synced':
         return onSynced();
       case 'set-aside':
-        // This member was removed from the cluster, so export its former alert data to files. `withSetAside` has
-        // already saved that data in the store.
+        // This member was removed from the cluster, so export the alert data that it held to files. `withSetAside` has
+        // already saved a backup of that data in the store.
         return store.exportSetAside();
     }
   }

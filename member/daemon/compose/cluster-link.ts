@@ -21,7 +21,7 @@ export interface ClusterLinkOptions {
   readonly clock: ClockPort;
   readonly store: StoreLink;
   readonly rpc: MemberRpc;
-  /** Handles the outputs that are meant for gossip. */
+  /** Called when the cluster core asks the gossip layer to join other members, update its metadata or restart. */
   readonly onGossip: (
     output: Extract<ClusterOutput, { kind: 'join-gossip' | 'update-metadata' | 'restart-gossip' }>,
   ) => void;

@@ -30,7 +30,7 @@ export interface MemberOptions {
   readonly joinSecret: string;
   /**
    * Whether RPC listens on a non-loopback address. If so, and there is no join secret, an outsider may add this member
-   * to a cluster only while it has nothing to protect, such as tasks (see `belongings`, rule D28).
+   * to a cluster only as long as the member has no tasks or other data to protect (see `belongings`, rule D28).
    */
   readonly isReachableFromOutside: boolean;
   /**
@@ -75,7 +75,8 @@ export interface AddedMember {
   /** True if the added member was already in the cluster, in which case nothing has changed. */
   readonly wasAlreadyThere: boolean;
   /**
-   * The new member's handlers (`topic/id`) that were set aside because the cluster's handlers replaced them (rule D9).
+   * The new member's handlers (`topic/id`) that the cluster did not adopt, because it already has handlers with the
+   * same IDs (rule D9).
    */
   readonly handlersSetAside: readonly string[];
 }
@@ -94,8 +95,8 @@ export interface RemovedMember {
 
 export interface TopicsApi {
   /**
-   * Lists the shared topics and the open inline topics (those for a script's own handlers), sorted by ID. An invalid
-   * pattern returns the same error as in Kapacitor 1.5.4.
+   * Lists the topics, sorted by ID. This includes the inline topics that are currently open. (An inline topic holds the
+   * handlers written in a task's script.) An invalid pattern returns the same error as in Kapacitor 1.5.4.
    */
   list(filter: { readonly pattern: string; readonly minLevel: Level }): Result<readonly TopicSummary[], string>;
   get(topic: string): TopicSummary | undefined;
@@ -180,8 +181,8 @@ export interface Member {
   readonly observations: ObservationsApi;
 
   /**
-   * Stops cleanly: leaves gossip (others list this member as `left`), aborts calls and flushes pending data. Closes the
-   * ports, but not the store, which belongs to the caller.
+   * Stops cleanly: announces its departure through gossip (so the others list it as `left`), aborts calls and flushes
+   * pending data. Closes the ports, but not the store, which belongs to the caller.
    */
   stop(): Promise<void>;
 }

@@ -76,8 +76,8 @@ export interface StorePort {
  */
 export interface SetAsidePort {
   /**
-   * The data is durable when `done` is called. The name must be a valid file name. Writing the same name again replaces
-   * the file.
+   * Writes `content` to a file. The data is durable when `done` is called. `name` must be a valid file name. Writing to
+   * the same name again replaces the file.
    */
   write(name: string, content: JsonValue, done: (result: Result<void, string>) => void): void;
 }

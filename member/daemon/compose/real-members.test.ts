@@ -35,7 +35,7 @@ let seed = 0;
 interface StartOptions {
   readonly gossip?: number;
   readonly rpc?: number;
-  /** How far the member's wall clock is ahead. Negative if it is behind. */
+  /** How far the member's wall clock is ahead of the real time. Negative if it is behind. */
   readonly clockMs?: number;
 }
 

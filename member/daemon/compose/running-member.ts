@@ -300,7 +300,8 @@ export class RunningMember implements Member {
     const refusal = this.#cluster.core.admit(credentials, null);
     if (refusal !== null) return answer(err(refusal));
     if (credentials === null) return;
-    // A normal response would lead the caller to rely on this member, even though it is stopping.
+    // Refuse the call while stopping. After a normal response, the caller would count on this member to handle its
+    // events.
     if (this.#isLeaving) return answer(err({ kind: 'failed', reason: 'this member is stopping' }));
     this.#alerts.request(credentials.member, request.message, (message) => answer(ok({ service: 'alerts', message })));
   }

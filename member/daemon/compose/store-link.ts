@@ -26,7 +26,10 @@ export class StoreLink {
     return this.#store.rows(table);
   }
 
-  /** Saves data that is taken out of use, such as a conflicting handler (rule D9), with the next synced batch. */
+  /**
+   * Keeps a copy of data that is being taken out of use, such as a conflicting handler (rule D9). The copy is written
+   * with the next batch that is synced to disk.
+   */
   setAside(name: string, content: JsonValue): void {
     this.#asideWrites.push({ table: 'set-aside', key: name, value: content });
   }
@@ -44,10 +47,7 @@ export class StoreLink {
     });
   }
 
-  /**
-   * Writes the data that was set aside to files. If a file can't be written, the member tries again when it next
-   * starts.
-   */
+  /** Exports the set-aside data to files. If a file can't be written, the member tries again when it next starts. */
   exportSetAside(): void {
     for (const [name, content] of this.#unexported) {
       this.#unexported.delete(name);

@@ -1,4 +1,4 @@
-/** A parsed SELECT statement. Durations are nanoseconds. */
+/** The syntax tree of a SELECT statement. Durations are in nanoseconds. */
 export type Expression =
   | { readonly kind: 'binary'; readonly operator: Operator; readonly left: Expression; readonly right: Expression }
   | { readonly kind: 'paren'; readonly inner: Expression }

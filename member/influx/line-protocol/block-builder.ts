@@ -50,8 +50,8 @@ export class BlockBuilder {
   }
 
   /**
-   * Returns the column in which to store a field of the current row. Returns undefined if earlier rows have a different
-   * type or there is no room for another column. In that case, the block must end before this row.
+   * Returns the column in which to store a field of the current row. Returns undefined if the field has a different
+   * type in earlier rows, or if there is no room for another column. In that case, the block must end before this row.
    */
   column(field: number, type: FieldType): ColumnBuilder | undefined {
     const known = this.columns[field];

@@ -38,7 +38,7 @@ export interface ParseRequest {
  * probably no longer used.
  */
 const defaultSeriesLimit = 1_000_000;
-/** The series table's size in bytes is also limited, because keys may be long. */
+/** A second limit on the series table, in bytes, because series keys may be long. */
 const defaultSeriesBytesLimit = 400_000_000;
 /** If a measurement has more fields than this, a field is looked up by name instead of by a linear search. */
 const comparedFields = 64;

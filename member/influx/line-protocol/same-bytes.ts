@@ -1,6 +1,6 @@
 /**
- * Whether two ranges of `length` bytes are equal. Compares four bytes at a time, because keys and names make up most of
- * a line. Both ranges must be inside their views.
+ * Whether two ranges of `length` bytes are equal. It compares four bytes at a time for speed, because the keys and
+ * names that it checks make up most of each line. Neither range may extend past the end of its `DataView`.
  */
 export function areSame(a: DataView, aStart: number, b: DataView, bStart: number, length: number): boolean {
   let i = 0;

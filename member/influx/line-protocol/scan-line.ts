@@ -238,7 +238,7 @@ function unescapeTag(bytes: Uint8Array): string {
   return decodeUtf8(bytes).replaceAll('\\,', ',').replaceAll('\\ ', ' ').replaceAll('\\=', '=');
 }
 
-/** In measurement and field names, a backslash also escapes quotes. */
+/** In measurement and field names, a backslash escapes a comma, a space, an equals sign or a double quote. */
 function unescapeName(bytes: Uint8Array): string {
   return decodeUtf8(bytes).replaceAll(/\\([," =])/g, '$1');
 }

@@ -43,8 +43,8 @@ export class SeriesTable {
   }
 
   /**
-   * Guesses this line's series from the previous line's series (`previous`), assuming the same order as last time.
-   * Returns the guessed entry if the buffer contains its key at `position`, followed by a space. Otherwise returns -1.
+   * Guesses that this line has the series that followed `previous` (the previous line's series) last time. Returns that
+   * series' entry if the buffer contains its key at `position`, followed by a space. Otherwise returns -1.
    */
   guess(previous: number, buffer: Uint8Array, view: DataView, position: number): number {
     if (previous < 0) return -1;

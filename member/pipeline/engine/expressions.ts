@@ -171,7 +171,8 @@ export class Expressions {
 
   /**
    * Whether any name refers to different things in different rows, such as a field in one row and a tag in another. A
-   * name may also refer to the result of an earlier expression, which has not been computed yet.
+   * name may also refer to an earlier expression's result. Results have not been computed yet, so `someResult` stands
+   * in for them.
    */
   private isMixed(rows: Rows, selected: Int32Array, count: number): boolean {
     const { expressions } = this;

@@ -4,8 +4,8 @@ import type { KeptPoint } from './kept-points.ts';
 import type { Rows } from './rows.ts';
 
 /**
- * The `blocks` array is reused if it has at most this many entries, which avoids growing it again. A longer array is
- * discarded to free its memory.
+ * `FieldValues` reuses its `blocks` array for the next batch if it has at most this many entries, which avoids growing
+ * it again. A longer array is discarded to free its memory.
  */
 const keptBlocks = 64;
 
@@ -17,7 +17,7 @@ export class FieldValues {
   type: ValueType = 'missing';
   /** Number of values. */
   count = 0;
-  /** The number of points that lack the field, counted separately before and after the first value. */
+  /** The number of points that lack the field: those before the first point that has it, and those after. */
   missingBefore = 0;
   missingAfter = 0;
   /**
@@ -79,8 +79,8 @@ export class FieldValues {
   }
 
   /**
-   * Adds the column's value for this row. The row must have a value. This method reads the value from the column
-   * itself, because V8 would allocate an object for a number passed as an argument.
+   * Adds the column's value for this row. The row must have a value. The caller passes the column rather than the
+   * value, because V8 would allocate an object for a number passed as an argument.
    */
   add(column: Column, source: Rows, row: number): void {
     if (this.type !== column.type && !this.beginsWith(column.type)) return;
@@ -113,8 +113,8 @@ export class FieldValues {
   }
 
   /**
-   * Returns the points that the stored values came from. To free their old blocks, copy the points with `rehouse`, and
-   * then pass them to `moveTo`.
+   * Returns the points that the stored values came from. To free the blocks that these points are in, copy the points
+   * into new blocks with `rehouse`, then pass them to `moveTo`.
    */
   points(): KeptPoint[] {
     const points: KeptPoint[] = [];

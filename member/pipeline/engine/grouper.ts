@@ -51,7 +51,7 @@ export function checkDimensions(
   return undefined;
 }
 
-/** The dimensions for points whose tags have these keys. */
+/** Returns what to group by (the "dimensions") for a point whose tag names are `keys`. */
 export function dimensionsFor(grouping: Grouping, keys: readonly string[]): Dimensions {
   const { tagNames, isByAllTags, excluded, byName } = grouping;
   return { tagNames: isByAllTags ? keys.filter((key) => !excluded.includes(key)) : tagNames, byName };
@@ -59,7 +59,7 @@ export function dimensionsFor(grouping: Grouping, keys: readonly string[]): Dime
 
 const unknown = -1;
 
-/** Looks up each row's group by its tag set ID. The group is cached per tag set and measurement. */
+/** Finds the group that each row belongs to. The result is cached for each combination of measurement and tag set. */
 export class Grouper {
   private readonly groups: GroupTable;
   private readonly grouping: Grouping;

@@ -3,7 +3,7 @@ import { spend } from '../../base/work.ts';
 import { areEqual, TagTable } from '../../influx/tag-table.ts';
 import type { TagSet } from '../../influx/tag-table.ts';
 
-/** Work units charged for looking up one tag in a point (see `spend`). */
+/** How much of the work budget (see `spend`) it costs to look up one tag in a point. */
 const keyWork = 30;
 
 /** Points are grouped by these tags and, if `byName` is true, by measurement. The tag names are in byte order. */
@@ -50,8 +50,8 @@ export class Group {
 }
 
 /**
- * The groups for one list of dimensions. If points are also grouped by measurement, each measurement has its own
- * `GroupSpace`.
+ * The groups that result from grouping by one list of tags (the dimensions). If points are also grouped by measurement,
+ * each measurement has its own `GroupSpace`.
  */
 export class GroupSpace {
   readonly dimensions: Dimensions;
@@ -60,7 +60,7 @@ export class GroupSpace {
   readonly tags: TagTable;
   /** Tag names in byte order, without duplicates. */
   readonly keys: readonly string[];
-  /** Indexed by the ID of the group's tag set in the run's table. */
+  /** The groups, indexed by the ID that each group's tag set has in `tags`. */
   readonly groups: (Group | undefined)[] = [];
 
   constructor(name: string, dimensions: Dimensions, tags: TagTable) {
@@ -71,7 +71,7 @@ export class GroupSpace {
   }
 }
 
-/** Assigns a number to each group in a run. Group 0 is for ungrouped points. */
+/** Assigns a number to each group of points in one run of a task. Group 0 is for ungrouped points. */
 export class GroupTable {
   /** The table that holds the groups' tags and every tag set created by a node. */
   readonly tags = new TagTable();

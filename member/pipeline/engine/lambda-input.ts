@@ -36,7 +36,10 @@ export class LambdaInput {
     return columns;
   }
 
-  /** Resolves one name. If the name is neither a field nor a tag, falls back to the `result` argument, if given. */
+  /**
+   * Resolves one name that a lambda uses. If it is neither a field nor a tag, falls back to `result`: the result of an
+   * earlier expression with that name, if there is one.
+   */
   column(
     name: string,
     rows: Rows,

@@ -52,8 +52,8 @@ export class LatestPoints {
   }
 
   /**
-   * Returns the `Bank` that stores points with the same fields as these rows. The most recently used one is checked
-   * first.
+   * Returns the `Bank` that stores points with the same fields as these rows, creating it if necessary. The most
+   * recently used bank is checked first.
    */
   private bankFor(rows: Rows): Bank {
     const [latest] = this.banks;
@@ -146,7 +146,10 @@ class LatestColumn {
   readonly name: string;
   readonly type: ValueType;
   private present = new Uint8Array(initialCapacity);
-  /** Holds the values as long as every source column is a `Float64Array`. After that, they move to `cells`. */
+  /**
+   * Holds the values for as long as every column copied from has been a `Float64Array`. Once another kind of column is
+   * copied, the values move to `cells`.
+   */
   private numbers: Float64Array | undefined = new Float64Array(initialCapacity);
   private cells: Cell[] = [];
 

@@ -239,7 +239,7 @@ export abstract class Machine {
     this.context.wantsFlush(this);
   }
 
-  /** Reports an expected error. It is counted, and logged unless the node is quiet. */
+  /** Reports an expected error. It is always counted, but not logged if the script sets `.quiet()` on the node. */
   protected report(message: string, error: string, ...fields: readonly (readonly [string, LogValue])[]): void {
     this.errorCount++;
     if (this.context.isQuiet) return;

@@ -1,4 +1,4 @@
-/** A node that merges points with the same group and timestamp. */
+/** The base class for nodes that merge points with the same group and timestamp, such as `combine`. */
 import { forEachPoint } from './batch.ts';
 import type { Batch } from './batch.ts';
 import { GroupStates } from './group-states.ts';

@@ -29,7 +29,8 @@ export class PrefixedNames {
     const full = this.last[place] === name ? this.lastFull[place] : undefined;
     if (full !== undefined) return full;
     const found = this.of(name);
-    // `place` can jump ahead if a point lacks some fields. Fill the skipped indexes, so that the arrays have no holes.
+    // `place` (the field's index) can skip values if a point lacks some fields. Fill the skipped indexes, so that the
+    // arrays have no holes.
     for (let i = this.last.length; i < place; i++) {
       this.last.push(name);
       this.lastFull.push(found);
@@ -56,7 +57,7 @@ export class PrefixedNames {
 export class PrefixedFields implements FieldSource {
   /** One point per prefix, or undefined where the point is missing. */
   readonly points: (KeptPoint | undefined)[];
-  /** The template for missing points: each one is filled in using this point's field names. */
+  /** The point that serves as a model for missing points: they get the same field names as this one. */
   like: KeptPoint | undefined;
   private readonly names: readonly PrefixedNames[];
   private readonly filler: Filler | undefined;

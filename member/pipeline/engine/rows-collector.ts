@@ -3,7 +3,10 @@ import { wholeOf } from './rows.ts';
 import type { Rows, RowSelection } from './rows.ts';
 import { RowsBuilder } from './rows-builder.ts';
 
-/** Collects points of any kind, in order, into as few blocks as their types allow. */
+/**
+ * Collects points, in order, into as few blocks as possible. A new block starts when a point doesn't fit the current
+ * one, for example because a field has a different type.
+ */
 export class RowsCollector {
   protected builder: RowsBuilder | undefined;
   private readonly finished: RowSelection[] = [];

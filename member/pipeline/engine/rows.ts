@@ -9,8 +9,8 @@ export interface RowField {
 
 /**
  * A block of points, one per row, as it passes from one node to the next. Its fields may include lambda results, and
- * each row has a group number from the run's `GroupTable`. Not every row has to be processed: the first `count` entries
- * of a separate `selected` array say which ones do.
+ * each row has a group number from the run's `GroupTable`. A node processes only some of the rows: those listed in the
+ * first `count` entries of a separate `selected` array.
  */
 export interface Rows extends Omit<Block, 'fields'> {
   readonly fields: readonly RowField[];
@@ -42,7 +42,7 @@ export function rowRange(start: number, end: number): Int32Array {
   return allRows(end).subarray(start, end);
 }
 
-/** Returns an array of zeros, the group number of ungrouped rows. The array must not be modified. */
+/** Returns an array of zeros, because ungrouped rows have group number 0. The array must not be modified. */
 export function noGroups(length: number): Uint32Array {
   if (zeros.length < length) zeros = new Uint32Array(2 * length);
   return zeros;

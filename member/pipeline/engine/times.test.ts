@@ -21,7 +21,10 @@ const time = fc.oneof(
   fc.bigInt({ min: -3n * secondNs, max: 3n * secondNs }).map((ns) => yearOneNs + ns),
 );
 
-/** Generates a time unit and a timestamp near a multiple of that unit or halfway between two multiples. */
+/**
+ * Generates a time unit, and a timestamp close to where rounding changes: either a multiple of that unit, or halfway
+ * between two multiples.
+ */
 const nearTurn = fc
   .record({ unitNs: unit, near: time, halves: fc.bigInt({ min: -3n, max: 3n }), off: fc.bigInt({ min: -2n, max: 2n }) })
   .map(({ unitNs, near, halves, off }) => ({ unitNs, ns: truncateNs(near, unitNs) + (halves * unitNs) / 2n + off }));

@@ -13,7 +13,7 @@ const gatheredLimit = 4096;
 
 export class Segment {
   rows: Rows;
-  /** A reference count: the number of points in use, plus one while the block is being read or filled. */
+  /** A reference count: how many of the block's points are still in use, plus one while it is being read or filled. */
   held = 1;
   private lastName = '';
   private lastColumn: Column | undefined;

@@ -182,7 +182,7 @@ export class WindowStore {
 
 export interface OpenSegment {
   readonly index: number;
-  /** The position in the stored block of each selected row, in selection order. */
+  /** For each selected row, in selection order, its position in the stored block. */
   readonly rowAt: Int32Array;
 }
 

@@ -65,7 +65,10 @@ export abstract class PipelineNode implements ScriptObject {
     return true;
   }
 
-  /** Creates the machine that runs this node. An error prevents the task from starting. */
+  /**
+   * Creates the `Machine`, the object that processes this node's data at run time. An error prevents the task from
+   * starting.
+   */
   abstract createMachine(context: MachineContext): Result<Machine, string>;
 }
 

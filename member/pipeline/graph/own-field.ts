@@ -1,4 +1,4 @@
-/** Properties that just set a field on their node. */
+/** Helpers for defining TICKscript properties that do nothing but store a value on their node object. */
 import { method, variadicMethod } from '../../tick/evaluate/describe.ts';
 import type {
   ArgType,

@@ -29,7 +29,10 @@ const barrierDefinition: ObjectDefinition<BarrierNode> = nodeDefinition({
   },
 });
 
-/** `barrier`: uses the clock to tell downstream nodes how far time has advanced, even if no points arrive. */
+/**
+ * `barrier`: tells downstream nodes how far time has advanced. It is driven by the clock, so it works even if no points
+ * arrive.
+ */
 class BarrierNode extends PipelineNode {
   readonly definition = barrierDefinition;
   readonly kind = 'barrier';

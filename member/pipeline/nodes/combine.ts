@@ -84,8 +84,8 @@ class CombineMachine extends MomentMachine {
   private readonly predicates: readonly Predicate[];
   private readonly fields: PrefixedFields;
   /**
-   * For each expression, the new names of the tags that the data is not grouped by. Each gets the expression's `.as()`
-   * name as a prefix: `host` becomes `login.host`.
+   * For each lambda, the new tag names. Every tag that is not a `groupBy` tag gets the lambda's `.as()` name as a
+   * prefix: `host` becomes `login.host`.
    */
   private readonly tagNames: readonly PrefixedNames[];
 
@@ -131,7 +131,7 @@ class CombineMachine extends MomentMachine {
     this.fields.release();
   }
 
-  /** `chosen` holds one point index per expression. */
+  /** Outputs one combined point. `chosen` holds, for each lambda, the index of its point in `points`. */
   private addCombined({ name, group, seconds, nanos, points }: Moment, chosen: readonly number[]): void {
     spend(chosenWork * chosen.length);
     const { dimensions } = group;

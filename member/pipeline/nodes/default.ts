@@ -88,8 +88,8 @@ class DefaultMachine extends Machine {
 
   override onBatch(batch: Batch): void {
     const { header } = batch;
-    // As in Kapacitor 1.5.4, the statistics treat the batch header as a point that lacks every field, so each field
-    // default is counted once for it.
+    // As in Kapacitor 1.5.4, the statistics treat the batch header as a point that lacks every field. So each batch
+    // adds one extra count for every field that has a default.
     this.fieldsDefaulted += this.fields.length;
     const tags = this.tagged(header.tags);
     const group = this.context.groups.ofBatch(header.name, tags, header.group.dimensions.byName);

@@ -48,7 +48,7 @@ export class DerivativeNode extends PipelineNode {
 }
 
 interface Previous {
-  /** Whether a usable point has arrived. */
+  /** Whether the properties below hold a previous point. False until the first usable point arrives. */
   isKnown: boolean;
   /**
    * The previous value. It is never undefined (see `isKnown`), so V8 can update it in place instead of allocating a new

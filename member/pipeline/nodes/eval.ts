@@ -103,7 +103,7 @@ class EvalMachine extends GroupMachine {
   }
 
   private readonly onError = (_row: number, message: string): void => {
-    // With `quiet`, errors are not even counted.
+    // With `.quiet()`, errors are neither logged nor counted.
     if (!this.context.isQuiet) this.report('error evaluating expression', message);
   };
 

@@ -128,7 +128,7 @@ class FlattenMachine extends MomentMachine {
   }
 }
 
-/** How much of the work budget (see `spend`) it costs to add one field under its prefixed name. */
+/** Work units charged for copying one field into a flattened point (see `spend`). */
 const fieldWork = 100;
 
 export const flattenModule = chainMethod('flatten', adding(FlattenNode), [

@@ -51,7 +51,8 @@ function timeWindows(points: readonly SeriesPoint[], { period, every, isAligned,
       continue;
     }
     if (time >= next) {
-      // The window ends at `next`. It includes points exactly at its start time, but not the point that triggered it.
+      // The window ends at `next`. It includes points that fall exactly on its start time, but not the current point,
+      // which caused it to be emitted.
       emit(host, seen, next, (at) => at >= next - period);
       group.next = isAligned ? truncate(time + every, every) : time + every;
     }

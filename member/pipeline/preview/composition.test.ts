@@ -147,7 +147,10 @@ function show({ script, dbrps, writes }: ReturnType<typeof inputOf>): unknown {
   };
 }
 
-/** Removes a node's execution time and the record of what it would have sent (`sent`), which other tests cover. */
+/**
+ * Strips two things from a node's results: its execution time, and what it would have sent (`sent`). Other tests cover
+ * `sent`.
+ */
 function withoutEffects(node: ReturnType<Watcher['nodeOf']>): unknown {
   const { sent: _sent, cutSent: _cutSent, stats, ...seen } = node;
   return { ...seen, stats: { ...stats, avg_exec_time_ns: 0 } };

@@ -62,7 +62,7 @@ export class Curves {
       lines.set(key, line);
     }
     const timeMs = (rows.seconds[row] ?? 0) * 1_000 + (rows.nanos[row] ?? 0) / 1e6;
-    // Skip points that are repeated by overlapping windows.
+    // Skip points that have already been recorded. Overlapping batches from a `window` node contain the same points.
     if (timeMs <= (line.timesMs.at(-1) ?? -Infinity)) return;
     this.left--;
     line.timesMs.push(timeMs);

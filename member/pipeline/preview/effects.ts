@@ -15,7 +15,7 @@ export type EffectPorts = Pick<
 export interface EffectOptions {
   readonly node: string;
   readonly watcher: Watcher;
-  /** Defers a response until the current step has finished. */
+  /** Queues a simulated response, so that the node receives it only after the current step has finished. */
   readonly later: (answer: () => void) => void;
   readonly isFunction: (name: string) => boolean;
 }

@@ -1,4 +1,4 @@
-/** The result of a preview. Plain data, so that a worker can send it. */
+/** The result of a preview. It is plain data, so that a web worker can post it to the page. */
 import type { Level } from '../../alerts/publication.ts';
 import type { ResultValue } from '../../influx/result.ts';
 import type { JsonValue } from '../../base/store.ts';
@@ -30,7 +30,10 @@ export interface PreviewShown {
   readonly nodes: readonly PreviewNode[];
   readonly alerts: readonly PreviewAlert[];
   readonly cutAlerts: number;
-  /** The values that each alert node checked. An alert node has no curve if its conditions don't reference a field. */
+  /**
+   * The values that each alert node checked, for drawing a chart. An alert node is left out if its conditions don't
+   * reference a field.
+   */
   readonly curves: readonly PreviewCurve[];
   /** The error that stopped the task, such as `alert2: …`. Null if there was none. */
   readonly taskError: string | null;
@@ -47,7 +50,7 @@ export interface PreviewNote {
   readonly text: string;
 }
 
-/** The values over time of the field that an alert node checks. */
+/** A time series of the field that an alert node checks. */
 export interface PreviewCurve {
   readonly alert: string;
   readonly field: string;

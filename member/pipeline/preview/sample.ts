@@ -151,7 +151,7 @@ function cells<T>(values: ArrayLike<T>, start: number, end: number): readonly T[
 
 // ---- batches ----
 
-/** A query plan plus the name of its `query` node. Lists of these are in the same order as the nodes in the graph. */
+/** A query plan plus the name of its `query` node. A list of plans is always in the order of the nodes in the graph. */
 export interface NamedPlan extends QueryPlan {
   readonly name: string;
 }

@@ -16,7 +16,7 @@ export interface SilentFunctionOptions {
   readonly took: (name: string, points: number) => void;
 }
 
-/** A successful response to `init`, preceded by its length. */
+/** The protobuf bytes of a successful response to `init`. The first byte is the message's length. */
 const initSucceeded = [4, (messageField.init << 3) | 2, 2, 8, 1];
 const silenceMs = 3_600_000;
 

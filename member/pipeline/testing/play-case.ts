@@ -31,7 +31,10 @@ export type Recording = Readonly<Record<string, unknown>>;
 const collector = 'http://collector/@CASE@';
 const outsideOnePipeline = ['tasks', 'files', 'tcp', 'replay', 'influx', 'handlers', 'topics', 'template', 'vars'];
 
-/** Returns the reason why a single pipeline can't replay the case, or undefined if it can. */
+/**
+ * Returns the name of a feature, such as `handlers`, that the case uses but a single pipeline can't provide. Undefined
+ * if one pipeline is enough to replay the case.
+ */
 export function needsMore(spec: CaseSpec): string | undefined {
   if (spec.steps?.some(({ write }) => write === undefined) === true) return 'steps';
   return outsideOnePipeline.find((key) => spec[key] !== undefined);

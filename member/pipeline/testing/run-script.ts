@@ -62,7 +62,7 @@ export class RunningScript {
     return present(stats.values[name], name);
   }
 
-  /** The columns and values of each post to a URL whose last path segment is `label`. */
+  /** The bodies (columns and values) of all posts to URLs that end in `/<label>`. */
   posted(label: string): readonly unknown[] {
     return this.world.posts.filter((post) => post.label === label).map(({ body }) => body);
   }

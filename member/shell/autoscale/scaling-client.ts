@@ -8,7 +8,7 @@ import type { ClientTls, HttpSender, OutgoingOutcome } from '../outgoing/http-se
 export interface ScalingClient {
   replicas(resource: ScaledResource): Promise<Result<number, string>>;
   setReplicas(resource: ScaledResource, replicas: number): Promise<Result<void, string>>;
-  /** Checks whether Kubernetes, Swarm or EC2 can be reached. Used by service tests. */
+  /** Checks whether Kubernetes, Swarm or EC2 can be reached. Used by the API's `/service-tests` routes. */
   test(): Promise<Result<void, string>>;
 }
 

@@ -22,8 +22,8 @@ export interface ScalingClustersOptions {
   readonly sender: HttpSender;
   readonly config: () => MemberConfig;
   /**
-   * The process's environment. Inside Kubernetes it contains the API's address. In tests it can contain the address of
-   * a fake AWS.
+   * The process's environment variables. In a Kubernetes pod, they include the Kubernetes API's address. In tests, they
+   * can include the address of a fake AWS server.
    */
   readonly environment: Readonly<Record<string, string | undefined>>;
 }

@@ -14,7 +14,9 @@ interface Service {
   readonly id: string;
   /** The service's version when it was read. The server rejects an update if the version has changed since. */
   readonly version: number;
-  /** The complete specification, because an update replaces all of it. */
+  /**
+   * The service's complete specification. All of it is kept, because an update must send the whole specification back.
+   */
   readonly spec: Record<string, unknown>;
   readonly mode: Record<string, unknown>;
   readonly replicated: Record<string, unknown>;

@@ -26,8 +26,8 @@ export function openPrivateFile(path: string): number {
 }
 
 /**
- * Creates the file with the correct mode. Call this before a library opens the file, because the library keeps an
- * existing file's mode.
+ * Creates the file with mode 0600. Call this before a library such as LMDB opens the file, so that the library doesn't
+ * create it with looser permissions.
  */
 export function preparePrivateFile(path: string): void {
   closeSync(openPrivateFile(path));
@@ -58,8 +58,7 @@ function isMembers(name: string): boolean {
 }
 
 function needsTightening({ mode, uid }: { readonly mode: number; readonly uid: number }): boolean {
-  // Only a file's owner can change its mode. On Windows, which has no such modes, `getuid` is missing, so this is
-  // false.
+  // Only a file's owner can change its mode. Windows has neither these modes nor `getuid`, so this returns false there.
   return (mode & forOthers) !== 0 && uid === process.getuid?.();
 }
 

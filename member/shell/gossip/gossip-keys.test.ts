@@ -30,7 +30,7 @@ describe('gossip with keys', () => {
       const attacker = network.start(name, stranger);
       for (const member of members) network.join(attacker, member);
       network.runFor(5_000);
-      // Sends a leave message while impersonating m2.
+      // The attacker announces that it is leaving. When it uses the name m2, this is an attempt to remove the real m2.
       network.command(attacker, { kind: 'leave', timeoutMs: 100 });
       network.runFor(20_000);
       expect(attacker.events.filter(({ event }) => event.kind === 'join').length).toBe(1);

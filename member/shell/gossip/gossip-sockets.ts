@@ -19,7 +19,7 @@ import { GossipStream } from './gossip-stream.ts';
 import { LinkFaults } from './link-faults.ts';
 
 export interface GossipSocketsOptions {
-  /** An IP address, or a wildcard. */
+  /** An IP address, or a wildcard address such as `0.0.0.0`. */
   readonly bindHost: string;
   /** 0 picks a port that is free for both UDP and TCP. */
   readonly bindPort: number;
@@ -48,12 +48,15 @@ export interface TrafficCounters {
 }
 
 const receiveBufferBytes = 2 * 1024 * 1024;
-/** Maximum number of packets that may be queued for the OS or on a slow link. */
+/**
+ * Maximum number of outgoing packets that may be waiting, either for the OS to send them or because of a simulated
+ * delay. Further packets are dropped.
+ */
 const outstandingLimit = 4_096;
 const bindAttempts = 20;
 /**
- * Each turn of the event loop reads about 32 packets. This many turns is enough to drain a full receive buffer, while
- * keeping the wait bounded during a flood.
+ * The maximum number of event loop turns that `afterPendingPackets` waits. Each turn reads about 32 packets, so this is
+ * enough to drain a full receive buffer. Without a limit, a flood of packets would make it wait forever.
  */
 const drainTurns = 64;
 

@@ -27,7 +27,7 @@ export class ClientLimits {
     this.patienceMs = patience;
   }
 
-  /** Call this when a request has been only partly received. */
+  /** Call this when a request has been only partly received. The connection is then closed if the client stalls. */
   expect(socket: Socket): void {
     if (this.awaited.has(socket)) return;
     // Starting at -1 exempts this connection from the next check, which may run before the client has had time to send

@@ -28,8 +28,8 @@ const headEnd = Buffer.from('\r\n\r\n');
 const firstBytes = Buffer.from('POST /');
 
 /**
- * Caches recently parsed request heads. The same heads recur often, because a writer's requests usually differ only in
- * content length.
+ * Caches recently parsed request heads (the request line and headers). The hit rate is high, because a client's write
+ * requests usually have identical heads apart from the content length.
  */
 export class LaneHeadReader {
   private known = new Map<string, LaneHead>();

@@ -55,7 +55,10 @@ export function createServiceTests(config: () => MemberConfig, services: TestedS
   };
 }
 
-/** A test without a cluster name is rejected, as in 1.5.4. */
+/**
+ * Tests the connection to InfluxDB. `cluster` is the name of an `[[influxdb]]` entry. An empty name is rejected, as in
+ * 1.5.4.
+ */
 async function testInflux(cluster: string, clusters: InfluxClusters): Promise<Outcome> {
   const client = clusters.client(cluster);
   if (cluster === '' || !client.ok)

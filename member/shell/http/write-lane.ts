@@ -84,8 +84,9 @@ export class WriteLane {
   };
 
   /**
-   * Processes all complete requests. Responds only after the resulting alerts have been sent, so that the writer's next
-   * request does not delay these alerts. The responses to several writes in one chunk are sent together.
+   * Processes all fully received requests. It responds only after the alerts that they trigger have been sent, so that
+   * the client's next request does not delay those alerts. If one chunk contains several writes, their responses are
+   * sent together.
    */
   private advance(): void {
     this.takeWhole();

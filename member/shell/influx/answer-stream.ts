@@ -55,7 +55,7 @@ class LineCutter {
   hasBegun = false;
   hasLine = false;
   private readonly take: (line: string) => void;
-  /** The pieces received so far of a line whose newline has not arrived yet. */
+  /** The pieces of the current line, buffered until its newline arrives. */
   private pending: string[] = [];
 
   constructor(take: (line: string) => void) {

@@ -15,7 +15,7 @@ export interface SubscriptionKeeper {
   sync(): Promise<Result<void, string>>;
   /** Number of this member's subscriptions at the last check. */
   count(): number;
-  /** Problems found by the last check that make this member receive the same points more than once. */
+  /** Warnings from the last check about problems that make this member receive the same points more than once. */
   warnings(): readonly string[];
   close(): void;
 }

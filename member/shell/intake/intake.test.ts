@@ -17,7 +17,7 @@ interface Scene {
   backlog: number;
 }
 
-/** Creates tasks that each take `costMs` of simulated time to process a write request's body, and then call `also`. */
+/** Creates fake tasks. Each one spends `costMs` of simulated time on a write request's body, then calls `also`. */
 function scene(
   tasks: readonly string[],
   costMs: number,

@@ -84,7 +84,7 @@ class TaskIntake implements Intake {
   private returningRows = 0;
   private isScheduled = false;
   private isOutsideNext = true;
-  /** The `hops` count for the body that is being delivered. */
+  /** The `Waiting.hops` value of the write body that is currently being delivered to tasks. */
   private hops = 0;
 
   constructor(options: IntakeOptions) {

@@ -52,7 +52,7 @@ export class LoadService {
   private readonly results = new Map<string, { readonly text: string; readonly made: unknown }>();
   /** The items defined by the files in the current load. */
   private seen = new Set<string>();
-  /** Handler changes that are waiting for the topic's owners to respond, by handler key. */
+  /** Handler changes to retry later, by handler key. They failed for a temporary reason (see `mustWait`). */
   private readonly waiting = new Map<string, () => Promise<Done>>();
   private retry: NodeJS.Timeout | undefined;
   private queue: Promise<unknown> = Promise.resolve();

@@ -113,7 +113,8 @@ export class ClusterLog {
     this.#statuses.set(member, status);
     // A member that is alive when it is first seen has not come back from a failure, so there is nothing to log.
     if (member === this.#member.memberId || (previous === undefined && status === 'alive')) return null;
-    // Gossip also reports that a removed member has left. There is no need to log that.
+    // After a member has been removed from the cluster, gossip still reports its status as `left`. There is no need to
+    // log that.
     if (!this.#member.clusterView().members.some(({ id }) => id === member)) return null;
     this.#learnAddresses();
     const who = this.#who(member);

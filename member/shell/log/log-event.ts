@@ -12,7 +12,10 @@ export interface LogTime {
 export interface LogDuration {
   readonly durationNs: bigint;
 }
-/** A map value. The logfmt format prints one `key_entry=value` pair per entry, while JSON prints an object. */
+/**
+ * A field value that is a map. JSON prints it as an object. logfmt prints one pair per entry, and joins the field's
+ * name and the entry's key: `tags_host=web-01`.
+ */
 export type LogMap = ReadonlyMap<string, string | number | bigint | boolean>;
 
 export type LogValue = string | number | bigint | boolean | readonly string[] | LogTime | LogDuration | LogMap;

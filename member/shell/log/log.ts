@@ -1,6 +1,7 @@
 /**
- * The member's log. Events at or above the log level are written to the configured file. Log sessions get the events
- * that they request, regardless of that level. An event is formatted only if the file or a session needs it.
+ * The member's log. Events at or above the log level are written to the configured file. Log sessions (clients that
+ * stream the log through the API) get the events that they request, regardless of that level. An event is formatted
+ * only if the file or a session needs it.
  */
 import { isAtLeast, type LogEvent, type LogField, type LogLevel } from './log-event.ts';
 import { logfmtLine } from './log-text.ts';

@@ -14,7 +14,7 @@ export function tableBytesLimit(): number {
   return tableShare * Math.max(programBytes, getHeapStatistics().heap_size_limit - programBytes);
 }
 
-/** The young generation is part of V8's heap limit. This is its default size. */
+/** The default size of V8's young generation (where new objects are allocated). It counts towards the heap limit. */
 const youngBytes = 48 * 1024 * 1024;
 const limitBytes = getHeapStatistics().heap_size_limit - youngBytes;
 /** With less free space than this, V8 collects garbage almost continuously and eventually gives up. */

@@ -76,8 +76,8 @@ interface Target extends RequestOptions {
 }
 
 /**
- * Handlers post to the same addresses repeatedly, so recent targets are cached. If the result is a string, it says why
- * the address is invalid.
+ * Creates a lookup from URL to `Target`. Recent results are cached, because handlers post to the same URLs repeatedly.
+ * For an invalid URL, `of` returns an error message instead.
  */
 function createTargets(environment: Environment): { of(url: string): Target | string } {
   let kept = new Map<string, Target>();

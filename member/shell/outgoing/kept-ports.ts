@@ -53,8 +53,8 @@ export function keptScaling(port: AutoscalePort, { isKept, logger }: Keeping): A
 }
 
 /**
- * Prevents copied tasks from reading network shares. On Windows, reading a path such as `//host/share` would log in to
- * that host with the user's credentials.
+ * Prevents tasks that were copied into a lab from reading network shares. On Windows, reading a path such as
+ * `//host/share` would log in to that host with the user's credentials.
  */
 export function keptSideload(port: SideloadPort, { isKept }: Keeping): SideloadPort {
   return {

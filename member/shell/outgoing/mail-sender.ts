@@ -21,7 +21,7 @@ export function createMailSender(): MailSender {
       connections.use(server, { limitMs, idleMs }, async (transport) => {
         const { from, to, subject, html } = message;
         // File and URL access is disabled, so that an event's text can't make the mail library read a file or fetch a
-        // URL. Header names are capitalized as in 1.5.4.
+        // URL.
         const body = { content: html, contentType: 'text/html; charset=UTF-8' };
         try {
           await transport.sendMail({

@@ -1,4 +1,4 @@
-/** Gives pipelines and handlers access to HTTP posts and InfluxDB, according to the current configuration. */
+/** Lets pipelines and handlers send HTTP POST requests and access InfluxDB, using the current configuration. */
 import { readFileSync } from 'node:fs';
 import { bodyJson, compileTemplate } from '../../alerts/template/template.ts';
 import { errorText } from '../../base/error-text.ts';

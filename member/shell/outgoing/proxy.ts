@@ -65,8 +65,8 @@ export class TunnelAgent extends HttpsAgent {
     const path = `${options.host}:${options.port ?? 443}`;
     const headers = { Host: path, ...proxyHeaders(this.#proxy) };
     const asked = httpRequest({ method: 'CONNECT', hostname, port, path, headers, agent: false });
-    // The type of `done` requires a stream even on failure. Passing the request instead is safe, because Node ignores
-    // that argument when there is an error.
+    // The signature of `done` requires a stream even on failure. There is none, so pass the request in its place. This
+    // is safe, because Node ignores that argument when there is an error.
     const fail = (reason: string): void => done?.(new Error(`proxy ${hostname}:${port}: ${reason}`), asked as never);
     asked.once('error', (error) => fail(error.message));
     asked.once('connect', ({ statusCode }, socket) => {

@@ -53,7 +53,7 @@ export function encodePprof({ type, unit, samples, durationMs }: Profile): Uint8
     .finish();
 }
 
-/** Writes a nested message with these numbers as its fields 1, 2 and so on. */
+/** Writes a nested message in which field 1 is `numbers[0]`, field 2 is `numbers[1]`, and so on. */
 function message(writer: BinaryWriter, field: number, numbers: readonly number[]): BinaryWriter {
   writer.tag(field, WireType.LengthDelimited).fork();
   for (const [index, number] of numbers.entries()) writer.tag(index + 1, WireType.Varint).int64(number);

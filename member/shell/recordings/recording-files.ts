@@ -137,8 +137,8 @@ async function written(to: Writable, text: string, done: Promise<void>): Promise
 }
 
 /**
- * Keeps empty lines. A recording stores each point's retention policy on its own line, which is empty if the point has
- * none.
+ * Yields the stream's lines, including empty ones. Those matter, because a recording stores each point's retention
+ * policy on its own line, which is empty if the point has none.
  */
 async function* linesOf(stream: Readable): AsyncGenerator<string> {
   stream.setEncoding('utf8');

@@ -1,6 +1,6 @@
 /**
- * Records streams, batch task queries, and one-off queries. The response is sent once the recording's entry is in the
- * store. Recording continues in the background, and any error is saved in that entry.
+ * Records streams, batch task queries, and one-off queries. A request to record is answered as soon as the recording's
+ * entry is in the store. Recording continues in the background, and any error is saved in that entry.
  */
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';

@@ -67,7 +67,7 @@ export class CallerProofs {
 
   /**
    * Each secret has its own TLS server name, and a caller can complete a handshake for that name only if it knows the
-   * secret. Returns the secret that belongs to this server name.
+   * secret. Returns which secret, if any, such a handshake proves that the caller knows.
    */
   #provenBy(serverName: string): Proof {
     if (serverName === adderName) return { kind: 'join-secret' };

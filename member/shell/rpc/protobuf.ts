@@ -131,7 +131,10 @@ function wireTypeOf(wire: Wire): WireType {
   return part === undefined ? WireType.LengthDelimited : wireTypeOf(part);
 }
 
-/** A field's value before decoding. Lists and maps are created on each call, because the decoder adds to them. */
+/**
+ * The initial value for a field that is about to be decoded. Each call returns a new list or map, because the decoder
+ * adds items to it.
+ */
 function initialOf(wire: Wire): unknown {
   if (typeof wire === 'string') return formats[wire].initial;
   return 'list' in wire ? [] : 'map' in wire ? {} : null;
@@ -169,8 +172,8 @@ function writePart(writer: BinaryWriter, number: number, part: WirePart, value: 
 }
 
 /**
- * Members running earlier versions drop any map entry named `__proto__`, so that name is sent as `___proto__`. To avoid
- * collisions, names that already have more leading underscores get an extra one too.
+ * Members running earlier versions drop any map entry named `__proto__`, so that name is sent with a third leading
+ * underscore. To avoid collisions, `___proto__`, `____proto__` and so on also get one more.
  */
 const protoName = /^__+proto__$/;
 

@@ -1,6 +1,6 @@
 /**
- * Calls other members. Each combination of address and secret has one channel, which is kept open and replaced when it
- * breaks.
+ * Makes RPC calls to other members. There is one gRPC channel for each address and the secret used to authenticate to
+ * it. The channel is kept open, and replaced when it breaks.
  */
 import { Client, ChannelCredentials, connectivityState, status, type ServiceError } from '@grpc/grpc-js';
 import { errorText } from '../../base/error-text.ts';

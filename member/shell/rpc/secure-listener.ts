@@ -9,8 +9,8 @@ import { strangerIdentity, type TlsIdentity } from './tls-identity.ts';
 
 export interface SecureListenerOptions {
   /**
-   * Returns the TLS identity for the secret that the caller names in its TLS server name (SNI). Undefined if this
-   * member does not have that secret.
+   * Returns the TLS identity for a shared secret. The caller sends the secret's name as the TLS server name (SNI).
+   * Undefined if this member does not have that secret.
    */
   readonly identityOf: (serverName: string) => TlsIdentity | undefined;
   readonly onConnection: (socket: TLSSocket, serverName: string) => void;

@@ -36,8 +36,8 @@ export interface DurableStore {
 }
 
 /**
- * How long writes with `group` durability wait, so that several can share a transaction. Committing a transaction takes
- * as much CPU time as processing one alert.
+ * How long writes with `group` durability wait, so that several can share a transaction. Sharing matters, because each
+ * commit costs as much CPU time as processing an alert.
  */
 const groupDelayMs = 50;
 

@@ -44,7 +44,7 @@ export interface ReplayContext {
   readonly act: Act;
 }
 
-/** Runs code in a task's nodes. An exception stops only that task. */
+/** Runs a callback that belongs to one of a task's nodes. If the callback throws, only that task stops. */
 export type Act = (work: () => void) => void;
 
 export type EnvironmentOf = (task: Task, replay?: ReplayContext) => PipelineEnvironment;

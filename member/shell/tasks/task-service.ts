@@ -1,7 +1,7 @@
 /**
- * Changes tasks and templates one at a time: validates a change, stores it durably, applies it, and then stops and
- * starts tasks. An acknowledged change is on disk, and a rejected one has no effect. If a task fails to start or stops
- * on its own, its error is recorded.
+ * Applies changes to tasks and templates, one change at a time. Each is validated, written to disk and applied in
+ * memory, and then the affected tasks are stopped or started. An acknowledged change is on disk, and a rejected one has
+ * no effect. If a task fails to start or stops on its own, its error is recorded.
  */
 import { errorStack } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
@@ -175,8 +175,9 @@ export class TaskService implements TaskApi {
       const written = await this.commit(wanted);
       if (!written.ok) return written;
       const failure = await this.perform(wanted);
-      // A task's stored alert levels are deleted only if the task is deleted while enabled. As in 1.5.4, they are kept
-      // if it was disabled first or renamed, and a new task with the old ID then inherits them.
+      // A task's stored alert levels are deleted only if the task is deleted while enabled. As in 1.5.4, the levels
+      // survive if the task is renamed, or is disabled before it is deleted. A new task with the old ID then inherits
+      // them.
       const isRenamed = wanted.tasks.size > 1;
       for (const [id, task] of wanted.tasks) {
         const gone = task === null && !isRenamed ? held.get(id) : undefined;
@@ -202,7 +203,7 @@ export class TaskService implements TaskApi {
     return ok(undefined);
   }
 
-  /** Stops and starts tasks in order. Returns the first error that occurred while starting one. */
+  /** Stops and starts tasks in the order given by `change.runs`. If any fail to start, returns the first error. */
   private async perform(change: CatalogChange): Promise<string | undefined> {
     let failure: string | undefined;
     for (const order of change.runs) {

@@ -1,6 +1,6 @@
 import type { Writable } from 'node:stream';
 
-/** Writers must wait once more than this many bytes are buffered, so that unread data does not grow without bound. */
+/** Writers must wait if more than this many bytes are buffered, so that unread data does not grow without bound. */
 const roomBytes = 64 * 1024;
 
 /** A stream that signals when it can accept more data. */

@@ -47,7 +47,10 @@ export async function openAdmission(needs: Needs): Promise<Result<Admitting | un
   return ok({ admit, tokens: tokens.value });
 }
 
-/** The path of the file that lists the users. It is used unless they come from an InfluxDB Enterprise meta service. */
+/**
+ * The path of the file that lists the users. The file is not used if the users come from an InfluxDB Enterprise meta
+ * service.
+ */
 export function usersFile({ auth, data_dir: dataDir }: MemberConfig): string {
   return auth['users-file'] === '' ? join(dataDir, 'users.json') : auth['users-file'];
 }

@@ -1,6 +1,6 @@
 /**
- * Reads documents in the `[load]` folder as Go's JSON decoder does: it ignores the case of property names, and skips
- * unknown properties.
+ * Reads the definition files in the folder that the `[load]` section names. Like Go's JSON decoder, it ignores the case
+ * of property names and skips unknown properties.
  */
 import { err, ok, type Result } from '../../base/result.ts';
 import { readVars } from '../task-vars.ts';

@@ -11,7 +11,9 @@ export interface RecordedWrite {
 }
 
 export interface RecordedData {
-  /** The total number of points, including those beyond the limit. */
+  /**
+   * The total number of points in the recording, including any that were left out because of `DataReader`'s `limit`.
+   */
   readonly points: number;
   /** The earliest and latest timestamps. Null if there are no points. */
   readonly fromNs: bigint | null;

@@ -15,7 +15,8 @@ export interface Work {
   /** 0 while the recording or replay is running, then 1. */
   readonly progress: 0 | 1;
   /**
-   * The start time while the recording or replay is running, and its end time afterwards, in nanoseconds since 1970.
+   * In nanoseconds since 1970. While the recording or replay is running, this is when it started. Afterwards, it is
+   * when it ended.
    */
   readonly dateNs: bigint;
 }
@@ -34,7 +35,7 @@ export interface Replay extends Work {
   readonly recording: string;
   readonly hasRecordingTime: boolean;
   readonly clock: ReplayClock;
-  /** Statistics of the pipeline that was started for this replay. Null until it has finished. */
+  /** Statistics for the pipeline that ran this replay. Null until the replay has finished. */
   readonly stats: Pick<RunStats, 'throughput' | 'nodes'> | null;
   /**
    * The topics that the replay's pipeline created for handlers written in the script. They are removed together with

@@ -12,7 +12,9 @@ import type { ScriptValue } from './value.ts';
 
 type CallResult = Result<ScriptValue, ScriptError>;
 
-/** Executes the call in `node` on `target`, or without an object if `target` is undefined. */
+/**
+ * Executes the call that `node` describes. `target` is the object to call it on, or undefined for a global function.
+ */
 export function makeCall(
   node: CallNode,
   target: ScriptValue | undefined,
@@ -119,8 +121,8 @@ const kindNames: Readonly<Record<CallKind, string>> = {
 };
 
 /**
- * Builds the error for an unknown method or property. If the name exists but needs a different operator, the error says
- * which one to use.
+ * Builds the error for an unknown method or property. If the name exists but needs a different operator (`.`, `|` or
+ * `@`), the error says which one to use.
  */
 function noMember({ name, callKind }: CallNode, object: ScriptObject, scope: RunningScope): string {
   const has: Readonly<Record<'chain' | 'property' | 'dynamic', boolean>> = {

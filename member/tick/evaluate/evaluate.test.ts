@@ -135,7 +135,10 @@ const alertNode: ObjectDefinition<FakeNode> = {
   chainMethods: {},
 };
 
-/** The properties of a handler. They include `flapping`, which the handler passes on to its node. */
+/**
+ * Records the handler's URLs and returns the properties that a script can call on the handler. The only one is
+ * `flapping`, which the handler forwards to its node.
+ */
 function forwarded(node: FakeNode, urls: readonly string[]): ObjectDefinition['properties'] {
   node.settings['urls'] = urls;
   return { flapping: method(['float', 'float'], (_handler, args) => void (node.settings['flapping'] = args)) };

@@ -296,7 +296,7 @@ class Evaluator {
     if (object === undefined) return refuseAt(position, problem);
     const { name } = operand.value.node;
     const property = findProperty(object, name);
-    // Only field properties can be read. A property that is implemented as a method is write-only.
+    // A script can read only properties that store a value (kind `field`). Those implemented as methods are write-only.
     if (property?.kind !== 'field') return refuseAt(position, `object ${goTypeOf(left.value)} has no property ${name}`);
     return ok({ kind: 'value', value: property.get(object) });
   }

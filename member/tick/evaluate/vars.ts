@@ -22,7 +22,7 @@ export function varTypeName(type: VarType): string {
   return type === 'bool' ? 'boolean' : type;
 }
 
-/** The placeholder for a required variable while a template is only being checked. */
+/** The placeholder value for a required variable. It is used to validate a template, which has no real value for it. */
 export function zeroValue(type: VarType, position: Position): ScriptValue {
   switch (type) {
     case 'bool':

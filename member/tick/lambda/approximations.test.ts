@@ -16,7 +16,7 @@ function programOf(source: string): LambdaProgram {
   return program.value;
 }
 
-/** Evaluates a lambda for each row, which is a pair of `x` and `n`. */
+/** Evaluates a lambda once per row. Each row holds the values of two fields: `"x"` and a second one, such as `"n"`. */
 function valuesOf(
   source: string,
   rows: readonly (readonly [x: number, second: number])[],

@@ -1,6 +1,6 @@
 /**
- * Compiles a typed lambda to a tree of closures. This back end generates no code, so it works in pages whose content
- * security policy forbids that.
+ * Compiles a typed lambda to a tree of closures. This back end generates no JavaScript at run time, so it also works in
+ * pages whose content security policy forbids `eval`.
  */
 import { present } from '../../base/assert.ts';
 import type { Cell, Column } from './column.ts';

@@ -36,8 +36,8 @@ export interface CompiledLambda {
   filter(columns: readonly Column[], selection: Int32Array, count: number, into: Int32Array, run: LambdaRun): number;
   /**
    * Evaluates the first `count` rows in `selection` and writes the results to `output`, a new column of type
-   * `resultType`. Rows that fail are reported. Rows that succeed are written to the `into` array (which may be
-   * `selection`), and their count is returned.
+   * `resultType`. Rows that fail are reported. Writes the indexes of the other rows to the `into` array (which may be
+   * `selection` itself), and returns how many there are.
    */
   map(
     columns: readonly Column[],

@@ -1,6 +1,6 @@
 /**
- * The only file that turns source text into code. The source comes from source.ts, which never includes any text from a
- * script.
+ * The only file that executes generated JavaScript (`new Function`). The JavaScript comes from source.ts, which never
+ * copies any text from a TICKscript into it.
  */
 import type { CompiledLambda } from './compiled.ts';
 import { joinTime, negateInt, secondsOf } from './int64.ts';

@@ -66,7 +66,7 @@ export function intFromFloat(value: number): Int {
   return intFromBig(BigInt(Math.trunc(value)));
 }
 
-/** Converts an instant given as seconds and nanoseconds to nanoseconds. */
+/** Combines a timestamp's seconds and nanoseconds into a single number of nanoseconds. */
 export function joinTime(seconds: number, nanos: number): Int {
   return intFromBig(BigInt(seconds) * 1_000_000_000n + BigInt(nanos));
 }

@@ -24,7 +24,7 @@ export interface KernelContext {
 
 export type Operand = Cell | Pattern;
 
-/** A kernel's implementation. It receives the operands, followed by the context. */
+/** The function that carries out a `Kernel`'s operation. Its arguments are the operands, then a `KernelContext`. */
 export type KernelFunction = (...operands: readonly (Operand | KernelContext)[]) => Cell;
 
 /** A kernel implements one operation for specific operand types, such as `+` for two floats. */

@@ -1,8 +1,9 @@
 import type { Cell, Column, ValueType } from './column.ts';
 
 /**
- * The column for a lambda's results. It does not record which rows have a result: see `CompiledLambda.map`. Numbers are
- * stored in a Float64Array until an integer exceeds 2^53, at which point the column switches to a plain array.
+ * The column for a lambda's results. It does not record which rows have a result, because `CompiledLambda.map` lists
+ * those rows separately. Numbers are stored in a Float64Array until an integer exceeds 2^53, at which point the column
+ * switches to a plain array.
  */
 export class OutputColumn implements Column {
   readonly type: ValueType;

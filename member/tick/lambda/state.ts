@@ -6,8 +6,8 @@ export interface FunctionState {
 }
 
 /**
- * The states of one lambda in one node. Each group has its own state, created when first needed. Each nested lambda
- * (from a variable) has one state that all groups share, as in 1.5.4.
+ * The states of one lambda in one node. Each group has its own state, created when first needed. If the lambda refers
+ * to a variable that holds another lambda, that nested lambda has a single state for all groups, as in 1.5.4.
  */
 export class LambdaStates {
   private readonly groups: (FunctionState | undefined)[] = [];

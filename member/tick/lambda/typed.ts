@@ -17,7 +17,7 @@ export type Typed =
   | (Common & { readonly op: 'column'; readonly index: number })
   /** The whole-seconds part of a timestamp. */
   | (Common & { readonly op: 'seconds'; readonly index: number })
-  /** A placeholder for a missing value, as an argument of `isPresent`. */
+  /** Stands in for the argument of `isPresent` when that field or tag is missing. */
   | (Common & { readonly op: 'missing' })
   /** Evaluates the expressions in the `before` list in order, then fails. */
   | (Common & { readonly op: 'fail'; readonly before: readonly Typed[]; readonly message: string })

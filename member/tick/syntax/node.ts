@@ -180,7 +180,10 @@ export interface Program {
   readonly statements: readonly StatementNode[];
 }
 
-/** An error in a script. The message is complete, and includes the position wherever Kapacitor 1.5.4's message does. */
+/**
+ * An error in a script. `message` is ready to be shown as is. It includes the position if Kapacitor 1.5.4's message for
+ * the same error does.
+ */
 export interface ScriptError {
   readonly message: string;
   readonly line: number;

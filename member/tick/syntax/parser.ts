@@ -98,8 +98,8 @@ class Parser {
   program(): Program {
     const statements: StatementNode[] = [];
     while (this.tokens.peek().type !== 'EOF') statements.push(this.statement());
-    // Up to two comments may not be attached to a node yet: one before a lambda's last closing bracket, and one at the
-    // end of the script. Each becomes a statement of its own.
+    // Up to two comments may still be unattached: one before a lambda's last closing bracket, and one at the end of the
+    // script. Each becomes a statement of its own.
     for (const comment of [this.tokens.takeComment(), this.tokens.peek().comment]) {
       if (comment !== undefined) statements.push({ kind: 'comment', position: comment.position, comment });
     }
@@ -305,8 +305,8 @@ class Parser {
       case '!': {
         this.tokens.next();
         const operand = this.nested(() => this.primary());
-        // If a comment is still unattached, it is the last one read while parsing the operand, and no node in the
-        // operand has claimed it. Attach it to the unary node.
+        // If the comment before the most recently read token has not been attached to a node in the operand, attach it
+        // to the unary node.
         const comment = this.tokens.takeComment();
         return this.sized(
           { kind: 'unary', position: token.position, comment, operator: token.type, operand } satisfies UnaryNode,

@@ -9,7 +9,8 @@ const excerptBytes = 10;
 const newline = 0x0a;
 
 /**
- * The parser's view of a script: two tokens of lookahead, positions, and comments attached to the token that follows.
+ * Supplies a script's tokens to the parser, with two tokens of lookahead. Each token carries its position and any
+ * comment that precedes it.
  */
 export class TokenStream {
   private readonly bytes: Uint8Array;

@@ -43,7 +43,9 @@ export function parseDuration(text: string): Result<bigint, string> {
 
 const formatUnits = ['w', 'd', 'h', 'm', 's', 'ms'] as const;
 
-/** Formats a duration as a single number with the largest possible unit. The smallest unit is microseconds. */
+/**
+ * Formats a duration with the largest unit that divides it evenly, such as `90m`. The smallest unit is microseconds.
+ */
 export function formatDuration(ns: bigint): string {
   if (ns === 0n) return '0s';
   for (const unit of formatUnits) if (ns % unitNs[unit] === 0n) return `${ns / unitNs[unit]}${unit}`;

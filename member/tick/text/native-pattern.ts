@@ -8,7 +8,7 @@
  */
 const longestText = 256;
 
-/** Returns a matcher that gives the same results as RE2, or undefined if the pattern is not supported here. */
+/** Returns a matcher that gives the same results as RE2, or undefined if the pattern uses syntax not listed above. */
 export function nativeTest(
   source: string,
   fallback: (text: string) => boolean,

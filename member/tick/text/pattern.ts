@@ -51,8 +51,8 @@ function compile(source: string): Pattern | string {
 }
 
 /**
- * Maximum number of characters in a pattern after its repetitions are expanded. Each takes a few microseconds to
- * compile.
+ * Maximum number of characters in a pattern after its repetitions are expanded (`a{100}` counts as 100). Each character
+ * takes a few microseconds to compile.
  */
 const longestProgram = 50_000;
 /**

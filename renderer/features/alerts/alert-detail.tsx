@@ -36,7 +36,7 @@ export function AlertDetail({ alert }: { readonly alert: AlertRecord }): ReactEl
             {alert.event}
           </h2>
           <span className="text-xs whitespace-nowrap text-ink-3">topic {alert.topic}</span>
-          {alert.inline && <Chip tone="suspect">inline, one per member</Chip>}
+          {alert.inline && <Chip tone="suspect">inline handler, one per member</Chip>}
           <span className="ml-auto flex items-center">
             {isLab && <ShowMoment alert={alert} />}
             <CopyAsText key={alert.key} text={() => alertAsText(host, history, alert)} />

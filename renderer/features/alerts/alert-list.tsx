@@ -27,7 +27,8 @@ interface AlertListProps {
 }
 
 /**
- * Lists alerts, newest first. When the list is scrolled down, new events don't shift it. A button reveals them instead.
+ * Lists alerts, newest first. While the list is scrolled down, new events are held back so that the rows don't move,
+ * and a button offers to show them.
  */
 export function AlertList({
   host,
@@ -97,7 +98,8 @@ export function AlertList({
             const alert = alerts[item.index];
             return alert === undefined ? null : (
               <Row
-                // Keyed by position, so that a flood of alerts changes the text of the rows instead of replacing them.
+                // Keyed by position, so that during a flood of alerts React updates the existing rows instead of
+                // recreating them.
                 key={item.index}
                 host={host}
                 alert={alert}

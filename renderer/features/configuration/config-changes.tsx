@@ -38,11 +38,11 @@ export function ConfigChanges({
   if (running === text && progress === null) return null;
   return (
     <section
-      aria-label="Changes to the current file"
+      aria-label="Your changes to this file"
       className="flex max-h-2/5 min-h-0 shrink-0 flex-col border-t border-line-2"
     >
       <div className="flex h-9 shrink-0 items-center gap-2 pr-3.5 pl-5">
-        <span className="font-semibold">Changes to the current file</span>
+        <span className="font-semibold">Your changes to this file</span>
         <span className="num text-xs text-alive">+{added}</span>
         <span className="num text-xs text-dead">−{removed}</span>
         <span role="status" className="ml-auto flex items-center gap-1.5 text-xs text-ink-3">

@@ -138,7 +138,7 @@ function entryAt(entries: readonly TomlEntry[], text: string, line: number): Tom
 
 function Problem({ message, fix }: { readonly message: string; readonly fix?: ReactElement | null }): ReactElement {
   return (
-    // The editor measures the height of this message. Margins are not included, so padding is used instead.
+    // Use padding rather than margins, because the editor ignores margins when it measures this message's height.
     <div className="pt-0.5 pr-3.5 pb-1.5 pl-3.5">
       <div
         role="alert"

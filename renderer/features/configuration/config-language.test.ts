@@ -3,7 +3,9 @@ import { EditorState } from '@codemirror/state';
 import { expect, test } from 'vitest';
 import { completeConfig } from './config-language.ts';
 
-/** Returns the autocomplete suggestions, and the text after the first one is accepted. `|` marks the cursor. */
+/**
+ * Returns the autocomplete suggestions, and the text that results from accepting the first one. `|` marks the cursor.
+ */
 function offered(text: string): readonly [readonly string[], string] {
   const cursor = text.indexOf('|');
   const state = EditorState.create({ doc: text.replace('|', '') });

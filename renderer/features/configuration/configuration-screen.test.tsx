@@ -45,11 +45,11 @@ test("shows the member's own message at a wrong value, offers the right one, and
   await lab.user.click(screen.getByRole('button', { name: 'Use "5s"' }));
   await lab.pass(300);
   expect(screen.queryByRole('alert')).toBeNull();
-  expect(screen.getByRole('region', { name: 'Changes to the current file' }).textContent).toContain('"5s"');
+  expect(screen.getByRole('region', { name: 'Your changes to this file' }).textContent).toContain('"5s"');
   await lab.user.click(apply());
   await lab.pass(300);
   expect(commands(lab).at(-1)).toBe('kapacitor-lab config kapacitor-1 alert.delay-per-member=5s');
-  expect(screen.queryByRole('region', { name: 'Changes to the current file' })).toBeNull();
+  expect(screen.queryByRole('region', { name: 'Your changes to this file' })).toBeNull();
 });
 
 test('applying to all members makes the same change in each file, and keeps what differs there', async () => {
@@ -75,7 +75,7 @@ test('shows secrets as dots in the editor and in the changes, and writes their r
   const lab = await configuration();
   expect(editor().dom.textContent).not.toMatch(/the-key-of-this-lab|hunter2/);
   await write(lab, 'username = "lab"', 'username = "ops"');
-  const changes = screen.getByRole('region', { name: 'Changes to the current file' });
+  const changes = screen.getByRole('region', { name: 'Your changes to this file' });
   expect(changes.textContent).toContain('password = "••••••••"');
   await lab.user.click(within(changes).getByRole('button', { name: 'Show secret' }));
   expect(changes.textContent).toContain('password = "hunter2"');

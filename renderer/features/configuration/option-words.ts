@@ -58,7 +58,10 @@ export function shownValue(path: string, { text }: Pick<ConfigValue, 'text'>): s
   return optionAt(path)?.field.secret === true && text !== '""' ? '(a secret)' : hidePasswords(text);
 }
 
-/** Where the value on each line comes from, by line number. */
+/**
+ * Returns the end-of-line notes, keyed by line number. Each says where the value comes from, or that it is edited or
+ * invalid.
+ */
 export function sourceNotes(
   text: string,
   config: MemberConfigFile,

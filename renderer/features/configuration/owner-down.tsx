@@ -37,7 +37,7 @@ export function OwnerDown({ values, delays, members }: OwnerDownProps): ReactEle
         ))}
       </ul>
       <p className="mt-1.5 text-ink-3">
-        Predicted time until the second owner delivers, for each delay setting. Assumes all members use the same one.
+        Predicted time until the second owner delivers, for each delay. Assumes all members use the same delay.
         {bars.some(({ isCutShort }) => isCutShort) && ' The wait ends early when the first owner is declared dead.'}
       </p>
     </div>

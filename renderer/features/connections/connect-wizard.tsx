@@ -144,7 +144,8 @@ function useWizard(edited: ConnectionSettings | null, onClose: () => void) {
       title: state.tunnel?.cause ?? report?.cause ?? 'No member responded within 10 s.',
       original: state.tunnel?.text ?? failed?.detail ?? null,
     });
-    // If the probe failed at the DNS, routing or port step, credentials would not help.
+    // If the connection test failed at the DNS, routing or port step, credentials would not help, so don't move on to
+    // the Access step.
     const isAddressWrong = state.tunnel === null && ['name', 'route', 'port'].includes(failed?.id ?? '');
     if (!isAddressWrong || step === 'Access') setStep('Access');
   };

@@ -21,7 +21,10 @@ export interface LineProblem {
 }
 
 export interface CheckedLine {
-  /** The 1-based line number where this entry starts. A quoted string may contain line breaks. */
+  /**
+   * The 1-based number of the line on which this point starts. A point can span several lines, because a quoted string
+   * may contain line breaks.
+   */
   readonly number: number;
   /** Where the line begins in the text. */
   readonly start: number;
@@ -52,8 +55,9 @@ export function checkLines(text: string): readonly CheckedLine[] {
 }
 
 /**
- * Adds a timestamp to each line that lacks one. Otherwise each member would use its own clock, and the members would
- * treat one alert as different events. Each line gets a different nanosecond value, to keep the points distinct.
+ * Adds a timestamp to each line that lacks one. Otherwise each member would timestamp the point with its own clock, so
+ * the same alert would count as a different event on each member. Each line gets a different nanosecond value, to keep
+ * the points distinct.
  */
 export function timedLines(lines: readonly Pick<CheckedLine, 'text' | 'hasTime'>[], atMs: number): string {
   return lines
@@ -95,7 +99,7 @@ function wrongValue(line: string): Omit<LineProblem, 'original'> | null {
   const tag = { label: 'Convert to tag', text: `${key},${whole} ${others.join(',')}${time}` };
   return {
     title: `${value} is not a number.`,
-    help: 'String values need quotes. Tags go before the space.',
+    help: 'String values need quotes. Tags go before the first space.',
     from,
     to: from + value.length,
     fixes: [...(others.length > 0 ? [tag] : []), { label: 'Add quotes', text: quoted }],

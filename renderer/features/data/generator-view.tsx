@@ -21,7 +21,9 @@ import { onHostKey, ShapeChoice, ShapeDrawing } from './shapes.tsx';
 import { OpenSideColumn, SideColumn } from './side-column.tsx';
 import { useTaken } from './use-taken.ts';
 
-/** Lets the user pick a shape for a host's sample data (steady, spike, gap or flapping) and preview the next minute. */
+/**
+ * Lets the user pick a pattern for a host's sample data (steady, spike, gap or flapping) and preview the next minute.
+ */
 export default function GeneratorView(): ReactElement {
   const hasHosts = useHost((host) => host.data.hosts.length > 0);
   return hasHosts ? <Generator /> : <NoGenerator />;
@@ -52,7 +54,7 @@ const sentences: Readonly<Record<Shape, string>> = {
   steady: 'Normal CPU use, well below all thresholds.',
   spike: 'High CPU use for a minute. Raises an alert.',
   gap: 'No data for 45 seconds, as if the host were down.',
-  flapping: 'Switches between high and normal until you stop it.',
+  flapping: 'Alternates between high and normal CPU use until stopped.',
 };
 
 function FirstShape(): ReactElement {

@@ -31,8 +31,8 @@ const going: Readonly<Record<Incident, string>> = { hot: 'hot', gap: 'silent', f
 const coming: Readonly<Record<Incident, string>> = { hot: 'runs hot', gap: 'goes silent', flapping: 'starts flapping' };
 
 /**
- * Describes what a host's data is doing or will do next, such as `steady`, `hot for another 12 s`, `goes silent in 42
- * s` or `changes every 6 s`.
+ * Describes what a host's data is doing or will do next, such as `steady`, `hot for another 12 s`,
+ * `goes silent in 42 s` or `changes every 6 s`.
  */
 export function shapeWords({ spans }: DataHost, second: number): string {
   const span = currentSpan(spans, second);

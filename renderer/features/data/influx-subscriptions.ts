@@ -1,6 +1,6 @@
 /**
- * The subscriptions on one InfluxDB, and which of them the user has selected. Both are kept while other screens are
- * open.
+ * The subscriptions on one InfluxDB server, and which of them the user has selected. Both are kept when the user
+ * switches screens.
  */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { HostError, RequestOutput, ShownSubscription } from '../../../electron/contract/requests.ts';
@@ -9,8 +9,8 @@ import { counted, inWords, capital } from '../../state/words.ts';
 
 export interface InfluxState {
   /**
-   * The InfluxDB's URL, or null for the lab's own InfluxDB. It may contain credentials, which are never displayed once
-   * entered.
+   * The InfluxDB server's URL, or null for the lab's own InfluxDB. It may contain credentials, which are never
+   * displayed once entered.
    */
   readonly url: string | null;
   readonly answer: RequestOutput<'data.subscriptions'> | null;

@@ -94,7 +94,9 @@ export default function InfluxView(): ReactElement {
         <div className="flex min-h-0 min-w-0 flex-1 flex-col">
           <AddressBar />
           {answer === null && error === null && !isReading && <NotAsked />}
-          {answer === null && isReading && <LoadingPanel what="Reading the subscriptions" note="Takes up to 6 s." />}
+          {answer === null && isReading && (
+            <LoadingPanel what="Reading the subscriptions" note="This can take up to 6 s." />
+          )}
           {error !== null && (
             <ErrorPanel
               title="The subscriptions could not be read."
@@ -126,7 +128,10 @@ export default function InfluxView(): ReactElement {
   );
 }
 
-/** Describes any problems with the subscriptions. The component keeps its height while they load. */
+/**
+ * Describes any problems with the subscriptions. Its height is fixed, so the layout doesn't shift when the
+ * subscriptions have loaded.
+ */
 function Story({ subscriptions }: { readonly subscriptions: readonly ShownSubscription[] | null }): ReactElement {
   const problem = influxStory(subscriptions ?? []);
   return (

@@ -6,7 +6,7 @@ import { problems } from '../../ui/editor/problems.ts';
 import { checkLines } from './check-lines.ts';
 
 interface Place {
-  /** The measurement and tags come before the first space, followed by the fields and then the timestamp. */
+  /** The part of the line that is being read. A line has the form `measurement,tags fields time`. */
   part: 'measurement' | 'tags' | 'fields' | 'time';
   isValue: boolean;
 }

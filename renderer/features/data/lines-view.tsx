@@ -159,7 +159,7 @@ function LinesSide({ lines, running, tasks }: LinesSideProps): ReactElement {
           ))}
         </ul>
         <p className="mt-2 text-xs text-ink-2">
-          Deselect a member to see what the cluster does when members have different data.
+          Deselect a member to see what happens when members receive different data.
         </p>
       </SideSection>
       <WouldHappen lines={lines} place={place} pace={pace} tasks={tasks} />

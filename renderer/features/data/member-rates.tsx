@@ -158,7 +158,7 @@ export function HowItArrives(): ReactElement {
     return (
       <SideSection title="Directly to the members">
         <p className="text-xs text-ink-2">
-          No InfluxDB is needed. Each member gets the same points at its own write endpoint.
+          No InfluxDB is needed. The same points are written directly to each member.
         </p>
       </SideSection>
     );

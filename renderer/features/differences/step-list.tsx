@@ -7,7 +7,7 @@ import { CopyButton } from '../../ui/copy-button.tsx';
 import { itemCommand, type Choice, type Step } from './rows.ts';
 import type { Align } from './use-align.ts';
 
-/** The steps that make one member match another, in order. The user can skip individual steps. */
+/** Lists, in order, the steps that bring one member in line with another. The user can skip individual steps. */
 export function StepList({
   choice,
   steps,

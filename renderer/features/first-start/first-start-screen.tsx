@@ -39,7 +39,7 @@ export function FirstStartScreen(): ReactElement {
           'mx-auto flex w-full max-w-[1560px] flex-1 justify-between gap-12',
           isNarrow ? 'px-14' : 'pr-24 pl-34',
           isLow ? 'pt-14' : 'pt-[124px]',
-          // In a slim window the map doesn't fit next to the text, so stack them.
+          // If the app is too narrow to fit the map next to the text, stack them.
           isSlim && 'flex-col',
         )}
       >
@@ -167,7 +167,7 @@ function Progress(): ReactElement {
         {isFailed && lab.error !== null
           ? capital(lab.error.message)
           : isStopping
-            ? 'The members leave one at a time. Their data is kept, so you can restart the lab here.'
+            ? 'The members stop one at a time. Their data is kept, so you can restart the lab from here.'
             : 'Each member runs as a real process. The map shows what the members report.'}
       </p>
       {!isStopping && (

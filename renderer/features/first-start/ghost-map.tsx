@@ -92,8 +92,8 @@ export function GhostMap(): ReactElement {
 }
 
 /**
- * Members are drawn as rings, arranged in a circle. In the circle's upper half, each name goes above its ring. In the
- * lower half, it goes below.
+ * Decides where a member's name goes. The members' rings are arranged in a circle. A name goes above its ring in the
+ * circle's upper half, and below it in the lower half.
  */
 function withText(at: Point): Spot {
   const out = { x: 0, y: at.y < center.y - 8 ? -1 : 1 };

@@ -3,7 +3,7 @@ import { useLab } from '../../shared/lab-context.tsx';
 
 const keptLines = 40;
 
-/** Shows the last lines of a log. They are either passed in or streamed from the member while the panel is open. */
+/** Shows the last lines of a log: either the given `lines`, or lines streamed from `member` while the panel is open. */
 export function StepLog({
   title,
   lines,

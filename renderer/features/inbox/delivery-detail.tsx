@@ -60,7 +60,7 @@ function DetailHead({ delivery, host }: Pick<DetailProps, 'delivery' | 'host'>):
   const { handler, topic, to, isExample, kind } = delivery;
   const alert = alertOf(delivery, host.alerts);
   const { isSlim } = useFrame();
-  // In a small window, the buttons only show their icons.
+  // When the UI is narrow, the buttons show only their icons.
   const named = (name: string): ButtonProps =>
     isSlim ? { bare: true, 'aria-label': name, title: name } : { children: name };
   const curl = curlOf(delivery);
@@ -155,7 +155,7 @@ function Body({ delivery, bodyRef }: Pick<DetailProps, 'delivery' | 'bodyRef'>):
               {
                 value: 'readable',
                 label: 'Readable',
-                title: 'Indented, with rounded numbers and without HTML escapes',
+                title: 'Indents the body, rounds numbers and decodes HTML escapes',
               },
               { value: 'raw', label: 'Raw' },
             ]}

@@ -87,7 +87,7 @@ function InboxActions({ isEmpty }: { readonly isEmpty: boolean }): ReactElement 
     ? 'This lab runs a custom kapacitord, which always sends to the real targets.'
     : keepsAlerts
       ? 'This lab runs imported tasks, so its alerts must not reach the real targets.'
-      : 'Applies only to alerts that would leave this computer. Programs on this computer still get their alerts.';
+      : 'Applies only to alerts sent to other computers. Local programs still get their alerts.';
   return (
     <>
       <SwitchButton

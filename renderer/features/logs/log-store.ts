@@ -19,7 +19,7 @@ export interface LogState {
 
 const ofLabs = new WeakMap<LabBridge, StoreApi<LogState>>();
 
-/** The first call starts reading the logs. */
+/** Returns the store that holds a lab's log lines. The first call starts reading the logs. */
 export function logsOf(bridge: LabBridge): StoreApi<LogState> {
   const known = ofLabs.get(bridge);
   if (known !== undefined) return known;

@@ -254,7 +254,7 @@ const inks: Readonly<Record<LogLine['level'], string>> = {
 interface LineProps {
   readonly line: LogLine;
   readonly top: number;
-  /** True if the line was logged after the displayed time. */
+  /** In history view: true if the line was logged after the time being viewed. Such lines are dimmed. */
   readonly isLater: boolean;
 }
 

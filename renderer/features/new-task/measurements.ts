@@ -8,14 +8,15 @@ export interface KnownMeasurement {
   readonly rp: string;
   readonly name: string;
   readonly points: number;
-  /** The numeric fields, sorted by number of points, highest first. */
+  /** The names of the numeric fields. Those that occur in the most points come first. */
   readonly fields: readonly string[];
   /** All values for each tag, keyed by tag name. */
   readonly tags: ReadonlyMap<string, readonly string[]>;
 }
 
 /**
- * Lists the measurements by number of points, highest first. Invalid lines are ignored, because members reject them.
+ * Lists the measurements, those with the most points first. A write that contains an invalid line is ignored, because
+ * members reject it too.
  */
 export function measurementsIn(writes: readonly PreviewWrite[]): readonly KnownMeasurement[] {
   const parser = new LineProtocolParser();

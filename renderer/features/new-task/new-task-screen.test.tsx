@@ -30,7 +30,7 @@ test('begins with the data that there is, and shows at once where the rule would
   expect(words()).toBe('Critical when the mean usage_idle of a host over 10 s is below 10 %.');
   expect(script()).toContain('var crit = 10.0');
   await lab.pass(1_000);
-  // In the sample data, web-03 runs hot once.
+  // The sample data contains one period of high CPU usage on the host web-03.
   expect(screen.getByRole('region', { name: 'When this rule would have fired' }).textContent).toContain(
     '2 events for web-03',
   );

@@ -54,7 +54,7 @@ export function firedBetween({ series, events }: RuleEvents, from: number, to: n
   };
 }
 
-/** Overlapping spans are merged. */
+/** The periods between `from` and `to` in which an alert was critical. Overlapping periods are merged. */
 function criticalSpans(events: readonly RuleEvent[], from: number, to: number): FiredInRange['spans'] {
   const spans: { from: number; to: number; tone: 'critical' }[] = [];
   for (const [index, event] of events.entries()) {

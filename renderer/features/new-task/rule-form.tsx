@@ -143,8 +143,8 @@ function WatchFields({ rule, set, known }: PartProps & { readonly known: readonl
 }
 
 /**
- * The parts of a rule that change when the user picks another measurement. The old filter and groups are replaced,
- * because the new measurement may lack their tags.
+ * The parts of a rule that change when the user picks another measurement. The old filter and grouping are replaced,
+ * because they may use tags that the new measurement doesn't have.
  */
 export function placeOf(known: KnownMeasurement): Pick<Rule, 'db' | 'rp' | 'measurement' | 'field' | 'only' | 'each'> {
   const tags = [...known.tags];

@@ -60,7 +60,8 @@ export function RecordingView({ recorded }: { readonly recorded: Recorded }): Re
     <>
       <section
         aria-label={titleOf(id)}
-        // Space plays, Left and Right jump between differences, and Up and Down scroll.
+        // Keyboard controls: Space plays or pauses, the left and right arrows jump between differences, and the up and
+        // down arrows scroll.
         tabIndex={0}
         onKeyDown={onKeyDown}
         className="flex min-w-0 flex-1 flex-col overflow-y-auto outline-none focus-visible:shadow-[inset_0_0_0_2px_var(--kl-focus)]"
@@ -211,7 +212,8 @@ function SendToo({
   const run = async (): Promise<void> => {
     const json = { recording: id, task, 'recording-time': true, clock: isReal ? 'real' : 'fast' };
     const begun = await api.change(member, { method: 'POST', path: '/replays', json, command });
-    if (begun.ok) showNote({ title: `${member} is replaying ${titleOf(id)} and sending the alerts.`, icon: Send });
+    if (begun.ok)
+      showNote({ title: `${member} is replaying ${titleOf(id)} and sending any alerts it raises.`, icon: Send });
     else showNote({ title: 'Could not start the replay.', original: begun.error.message, tone: 'bad' });
   };
   return (

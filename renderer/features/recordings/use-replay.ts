@@ -90,7 +90,9 @@ export interface Playhead {
 
 interface Play {
   readonly rate: number;
-  /** The wall-clock time that corresponds to the start of the playback. */
+  /**
+   * The wall-clock time at which playback started. Resuming after a pause moves it later by the length of the pause.
+   */
   readonly since: number;
   readonly pausedAtMs: number | null;
 }

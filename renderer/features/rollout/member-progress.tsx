@@ -73,8 +73,8 @@ const radius = 46;
 const round = 2 * Math.PI * radius;
 
 /**
- * A member's ring. Once the member has been updated, the rollout watches its health for a while. An outer arc shows the
- * time remaining.
+ * The circular status indicator for one member. After updating the member, the rollout monitors its health for a while,
+ * and an outer arc shows how much of that time remains.
  */
 function Dial({
   number,
@@ -139,10 +139,10 @@ function Figures({ name, before, now, isBack }: FiguresProps): ReactElement {
       <thead className="text-2xs text-ink-3">
         <tr>
           <td />
-          <th className="w-13 pb-1 text-right" title="Measured from the comparison until the rollout started">
+          <th className="w-13 pb-1 text-right" title="Measured between the comparison and the start of the rollout">
             before
           </th>
-          <th className="w-14 pb-1 text-right" title="After the rollout to this member">
+          <th className="w-14 pb-1 text-right" title="Measured after this member was updated">
             {isBack ? 'changed' : 'now'}
           </th>
         </tr>

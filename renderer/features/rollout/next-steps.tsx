@@ -12,8 +12,8 @@ export function NextSteps({ oldFiles }: Pick<RolloutState, 'oldFiles'>): ReactEl
     <section aria-label="What to do next" className="grid justify-items-start gap-2">
       <h2 className="text-ink-3">What to do next</h2>
       <p>
-        Save the old versions now, because the app does not keep them. Then fix the error below and define them again.
-        The saved files contain no secrets.
+        Save the old versions now, because the app does not keep them. Then fix the error below and restore them. The
+        saved files contain no secrets.
       </p>
       {places.map((place) => (
         <div key={place} className="w-full">
@@ -42,7 +42,7 @@ function OldFile({ member, kind, id, topic, text }: RolloutState['oldFiles'][num
         {id} <span className="text-ink-3">{kind}</span>
       </span>
       {text === null ? (
-        <span className="shrink-0 text-ink-2">did not exist before; delete it</span>
+        <span className="shrink-0 text-ink-2">added by this rollout; delete it</span>
       ) : (
         <Button
           icon={Download}

@@ -40,8 +40,8 @@ export function RolledOut({
 }: {
   readonly state: RolloutState;
 }): ReactElement | null {
-  // True if the members run the original Kapacitor 1.5.4. It does not replicate handlers, so each member needs its own
-  // cell in a handler's row.
+  // True if the members run the original Kapacitor 1.5.4, which does not replicate handlers. Each member then needs its
+  // own cell in a handler's row.
   const areOriginals = useLacks('members');
   // With more members, the columns would be too narrow.
   if (members.length > 5) return null;

@@ -51,5 +51,5 @@ test('a stuck rollout offers the old files, and names what must be deleted', asy
   await lab.pass(100);
   const next = within(screen.getByRole('region', { name: 'What to do next' }));
   expect(next.getByRole('button', { name: 'Save kapacitor-2-cpu_high.tick' })).toBeTruthy();
-  expect(next.getAllByRole('listitem').at(-1)?.textContent).toBe('queue_depth taskdid not exist before; delete it');
+  expect(next.getAllByRole('listitem').at(-1)?.textContent).toBe('queue_depth taskadded by this rollout; delete it');
 });

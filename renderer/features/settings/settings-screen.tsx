@@ -231,11 +231,11 @@ function AskingFirst(): ReactElement {
   return (
     <Part name="Asking first">
       <Line
-        title="Undo instead of asking"
+        title="Offer undo instead of confirmation"
         text="Skips confirmation when you disable or delete a task, template or handler. You have 10 s to undo. Changes in production still need confirmation."
       >
         <SwitchButton
-          label="Undo instead of asking"
+          label="Offer undo instead of confirmation"
           on={prefersUndo}
           onChange={(on) => session.setState({ prefersUndo: on })}
         />
@@ -244,7 +244,10 @@ function AskingFirst(): ReactElement {
   );
 }
 
-/** Each lab and connection has its own settings, so these rows only have buttons to list, create or edit them. */
+/**
+ * The Labs and Connections sections. Each lab or connection is configured elsewhere, so these rows only have buttons to
+ * list, create or edit them.
+ */
 function Clusters(): ReactElement | null {
   const tabs = useTabs();
   const list = useTabsState((state) => state.list);

@@ -9,8 +9,8 @@ import type { TaskRow, TemplateRow } from './task-rows.ts';
 import { useTaskActions } from './use-task-actions.ts';
 
 /**
- * Builds commands for the first member that has the task. The commands for other members would differ only in the
- * address.
+ * Builds `kapacitor` command lines addressed to the first member that has the task. Those for other members would
+ * differ only in the address.
  */
 function useCommand(holders: readonly string[]): (...words: readonly string[]) => string {
   const address = useAddress(holders[0] ?? null);

@@ -72,7 +72,7 @@ async function remove({ id, holders }: TaskRow, api: MemberApi, changes: TaskCha
   const restore = (): Promise<readonly string[]> =>
     onEach(done, `Could not restore ${id} on some members.`, async (member) => {
       const known = kept.get(member);
-      if (known?.ok !== true) throw new Error(`${member} deleted ${id}, but no copy was saved`);
+      if (known?.ok !== true) throw new Error(`${id} was not backed up before ${member} deleted it`);
       return changes.define(member, contentOf(known.value), known.value.status);
     });
   showNote({
@@ -92,7 +92,7 @@ async function removeTemplate({ id, model, holders }: TemplateRow, changes: Task
     onEach(done, `Could not restore ${id} on some members.`, (member) => changes.define(member, content, 'disabled'));
   showNote({
     title: `The template ${id} was deleted from ${placeOf(done)}.`,
-    text: 'Its tasks keep running, but can no longer be changed.',
+    text: 'Tasks based on it keep running, but can no longer be edited.',
     icon: Trash2,
     actions: [{ label: 'Undo', run: () => void restore() }],
   });

@@ -1,6 +1,6 @@
 /**
- * One shell on a member, with its xterm, stream and element. It lives outside React because a shell must survive a
- * change of tab, screen or layout. The pane only displays its element.
+ * One member's shell, with its xterm instance, output stream and DOM element. It lives outside React because a shell
+ * must survive a change of tab, screen or layout. The terminal pane only displays the element.
  */
 import { FitAddon } from '@xterm/addon-fit';
 import { Terminal, type ITheme } from '@xterm/xterm';

@@ -103,7 +103,7 @@ export function TerminalsPane(): ReactElement {
   if (members.length === 0) {
     return (
       <EmptyPanel icon={SquareTerminal} title="No terminals">
-        Each member gets a shell when it starts.
+        A shell opens for each member once it is running.
       </EmptyPanel>
     );
   }

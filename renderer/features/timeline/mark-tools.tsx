@@ -15,7 +15,8 @@ import { ButtonMenu } from '../../ui/menu.tsx';
 
 export function AddMark(): ReactElement {
   const { replay } = useLab().feed;
-  // The mark's time is captured when the button is clicked, however long the user takes to type a name.
+  // Capture the mark's time when the button is clicked, so that it doesn't matter how long the user takes to type a
+  // name.
   const [at, setAt] = useState<number | null>(null);
   return (
     <>
@@ -71,7 +72,9 @@ function MarkDialog({ at, onClose }: { readonly at: number; readonly onClose: ()
   );
 }
 
-/** Lists only the marks from the last hour, because the history goes back no further. */
+/**
+ * A menu for jumping to a marked moment. It lists only the last hour's marks, because the history goes back no further.
+ */
 export function MarkMenu(): ReactElement | null {
   const { replay } = useLab().feed;
   const from = usePresent() - filmMs;

@@ -81,7 +81,8 @@ function SpanWords({ mark }: { readonly mark: Extract<TimelineMark, { kind: 'spa
     const isLasting = mark.seenTo !== undefined;
     return <Words x={isLasting ? mark.x1 - 6 : mark.x2 + 6} y={mark.y} text={mark.label} isBefore={isLasting} />;
   }
-  // In a thin fault bar, a taller background would cover the bar's outline and reach into the next row.
+  // Limit the height of the label's background. In a thin fault bar, it would otherwise cover the bar's outline and
+  // reach into the next row.
   const height = Math.min(14, (mark.height ?? Infinity) - 2);
   const left = mark.look === 'fault' ? mark.x1 + 6 : (mark.x1 + end - words) / 2;
   return (

@@ -136,8 +136,8 @@ function Drawn({ width, least }: { readonly width: number; readonly least: numbe
 }
 
 /**
- * Draws the timeline's point markers and their labels. They have their own layer, because they may extend past the line
- * that marks the current time.
+ * Draws the markers for individual moments on the timeline, and their labels. They have their own layer, because they
+ * may extend past the line that marks the current time.
  */
 function WordLayer({
   scene,
@@ -188,7 +188,8 @@ function useDrift(
       for (const group of groups) group.current?.setAttribute('transform', `translate(${(nowX - drift).toFixed(2)} 0)`);
     };
     move();
-    // Redrawing is expensive, and a move of less than half a pixel is invisible.
+    // Redrawing is expensive, so wait until the timeline has advanced by at least half a pixel. Less would be
+    // invisible.
     const timer = setInterval(move, Math.max(frameMs, 0.5 / pxPerMs));
     return () => clearInterval(timer);
   });

@@ -29,7 +29,7 @@ export function TimelineTools(): ReactElement {
     if (!replay.isPast) replay.goTo(wallNow());
     replay.step(direction);
   };
-  /** Pausing the live view switches to the history view, stopped at the current time. */
+  /** Pausing in the live view switches to the history view, with playback paused at the current time. */
   const toggle = (): void => {
     if (!replay.isPast) replay.goTo(wallNow());
     else if (isRunning) replay.pause();

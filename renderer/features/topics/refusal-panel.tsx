@@ -56,7 +56,8 @@ function nextStep(host: HostState, member: HostState['members'][number], topic: 
   const { name, process, processSince } = member;
   const { status } = memberFacts(host, member);
   const stays = 'Your changes have been kept.';
-  if (process === 'running' && status === 'alive') return `${name} owns ${topic} and is back up. Try again. ${stays}`;
+  if (process === 'running' && status === 'alive')
+    return `${name}, which owns ${topic}, is running again. Try again. ${stays}`;
   if (process === 'running' || process === 'starting')
     return `${name} owns ${topic}, but the others don't see it as alive yet. ${stays}`;
   const since = age(now - processSince);

@@ -36,8 +36,8 @@ export interface Editing {
   readonly savedText: string;
   readonly read: Result<HandlerSpec, TextProblem>;
   /**
-   * The last definition that could be parsed and has a valid `match`. The table uses it to put a dot on each event that
-   * the handler would receive.
+   * The last definition that could be parsed and has a valid `match`. The table of events uses it to mark each event
+   * that the handler would receive with a dot.
    */
   readonly valid: HandlerSpec | null;
   readonly isEdited: boolean;

@@ -31,8 +31,8 @@ export interface TopicData {
   /** The member that the data is read from. Null if no member responds. */
   readonly member: string | null;
   /**
-   * The ID of any task that publishes to a topic, or null if there is none. If there are no topics to list yet, the
-   * screen links to this task.
+   * The ID of one task (it doesn't matter which) that publishes to a topic, or null if there is none. If there are no
+   * topics to list yet, the screen links to this task.
    */
   readonly publisher: string | null;
 }

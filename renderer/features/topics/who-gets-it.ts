@@ -89,8 +89,8 @@ export interface HandlerRow {
   readonly through: HandlerSpec | null;
   readonly receives: readonly boolean[];
   /**
-   * The topics that this handler forwards events to. Empty if those topics' handlers have their own rows below this
-   * one.
+   * The topics that this handler forwards events to. Left empty if the table already shows those topics' handlers in
+   * the rows below this one.
    */
   readonly goesOn: readonly string[];
 }

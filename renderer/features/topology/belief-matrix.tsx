@@ -37,8 +37,8 @@ function Agreement({ matrix: { verdict, since } }: { readonly matrix: Matrix }):
 }
 
 /**
- * Cells show words for up to four members, shapes for up to nine, and small shapes for up to twenty, so the table never
- * scrolls horizontally.
+ * How a cell shows a status: as a word with up to four members, as a symbol with up to nine, and as a small symbol with
+ * up to twenty. That way the table never scrolls horizontally.
  */
 type Density = 'words' | 'shapes' | 'small';
 
@@ -51,8 +51,8 @@ function densityOf(count: number): Density {
 const turned = 'flex w-full rotate-180 items-center leading-none [writing-mode:vertical-rl]';
 
 /**
- * During a split, rows and columns are grouped by side, with a divider between the sides. Views that agree then form
- * blocks along the diagonal.
+ * During a network split, rows and columns are grouped by side, with a divider between the sides. Members that can
+ * reach each other then form blocks along the diagonal.
  */
 function MatrixTable({ matrix }: { readonly matrix: Matrix }): ReactElement {
   const names = matrix.rows.map((row) => row.observer);

@@ -128,7 +128,7 @@ interface PulsesProps {
 
 /**
  * Animates probes and acks along the links. They are hidden where they would cross a fault icon, a link's label or the
- * topic in the centre.
+ * topic label in the centre of the map.
  */
 function Pulses({ model: { places, spots, middleOf }, links, size }: PulsesProps): ReactElement {
   const signed = links.filter((link) => link.sign !== null || (link.label !== null && places.kind === 'triangle'));

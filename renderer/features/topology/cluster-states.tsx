@@ -30,7 +30,7 @@ export function DoubledSection(): ReactElement | null {
       note={<span className="text-suspect">{counted(doubled.from.length, 'delivery', 'deliveries')}</span>}
     >
       <ol className="grid grid-cols-[44px_1fr] gap-y-[5px] text-xs">
-        <Step at="0.0 s">Each side sees the data and raises the alert.</Step>
+        <Step at="0.0 s">Each side receives the data and raises the alert.</Step>
         <Step at={seconds(at(first) - alert.at)}>
           <b className="font-[550]">{first}</b> has rank {rank} and delivers the alert.
         </Step>
@@ -59,9 +59,7 @@ function Step({ at, children }: { readonly at: string; readonly children: ReactN
 export function HealSection(): ReactElement {
   return (
     <Section title="When the split is healed" className="flex-1">
-      <p className="text-xs text-ink-2">
-        Members check with each other which alerts were already sent, so those are not sent again.
-      </p>
+      <p className="text-xs text-ink-2">Members tell each other which alerts they have sent, so none is sent again.</p>
     </Section>
   );
 }

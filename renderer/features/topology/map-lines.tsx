@@ -1,4 +1,7 @@
-/** The map's background layer: the incoming data, one line for all healthy links, and the sides of a split. */
+/**
+ * The map's background layer: the lines for incoming data, a single line that stands for all healthy links, and an area
+ * for each side of a network split.
+ */
 import { Unlink } from 'lucide-react';
 import type { ReactElement } from 'react';
 import type { Area } from '../../state/map-geometry.ts';

@@ -21,7 +21,10 @@ interface MapMemberProps extends RingHandlers {
   readonly tabIndex: number;
 }
 
-/** A member's ring. Its accessible name includes the countdown, so the name changes over time. */
+/**
+ * The ring that represents a member on the map. Its accessible name changes over time, because it includes countdowns
+ * such as `dead in 2.2 s`.
+ */
 export function MapMember({ topic, owner, hasRankInName, ...ring }: MapMemberProps): ReactElement {
   const now = useNow(ring.facts.deadAt === null && owner?.role !== 'waits' ? 1000 : 100);
   const label =

@@ -17,7 +17,7 @@ interface MapOverlayProps {
   readonly lit: string | null;
 }
 
-/** Labels and cards on top of the drawing. */
+/** The labels and cards that are shown on top of the map. */
 export function MapOverlay({ model, lit }: MapOverlayProps): ReactElement {
   const { members, places, spots, topic } = model;
   const ages = useStaleness();

@@ -50,7 +50,7 @@ describe('when kapacitor-2 is cut off from the other two', () => {
     expect(inspector().textContent).toContain(
       'kapacitor-3 has heard nothing from 2, so it delivers the alert as well.',
     );
-    // This cut is inside the larger side, and must be healed too.
+    // Also cut a link between two members on the larger side of the split. Healing must restore that link too.
     const inside = { links: [{ from: 'kapacitor-1', to: 'kapacitor-3' }], fault: { ...healthyLink, cut: true } };
     await host.bridge.request('link.fault', inside);
     await pass(300);

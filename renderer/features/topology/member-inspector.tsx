@@ -69,7 +69,7 @@ function Countdown({ from, until }: { readonly from: number; readonly until: num
         <span className="num shrink-0 whitespace-nowrap text-[32px] leading-9 font-semibold tracking-[-.03em]">
           {countdown(left)}
         </span>
-        <span className="text-ink-2">until it is declared dead, unless it answers</span>
+        <span className="text-ink-2">left to answer before it is declared dead</span>
       </div>
       <Bar
         label="Suspicion time left"

@@ -70,8 +70,8 @@ function useTopic(): string | null {
 }
 
 /**
- * If the user has not chosen a topic, the map shows a default one. This hook selects that topic as soon as it has
- * handlers. Otherwise a topic that appears later could replace it on the map.
+ * If the user has not chosen a topic, the map shows a default one. Once that topic has handlers, this hook stores it as
+ * the user's choice, so that a topic that appears later can't replace it on the map.
  */
 function useSteadyTopic(): void {
   const wanted = useSession((state) => state.topic);

@@ -26,8 +26,8 @@ export function TopologyScreen(): ReactElement {
   const { isNarrow } = useFrame();
   const isInspectorOpen = useInspectorOpen();
   const isLow = size !== null && size.height < lowBelow;
-  // In a narrow window the inspector is a drawer on top of the map. It takes no width from the map, so it may open even
-  // if the map has little height.
+  // When the app is narrow, the inspector is a drawer on top of the map. A drawer takes no width from the map, so it
+  // may open even if the map is shorter than `lowBelow`.
   const isInspectorShown = isInspectorOpen && (isNarrow || !isLow);
   return (
     <>

@@ -12,7 +12,10 @@ export type Drag =
   | { readonly kind: 'along'; readonly link: string; readonly towards: 'there' | 'back' | null }
   | { readonly kind: 'member'; readonly name: string; readonly at: Point; readonly isFar: boolean };
 
-/** How far a link's handle or a member must be dragged before the drag takes effect. */
+/**
+ * Minimum drag distances: along a link to cut it in one direction, away from the centre to cut all of a member's links,
+ * and for a movement to count as a drag at all.
+ */
 const alongPx = 24;
 const outwardPx = 60;
 const strokePx = 6;

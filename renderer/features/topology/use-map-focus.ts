@@ -104,8 +104,8 @@ function spotsOf({ members, spots, places, middleOf }: MapModel, links: readonly
 }
 
 /**
- * Returns the items that Tab can reach. One is the most recently focused item (`wanted`). If the cluster is split, each
- * side that doesn't contain that item adds its first member.
+ * Returns the tab stops: the most recently focused item (`wanted`) and, if the cluster is split, the first member on
+ * each of the other sides.
  */
 function tabStops(items: readonly Spot[], { places }: MapModel, wanted: string | null): readonly string[] {
   const current = items.find((item) => item.key === wanted) ?? items[0];

@@ -65,7 +65,7 @@ function StepNotes({ run }: { readonly run: ScenarioRun }): ReactElement {
         <p aria-label="Notes" className="mt-3 max-w-[760px] text-[22px] leading-[33px]">
           {step?.notes === '' ? 'This step has no notes.' : step?.notes}
         </p>
-        <h2 className="mt-7 text-xs font-semibold text-ink-3">On the screen</h2>
+        <h2 className="mt-7 text-xs font-semibold text-ink-3">What the audience sees</h2>
         <p className="mt-1 max-w-[640px] text-ink-2">{step?.text}</p>
         {next !== undefined && (
           <>

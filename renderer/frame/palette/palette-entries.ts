@@ -508,7 +508,10 @@ function scenarioEntries({ host, actions }: Sources): readonly PaletteEntry[] {
   }));
 }
 
-/** The same actions as the player's buttons. Only one scenario can run at a time. */
+/**
+ * Entries for the running scenario, with the same actions as the scenario player's buttons. Only one scenario can run
+ * at a time.
+ */
 function playerEntries({ title, paused }: ScenarioRun, actions: Actions): readonly PaletteEntry[] {
   const entry = (id: string, name: string, run: () => void): PaletteEntry => ({
     id: `player.${id}`,

@@ -16,8 +16,8 @@ import { counted } from '../../state/words.ts';
 import type { PaletteEntry } from './palette-entries.ts';
 
 /**
- * This interval is deliberately long, so that tasks are effectively fetched once. Otherwise rows could move under the
- * pointer.
+ * The polling interval is deliberately long, so that tasks are effectively fetched once. Otherwise a refresh could move
+ * the palette's rows just as the user is about to click one.
  */
 const everyMs = 3_600_000;
 

@@ -1,6 +1,6 @@
 /**
- * The map in presenter mode. It shows large members, the inbox, and which owners are waiting or have taken over. It
- * scales with the screen. The trainer can inject faults here just as on the regular map.
+ * The map in presenter mode. It draws the members at a large size, and shows the inbox and which owners are waiting or
+ * have taken over. It scales with the screen. The presenter can inject faults here just as on the regular map.
  */
 import { Inbox } from 'lucide-react';
 import { useMemo, useRef, useState, type ReactElement } from 'react';

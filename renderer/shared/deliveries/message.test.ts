@@ -35,7 +35,7 @@ test('reads what a person sees from the request', () => {
     author: 'T',
     text: 'a b',
   });
-  // A body that the service would not expect, such as a truncated one.
+  // If the body is not in the service's format, for example because it is truncated, it is treated as a plain event.
   expect(messageOf(of('slack', { body: '{"channel":' }))).toEqual({ kind: 'event' });
 });
 

@@ -37,8 +37,8 @@ export function useInbox(): InboxRead {
       timer = setTimeout(() => void read(), everyMs);
     };
     const stop = onChange(() => {
-      // Refetch everything after the user makes a change. Emptying the inbox only hides deliveries, and the change may
-      // have restored them.
+      // Refetch everything after any change by the user, because older deliveries may be back: emptying the inbox only
+      // hides them, and can be undone.
       last = 0;
       void read();
     });
@@ -52,7 +52,7 @@ export function useInbox(): InboxRead {
   return { deliveries: known, error };
 }
 
-/** The `known` list is sorted newest first, whereas an inbox page is sorted oldest first. */
+/** Merges a newly fetched page of deliveries (oldest first) into `known` (newest first). */
 export function withPage(known: readonly InboxDelivery[], page: InboxPage): readonly InboxDelivery[] {
   const added = page.deliveries.toReversed();
   const oldest = added.at(-1)?.seq ?? Infinity;

@@ -1,4 +1,7 @@
-/** Draws a link: two lanes, a fault icon or label in the middle, and a drag handle on hover. */
+/**
+ * Draws the link between two members: one line ("lane") per direction, a fault icon or label in the middle, and a drag
+ * handle on hover.
+ */
 import { Unlink } from 'lucide-react';
 import type { PointerEventHandler, ReactElement } from 'react';
 import { laneBetween, midpoint, type Point } from '../../state/map-geometry.ts';

@@ -56,7 +56,7 @@ interface MapLabelProps {
   readonly look: LabelLook;
   readonly owner?: Owner | undefined;
   readonly isLit?: boolean;
-  /** True if the member has a second, outer ring, so the label needs more clearance. */
+  /** True if an extra ring or arc is drawn around the member's ring, so the label needs more clearance. */
   readonly hasArc?: boolean;
   /** How long ago this member last reported what it knows about the other members. Null if that was recent. */
   readonly staleMs?: number | null;
@@ -118,8 +118,8 @@ function nameLook({ size, isStrong }: LabelLook, scale: LabelScale, isMarked: bo
 }
 
 /**
- * An owner that is handling an event shows that activity instead of its status. There is no room for both beside the
- * ring.
+ * Shows the member's status. If the member is an owner that is waiting on an event or has taken it over, shows that
+ * instead, because there is no room for both beside the ring.
  */
 function State(props: MapLabelProps): ReactElement | null {
   const { facts, owner, look, staleMs = null, isPast = false, scale = 'map' } = props;

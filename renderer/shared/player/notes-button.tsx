@@ -6,7 +6,7 @@ import { session } from '../session.ts';
 /** The URL parameter that tells the speaker's notes window which lab to show. */
 export const notesKey = 'notes';
 
-/** Opens the speaker's notes in a separate window, for the second screen. */
+/** Opens the speaker's notes in a separate window, which the presenter can move to a second monitor. */
 export function showNotes(): void {
   const address = `?${notesKey}=${encodeURIComponent(session.getState().cluster)}`;
   window.open(address, 'kapacitor-lab-notes', 'popup,width=900,height=700');

@@ -251,8 +251,8 @@ export function usePlayer(run: ScenarioRun): Player {
       const isOnControl =
         event.target instanceof HTMLElement &&
         event.target.closest('button, a, [role="button"], [role="option"]') !== null &&
-        // Controls on the map are excluded. A member on the map keeps the focus after its menu closes, and Space must
-        // still advance the scenario.
+        // Elements on the map don't count as controls. A member there keeps the focus after its menu closes, and Space
+        // must still advance the scenario.
         event.target.closest('[data-stage]') === null;
       const remote = session.getState().isPresenting ? remoteKeys[event.key] : undefined;
       if (remote === 'repeat') void player.repeat();

@@ -21,8 +21,8 @@ export interface NewTask {
   readonly changes: string | null;
   readonly rule: Rule;
   /**
-   * The script's text. The form can show it only while it matches `rule`. Null until the user's first change; until
-   * then, the script is generated from `rule`.
+   * The script's text. Null until the user's first change; until then, the script is generated from `rule`. The form
+   * can represent the script only while the script matches `rule`.
    */
   readonly script: string | null;
   /**

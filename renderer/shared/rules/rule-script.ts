@@ -230,8 +230,9 @@ function limitsOf(statements: readonly StatementNode[], calls: readonly CallNode
 }
 
 /**
- * Reads a relative rule's settings from its script. The expression for the change has six forms (up, down or either;
- * absolute or percent), which are told apart by searching its text.
+ * Reads the settings of a relative rule (one that compares a value with an earlier one) from its script. The expression
+ * that computes the change has six forms (up, down or either; absolute or percent), which are told apart by searching
+ * its text.
  */
 function changeOf(
   statements: readonly StatementNode[],

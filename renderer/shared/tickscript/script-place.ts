@@ -9,9 +9,9 @@ export interface OpenCall {
 
 export interface ScriptPlace {
   readonly kind: 'code' | 'comment' | 'string' | 'reference' | 'regex';
-  /** Where the string, reference or comment began. */
+  /** Where the string, comment or field reference (such as `"value"`) that contains the cursor begins. */
   readonly start: number;
-  /** The calls whose brackets are open, outermost first. */
+  /** The calls that enclose the cursor, outermost first. */
   readonly calls: readonly OpenCall[];
   readonly isInLambda: boolean;
 }

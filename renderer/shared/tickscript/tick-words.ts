@@ -24,7 +24,10 @@ export interface Words {
   /** The start of the word being typed. */
   readonly from: number;
   readonly words: readonly Word[];
-  /** True if nothing before the cursor triggers completion. The list then opens only on request. */
+  /**
+   * True if the text before the cursor should not open the completion list automatically, as after a complete call. The
+   * list then opens only if the user asks for it.
+   */
   readonly isUnasked?: boolean;
 }
 

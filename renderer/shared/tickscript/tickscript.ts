@@ -58,7 +58,7 @@ function completionOf(word: Word): Completion {
   };
 }
 
-/** Leaves the cursor between the brackets if the call takes arguments. */
+/** Inserts a call, and leaves the cursor between the parentheses if the call takes arguments. */
 function insertCall(view: EditorView, { name, detail }: Word, from: number, to: number): void {
   const hasBrackets = view.state.sliceDoc(to, to + 1) === '(';
   const takesArguments = hasBrackets || !detail.startsWith('()');

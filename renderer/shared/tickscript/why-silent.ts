@@ -24,7 +24,8 @@ export interface Silence {
   /** The node's unique name in the pipeline, such as `from1`. */
   readonly node: string;
   /**
-   * The kind of node, as the script spells it. The user sees it followed by `text`, as in "alert" + "has not fired".
+   * The node's type as written in the script, such as `alert`. The UI shows it in front of `text`: "alert has not
+   * fired".
    */
   readonly title: string;
   readonly text: string;

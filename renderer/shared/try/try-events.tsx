@@ -76,7 +76,7 @@ export function TryEvents({ of: shown }: { readonly of: PreviewShown }): ReactEl
   );
 }
 
-/** For each alert node: its topic, and the handlers in the script. */
+/** Where each alert node sends its events: the kinds of its inline handlers or, if it has none, its topic. */
 function targetsOf(alerts: readonly PreviewAlert[]): ReadonlyMap<string, string> {
   const targets = new Map<string, Set<string>>();
   for (const { node, topic, handlers } of alerts) {

@@ -66,7 +66,7 @@ function sourceOf({ kind, text, recording }: TryChoice): TrySource | null {
 export function TryPanel(props: TryPanelProps): ReactElement {
   const { script, type, task, dbrps, vars, node = null } = props;
   const { kind: wanted, ...rest } = useTryChoice();
-  // Only a lab records the data that its members received.
+  // Recent data is offered only for a lab, because a remote cluster does not record what its members receive.
   const isLab = useHost(({ connection }) => connection === null);
   const choice: TryChoice = { ...rest, kind: wanted === 'recent' && !isLab ? 'lines' : wanted };
   const source = sourceOf(choice);
@@ -200,7 +200,7 @@ function Remark({
   const unheard = useUnheardTopic(outcome);
   const usual =
     unheard === null
-      ? 'Nothing is sent. The task on the members is not changed.'
+      ? 'Nothing is sent. No running task is affected.'
       : `The topic ${unheard} has no handlers. Add one in Topics and handlers.`;
   return (
     <span className={classes('min-w-0 flex-1', (silence?.isFine === false || unheard !== null) && 'text-suspect')}>

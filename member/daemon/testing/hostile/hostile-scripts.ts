@@ -1,4 +1,7 @@
-/** Hostile TICKscripts: they produce far more data than they receive, accumulate data, or are hard to parse. */
+/**
+ * Generates hostile TICKscripts, which produce far more data than they receive, pile up data in memory, or are
+ * expensive to parse.
+ */
 import type { Draw } from '../../../pipeline/testing/fuzz/draw.ts';
 import {
   growingText,

@@ -47,7 +47,10 @@ export function shownFields(
   return shown;
 }
 
-/** `tags` contains all of the point's tags, and `fields` is the result of `dataFields`. */
+/**
+ * Converts one point to a series with a single row. Pass all of the point's tags as `tags`, and the result of
+ * `dataFields` as `fields`.
+ */
 export function pointSeries(
   rows: Rows,
   row: number,

@@ -22,7 +22,7 @@ import type { Levels, LevelRank } from './levels.ts';
 import { inlineSpecs } from './inline-handlers.ts';
 import type { AlertTemplates, EventSubject } from './templates.ts';
 
-/** The event details that can be added to the points that the node passes on. */
+/** Facts about an event that the node can add to its outgoing points as tags or fields. */
 export interface EventMark {
   readonly id: string;
   readonly level: string;
@@ -50,7 +50,10 @@ export class AlertMachine extends Machine {
   private readonly handlers: readonly HandlerSpec[];
   private readonly isStateChangesOnly: boolean;
   private readonly marks: EventMarks;
-  /** Set if a template has failed. The task stops once all earlier points have been emitted. */
+  /**
+   * The error message, if a template has failed. The task stops once the points before the failing one have been
+   * emitted.
+   */
   private failure: string | undefined;
   private readonly counts = { triggered: 0, inhibited: 0, byLevel: [0, 0, 0, 0] };
 

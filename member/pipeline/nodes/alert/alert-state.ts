@@ -19,7 +19,7 @@ const longestNs = 2n ** 63n - 1n;
 
 /**
  * Caches an event's tags and the event ID rendered from them, so that consecutive points with the same tags can reuse
- * it. The event ID is rendered again if the cluster's ID changes, because the template may refer to that.
+ * the ID. It is rendered again if the cluster's ID changes, because the `.id()` template may include the cluster's ID.
  */
 export interface NamedEvent {
   readonly clusterId: string;
@@ -47,8 +47,8 @@ export class AlertState {
   private lastTriggeredNs = zeroTimeNs;
   readonly inhibitors: readonly Inhibitor[];
   /**
-   * The last event's ID and the values it was rendered from. It can usually be reused, because points in a group tend
-   * to have the same tags.
+   * The last event's ID and the values it was rendered from. The ID can usually be reused, because points in a group
+   * tend to have the same tags.
    */
   named: NamedEvent | undefined;
 

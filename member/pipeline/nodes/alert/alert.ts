@@ -195,7 +195,7 @@ export class AlertNode extends PipelineNode {
   readonly handlers: InlineHandler[] = [];
 
   /**
-   * `flapLow` and `flapHigh` have no effect by themselves, as in Kapacitor 1.5.4. Only `flapping` enables the check.
+   * As in Kapacitor 1.5.4, setting `flapLow` and `flapHigh` is not enough. Only `.flapping()` turns on flap detection.
    */
   get flapping(): FlapThresholds | undefined {
     return this.usesFlapping ? this.flapThresholds : undefined;

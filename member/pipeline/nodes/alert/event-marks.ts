@@ -28,7 +28,10 @@ export class EventMarks {
     this.areWanted = this.overwritten.size > 0 || levelTag !== '' || idTag !== '';
   }
 
-  /** Adds the event details to the selected rows. `marks` has one entry per row. */
+  /**
+   * Adds each event's level, ID, message and duration to its row, as configured. `marks` has one entry per selected
+   * row.
+   */
   onRows(rows: Rows, selected: Int32Array, marks: readonly EventMark[]): readonly RowSelection[] {
     const output = new RowOutput(this.groups.tags);
     for (const [index, mark] of marks.entries()) {

@@ -89,8 +89,9 @@ const isTrue = 1;
 const isError = 2;
 
 /**
- * One expression, applied to a block. A stateless expression is evaluated for all rows when first needed. A stateful
- * one is evaluated separately for each requested row. All groups share its state, as in Kapacitor 1.5.4.
+ * One level or reset expression, applied to a block of rows. A stateless expression is evaluated for all rows when
+ * first needed. A stateful one is evaluated separately for each requested row, and all groups share its state, as in
+ * Kapacitor 1.5.4.
  */
 class Condition {
   private readonly predicate: Predicate;

@@ -18,7 +18,10 @@ export abstract class AutoscaleNode extends PipelineNode {
   cluster = '';
   resourceName = '';
   resourceNameTag = '';
-  /** After scaling, the node emits a point with the resource name in this tag. If empty, `resourceNameTag` is used. */
+  /**
+   * The tag that holds the resource's name on the point that the node emits after scaling. If this is empty,
+   * `resourceNameTag` is used.
+   */
   outputNameTag = '';
   currentField = '';
   /** 0 means no limit. */
@@ -33,7 +36,7 @@ export abstract class AutoscaleNode extends PipelineNode {
   }
 
   abstract readonly system: ScalingSystem;
-  /** Part of the error message if the task can't start: `cannot use the <purpose> client`. */
+  /** Names the client in the error for a task that can't start: `cannot use the <purpose> client`. */
   protected abstract readonly purpose: string;
   /** The TICKscript property name for `resourceName`, as it appears in Kapacitor 1.5.4's error messages. */
   protected abstract readonly nameProperty: string;

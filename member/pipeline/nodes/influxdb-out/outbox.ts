@@ -15,8 +15,8 @@ export const longestRetryMs = 30_000;
 export const giveUpMs = 600_000;
 export const maxHeldPoints = 100_000;
 /**
- * If a request gets no response for this long, InfluxDB counts as down. Clients that write to this member are then no
- * longer throttled, so that a hung InfluxDB does not block other tasks.
+ * If a request gets no response for this long, InfluxDB counts as down. The queued points then stop causing
+ * backpressure on clients that write to this member, so that a hung InfluxDB does not block other tasks.
  */
 export const patienceMs = 5_000;
 
@@ -122,7 +122,8 @@ export class Outbox {
   }
 
   /**
-   * Drops the oldest points while InfluxDB is down. A request that has been sent is kept until its response arrives.
+   * Drops the oldest points if too many are queued while InfluxDB is down. A request that has been sent is kept until
+   * its response arrives.
    */
   private forgetOldest(): void {
     while (this.points > maxHeldPoints && this.isAway()) {

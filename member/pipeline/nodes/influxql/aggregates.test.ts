@@ -68,7 +68,7 @@ function median(all: readonly bigint[]): number {
   const high = order[order.length >> 1] ?? 0n;
   if (order.length % 2 === 1) return Number(high);
   const low = order[(order.length >> 1) - 1] ?? 0n;
-  // The difference `high - low` is also an integer, so it can wrap around too.
+  // The difference `high - low` is computed as a 64-bit integer, so it can overflow and wrap around.
   return Number(low) + Number(wrapped(high - low)) / 2;
 }
 

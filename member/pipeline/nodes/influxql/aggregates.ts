@@ -12,7 +12,7 @@ import type { Reduced } from './reduced.ts';
 export interface Aggregate {
   /** The function's result type for the given input type. Undefined if the function does not accept that type. */
   resultType(type: ValueType): ValueType | undefined;
-  /** Whether the result is one of the batch's points, including all its fields and tags. */
+  /** True if the function selects one of the batch's points, with all its fields and tags, as `min` does. */
   readonly isSelector: boolean;
   /** Whether the function has a result for an empty batch. */
   readonly isEmptyOk: boolean;

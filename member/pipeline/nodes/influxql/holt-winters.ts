@@ -159,8 +159,8 @@ class Model {
         offset++;
       }
       forecasted[t] = value;
-      // Once the level is NaN, it stays NaN, and one season later every output is NaN too. Further steps would only
-      // waste time.
+      // Once the model's `level` is NaN, it stays NaN, and one season later every output is NaN too. Further steps
+      // would only waste time.
       if (Number.isNaN(level) && ++stepsWithoutLevel > m) {
         forecasted.fill(Number.NaN, t, total);
         break;
@@ -208,8 +208,8 @@ class Powers {
   private readonly fractions: Float64Array;
   private readonly shifts: Float64Array;
   /**
-   * The current square, `base ** bit`, stored as `factor * 2 ** shift`. `bit` is the largest power of two that does not
-   * exceed the last requested exponent: for example, 8 for exponent 13.
+   * The latest result of squaring the base repeatedly: `base ** bit`, stored as `factor * 2 ** shift`. `bit` is the
+   * largest power of two that does not exceed the last requested exponent: for example, 8 for exponent 13.
    */
   private factor = 0;
   private shift = 0;

@@ -3,8 +3,8 @@ import type { Cell } from '../../../tick/lambda/column.ts';
 /** A sentinel for results that aren't tied to a point. They get the batch's timestamp. */
 export const noPoint = -1;
 /**
- * A sentinel for results, such as that of `sum`, that get the timestamp 0 (the Unix epoch) if `usePointTimes` is set,
- * as in Kapacitor 1.5.4.
+ * A sentinel for results that get the timestamp 0 (the Unix epoch) if `usePointTimes` is set, as in Kapacitor 1.5.4.
+ * The result of `sum` is an example.
  */
 export const epochPoint = -2;
 /** A sentinel for results that have their own timestamp, stored in `timesNs`. */

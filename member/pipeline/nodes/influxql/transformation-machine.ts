@@ -90,7 +90,7 @@ export class TransformationMachine extends GroupMachine {
       name: rows.name,
       transformer: this.transformation.create(column?.type ?? 'float'),
     };
-    // If the field is missing or has the wrong type, the state stays unchanged. The current result is still emitted
+    // If the field is missing or has the wrong type, the state stays unchanged. The node then emits its previous result
     // again, as in Kapacitor 1.5.4.
     if (!isThere) report(`failed to aggregate ${what}`, `field ${field} missing from point cannot aggregate`);
     else if (column.type !== running.type)

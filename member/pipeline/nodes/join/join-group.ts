@@ -79,7 +79,7 @@ export class JoinGroup {
     return made;
   }
 
-  /** The index where sets with later timestamps begin. */
+  /** The index of the first set with a timestamp later than `time`, or the number of sets if there is none. */
   private placeBehind(time: Time): number {
     const { sets } = this;
     let low = 0;

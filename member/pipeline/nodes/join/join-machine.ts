@@ -20,7 +20,10 @@ export class JoinMachine extends Machine {
   private readonly fill: Fill;
   private readonly groups = new GroupStates<JoinGroup>();
   private readonly on: JoinOn | undefined;
-  /** The dimensions in `on()`, in two variants: one for parents grouped by measurement and one for the rest. */
+  /**
+   * The dimensions listed in `on()`. `byName` is used for input that is grouped by measurement, `plain` for all other
+   * input.
+   */
   private readonly common: Readonly<Record<'plain' | 'byName', Dimensions>>;
   /**
    * Maps each group to the coarser group that has only the `on()` dimensions. Not used when grouping by measurement.
@@ -31,7 +34,7 @@ export class JoinMachine extends Machine {
   /** The fields of the point that is being joined. */
   private readonly fields: PrefixedFields;
   private readonly grid: TimeGrid;
-  /** The last rounded timestamp. It is reused, because consecutive points usually have the same timestamp. */
+  /** The most recent rounded timestamp. Consecutive points usually have the same one, so this object is reused. */
   private lastTime: Time = { seconds: 0, nanos: 0 };
   /** The group whose joined points or batches are being emitted. */
   private emitting: Group;
@@ -204,8 +207,8 @@ export class JoinMachine extends Machine {
       fields.points[source] = point;
       if (point === undefined) continue;
       taken++;
-      // As in Kapacitor 1.5.4, the first point found in this batch supplies the field names for filling in missing
-      // points.
+      // If a source has no point at some timestamp, `fill` needs field names to create one. As in Kapacitor 1.5.4, they
+      // come from the first point found in the batches being joined.
       fields.like ??= point;
     }
     return taken;

@@ -39,8 +39,8 @@ export class JoinOn {
   }
 
   /**
-   * Handles an incoming value. `common` identifies the value's group when only the `on()` tags are considered. With
-   * `on('dc')`, all values from the same `dc` share it, whatever their `host`.
+   * Handles an incoming value. `common` is the group that the value would be in if it were grouped only by the `on()`
+   * tags. With `on('dc')`, all values from the same `dc` have the same `common`, whatever their `host`.
    */
   arrive(arrival: Arrival, common: number, isSpecific: boolean): void {
     this.reported.add(arrival.source);
@@ -120,7 +120,7 @@ export class JoinOn {
     if (count > 0) waiting.specific.splice(0, count);
   }
 
-  /** Adds both values to the group that `specific` belongs to, because that group is defined by more tags. */
+  /** Delivers both values to the narrower of their two groups, which is the one that `specific` belongs to. */
   private deliverPair(specific: Arrival, general: Arrival): void {
     this.deliver(specific.group, specific.source, specific.value);
     this.deliver(specific.group, general.source, general.value);

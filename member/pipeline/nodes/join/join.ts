@@ -38,7 +38,7 @@ const joinDefinition: ObjectDefinition<JoinNode> = nodeDefinition({
  */
 export type Fill = Filler | 'none';
 
-/** `join`: combines points from several nodes that have the same timestamp and group. */
+/** `join`: takes points from several nodes and combines those that have the same timestamp and group. */
 export class JoinNode extends PipelineNode {
   readonly definition = joinDefinition;
   readonly kind = 'join';

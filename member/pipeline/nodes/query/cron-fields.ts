@@ -100,8 +100,8 @@ function spanOf(word: string, of: FieldKind): Span | undefined {
 }
 
 /**
- * Parses the step, which must be at least 1. Kapacitor 1.5.4 looks the step up in a list of numbers, and hangs if it is
- * 0 or not in the list (`60`, `05`).
+ * Parses a step, such as the 2 in `1-9/2`. It must be at least 1. Kapacitor 1.5.4 looks the step up in a fixed list of
+ * numbers, and hangs if it is 0 or not in that list (such as `60` or `05`).
  */
 function stepOf(text: string): number | undefined {
   const step = /^\d{1,9}$/.test(text) ? Number(text) : 0;

@@ -3,9 +3,9 @@ import { CronExpression } from './cron.ts';
 import type { TimeZone } from './cron.ts';
 
 const utc: TimeZone = () => 0;
-/** Daylight saving time from 31 March to 27 October 2024. The clocks change at 01:00 UTC. */
+/** Berlin in 2024: daylight saving time runs from 31 March to 27 October. The clocks change at 01:00 UTC. */
 const berlin: TimeZone = (ms) => 3_600_000 * (ms >= Date.UTC(2024, 2, 31, 1) && ms < Date.UTC(2024, 9, 27, 1) ? 2 : 1);
-/** Daylight saving time in 2024, from 10 March at 07:00 UTC to 3 November at 06:00 UTC. */
+/** New York in 2024: daylight saving time runs from 10 March at 07:00 UTC to 3 November at 06:00 UTC. */
 const newYork: TimeZone = (ms) =>
   -3_600_000 * (ms >= Date.UTC(2024, 2, 10, 7) && ms < Date.UTC(2024, 10, 3, 6) ? 4 : 5);
 

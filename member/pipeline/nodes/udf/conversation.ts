@@ -151,7 +151,8 @@ export class UdfConversation {
   wake({ nowMs, wallNs }: UdfInstant): void {
     const halfMs = this.timeoutMs / 2;
     if (nowMs >= this.silenceAt) {
-      // If the member itself was suspended, it sent no keepalive request, so the silence is not the UDF's fault.
+      // If this member's process was suspended, it could not send a keepalive request, so the silence is not the UDF's
+      // fault.
       const hasAsked = nowMs < this.keepaliveAt + halfMs;
       if (this.phase === 'ending') this.fail('UDF did not end after its input was closed');
       else if (hasAsked) this.fail(`keepalive timedout, last keepalive received was: ${goTime(this.lastHeardNs)}`);

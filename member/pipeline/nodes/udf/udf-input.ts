@@ -80,7 +80,7 @@ export class UdfInput {
   private *rowMessages(waiting: WaitingRows): Generator<void> {
     while (waiting.next < waiting.count) {
       this.writePoint(waiting.rows, waiting.selected[waiting.next++] ?? 0);
-      // No `yield` after the last point, so that the same call to `next` also reports completion.
+      // Don't `yield` after the last point, so that the `next()` call that writes it already returns `done`.
       if (waiting.next < waiting.count) yield;
     }
   }

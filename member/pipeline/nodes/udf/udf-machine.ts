@@ -1,6 +1,7 @@
 /**
- * A running UDF node. Points are queued until the UDF is initialized, and whenever it stops accepting data. The backlog
- * applies backpressure to writers. If the UDF falls too far behind, its task fails, but other tasks are unaffected.
+ * A running UDF node. Points are queued until the UDF is initialized, and also while it is not accepting data. A long
+ * queue slows down the clients that write points. If the UDF falls too far behind, its task fails, but other tasks are
+ * unaffected.
  */
 import { decodeBase64, encodeBase64 } from '../../../base/base64.ts';
 import type { Millis } from '../../../base/deadline.ts';

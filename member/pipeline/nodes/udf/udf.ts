@@ -60,7 +60,8 @@ function definitionOf(info: UdfInfo): ObjectDefinition<UdfNode> {
   const set = variadicMethod([], 'any', (node: UdfNode, _args, values, call) => {
     const { name } = call;
     const types = info.options.get(name);
-    // Scripts may write an option's first letter in upper or lower case. The UDF always receives the name as declared.
+    // The evaluator finds this method regardless of the case of its first letter. But an option must be spelt exactly
+    // as the UDF declared it, so any other spelling is rejected here.
     if (types === undefined) return call.fail(`no method or property "${name}" on *pipeline.UDFNode`);
     return setOption(node, { name, types, values, call });
   });

@@ -44,7 +44,10 @@ const point: fc.Arbitrary<FunctionPoint> = fc.record({
   }),
 });
 
-/** A tag name that can't be set by a normal assignment, and a string with a byte order mark. */
+/**
+ * A point with awkward strings: the tag name `__proto__`, which a normal assignment can't set, and a measurement name
+ * that starts with a byte order mark.
+ */
 const oddTexts: FunctionPoint = { ...emptyPoint(), name: '\ufeffm', tags: new Map([['__proto__', 'a']]) };
 
 /** Converts the point to a single-row block. */

@@ -1,4 +1,4 @@
-/** Extends the protobuf library to read messages using a table of their fields. */
+/** Extends the protobuf library with a message reader that is driven by a table, with one read function per field. */
 import { BinaryReader, WireType, type BinaryWriter } from '@bufbuild/protobuf/wire';
 
 /** Maps each field of a message to the function that reads it. The keys come from `varint`, `fixed64` and `sized`. */

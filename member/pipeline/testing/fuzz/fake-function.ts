@@ -26,8 +26,8 @@ const usualTimeoutMs: Millis = 10_000;
 const usualRoomBytes = 65_536;
 const usualGathering = 5;
 /**
- * Once the UDF has created this many points, it returns only one per point received. Otherwise a chain of UDFs would
- * multiply the points without limit.
+ * Once the UDF has created this many points, it outputs only one point for each point it receives. Otherwise a chain of
+ * UDFs would multiply the points without limit.
  */
 const mostMade = 2000;
 const optionTypes = ['BOOL', 'INT', 'DOUBLE', 'STRING', 'DURATION'];

@@ -13,8 +13,8 @@ export type Step =
   | { readonly kind: 'answer'; readonly lines: readonly string[]; readonly error: string | null }
   | { readonly kind: 'pass'; readonly ms: number }
   /**
-   * If `isHolding` is true, responses are withheld until the next `hold` event. Otherwise requests get an immediate
-   * response.
+   * If `isHolding` is true, responses to the task's outgoing requests are withheld until another `hold` step sets it to
+   * false. Otherwise requests get an immediate response.
    */
   | { readonly kind: 'hold'; readonly isHolding: boolean }
   /** Reads everything that the HTTP API can report about the task. */

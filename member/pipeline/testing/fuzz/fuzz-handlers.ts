@@ -5,7 +5,9 @@ type Call = (draw: Draw) => string;
 
 const text: Call = (draw) => value.text(draw);
 
-/** The calls that add handlers to an alert node, each with the properties that may follow. */
+/**
+ * The calls that add a handler to an alert node, such as `.post()`, each with the options that can be chained after it.
+ */
 const handlers: readonly (readonly [call: Call, options: readonly Call[]])[] = [
   [
     () => `.post('http://collector/alert')`,

@@ -108,7 +108,7 @@ const others = ({ draw, others: names, arity }: Place): string =>
   draw.list(arity, arity, () => draw.pick(names)).join(', ');
 const twice = (draw: Draw, make: () => string, most: number): string => draw.list(1, most, make).join(', ');
 
-/** Returns the requested number of names, or occasionally one too many or one too few. */
+/** Generates an `.as(…)` call with `count` names, or occasionally one too many or one too few. */
 function namesOf(draw: Draw, names: readonly string[], count: number): string {
   const taken = names.slice(0, Math.max(1, draw.chance(0.03) ? count + draw.between(-1, 1) : count));
   return `.as(${taken.map((name) => value.quoted(draw.chance(0.01) ? '' : name)).join(', ')})`;
@@ -395,7 +395,7 @@ export const nodeShapes: readonly NodeShape[] = [
   autoscale('ec2Autoscale', (draw) => [`.groupName(${value.text(draw)})`]),
 ];
 
-/** Each node shape, repeated `weight` times, so that a uniform random pick respects the weights. */
+/** Each entry of `nodeShapes`, repeated `weight` times, so that a uniform random pick respects the weights. */
 const weighted = nodeShapes.flatMap((shape) => Array.from({ length: shape.weight ?? 1 }, () => shape));
 
 export function randomLink(at: Omit<Place, 'arity'>): { readonly link: Link; readonly gives: EdgeKind | 'nothing' } {

@@ -1,4 +1,4 @@
-/** A short version of `npm run fuzz`, which runs for minutes. */
+/** A quick fuzzing run for the test suite. The full run, `npm run fuzz`, takes minutes. */
 import { expect, test } from 'vitest';
 import { present } from '../../../base/assert.ts';
 import { randomCase, smallerCases } from './fuzz-case.ts';

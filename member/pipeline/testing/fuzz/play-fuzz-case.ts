@@ -278,7 +278,7 @@ class Player {
     this.close();
     this.isFinished = false;
     this.answered = this.world.selects.length;
-    // The snapshot has been through JSON, as it would in the real store, so it needs a cast.
+    // The snapshot was converted to JSON and back, as it would be in the real store, so it needs a cast.
     const given = snapshot as ReturnType<PipelineRun['snapshot']>;
     const started = start(this.definition, this.world, this.functions, given);
     assert(started.ok, `a task that started once must start again: ${started.ok ? '' : started.error}`);

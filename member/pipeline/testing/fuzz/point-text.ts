@@ -45,7 +45,10 @@ export function groupOf({ name, dimensions, byName, tags }: FunctionPoint): stri
   return dimensions.length === 0 ? name : `${name}\n${pairs}`;
 }
 
-/** A batch is grouped by its tags. Its begin message says whether it is also grouped by name. */
+/**
+ * Returns a batch's group, which depends on all its tags and, if `byName` is set, on its measurement name. `byName`
+ * comes from the message that begins the batch.
+ */
 export function groupOfBatch({ name, tags }: FunctionMark, byName: boolean): string {
   return groupOf({ ...emptyPoint(), name, tags, dimensions: sorted(tags).map(([key]) => key), byName });
 }

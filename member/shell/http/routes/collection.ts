@@ -54,8 +54,8 @@ export function replyOf<T>(result: Result<T, ApiError>, show: (value: T) => Plai
 }
 
 /**
- * One page of a list, with the default fields unless the request specifies others. Each object's properties are sorted
- * by name. Requesting an unknown field is an error, unless the page is empty.
+ * Returns one page of a paginated list, with the default fields unless the request specifies others. Each object's
+ * properties are sorted by name. Requesting an unknown field is an error, unless the page is empty.
  */
 export function listPage<T extends { readonly id: string }>(
   exchange: Exchange,

@@ -65,8 +65,7 @@ function view(api: DebugVarsApi): Readonly<Record<string, GoJson>> {
   const identity = { cluster_id: api.clusterId(), host: api.host, server_id: api.serverId() };
   const kapacitor: Record<string, GoJson> = {};
   api.statistics().forEach((statistic, index) => {
-    // The keys are arbitrary. Kapacitor 1.5.4 uses random keys, so clients already identify a statistic by its name and
-    // tags.
+    // Any unique key will do. Kapacitor 1.5.4 uses random keys, so clients identify a statistic by its name and tags.
     kapacitor[`${statistic.name}-${index}`] = {
       name: statistic.name,
       tags: { ...statistic.tags, ...identity },

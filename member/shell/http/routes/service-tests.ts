@@ -13,7 +13,7 @@ import { selfLink } from './task-view.ts';
 
 export interface ServiceTestApi {
   config(): MemberConfig;
-  /** Runs the test for a known service. Every option has a value of the correct type. */
+  /** Runs the test for a known service. The caller ensures that every option has a value of the correct type. */
   run(service: string, options: TestDefaults): Promise<{ readonly success: boolean; readonly message: string }>;
 }
 

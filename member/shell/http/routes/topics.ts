@@ -208,7 +208,10 @@ function answer(result: Result<HandlerSpec, OperationError>): PlainReply {
   return result.ok ? json(handlerJson(result.value)) : failure(result.error.status, result.error.message);
 }
 
-/** Parses a definition from the request body. The handler validates its own kind and options later. */
+/**
+ * Parses a handler's definition from the request body. Its kind and options are validated later, when the handler is
+ * created.
+ */
 function readSpec(topic: string, body: WireValue): Result<HandlerSpec, string> {
   if (!isWireObject(body)) return err('invalid handler json: expected an object');
   const id = body['id'] ?? '';

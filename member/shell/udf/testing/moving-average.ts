@@ -3,12 +3,13 @@
  *
  *     moving-average [--wants stream|batch] [--provides stream|batch] [--socket PATH] [--fault KIND]
  *
- * For a stream, it returns one point per input point or, if it provides batches, one batch for every `size` points in a
- * group. For a batch, it returns the points or the last average. Faults are triggered by a point whose field is 666:
- * `hang` stops reading and writing, `die` exits with code 3, `leave` exits with code 0, `garbage` writes text, `empty`
- * sends an empty message, `orphan` ends a batch that never began, `error` reports an error, `slow` stops reading but
- * stays alive, `quit` closes its end of the connection. `deaf` does not even respond to the initial request for its
- * description.
+ * With stream input, it returns one point per input point, or with `--provides batch`, one batch for every `size`
+ * points in a group. With batch input, it returns the last average, or with `--provides batch`, a batch of averages.
+ *
+ * The fault chosen with `--fault` is triggered by a point whose field has the value 666: `hang` stops reading and
+ * writing, `die` exits with code 3, `leave` exits with code 0, `garbage` writes text, `empty` sends an empty message,
+ * `orphan` ends a batch that never began, `error` reports an error, `slow` stops reading but stays alive, `quit` closes
+ * its end of the connection. `deaf` does not even respond to the initial request for its description.
  */
 import { createServer } from 'node:net';
 import type { Readable, Writable } from 'node:stream';

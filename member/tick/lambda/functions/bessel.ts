@@ -41,7 +41,7 @@ export function besselY(order: number, x: number): number {
   return sign * upwards(n, x, besselY(0, x), besselY(1, x));
 }
 
-/** (x/2)^n / n! · Σ (-x²/4)^k / (k! (n+1)…(n+k)). */
+/** Computes J(n, x) with the power series (x/2)^n / n! · Σ (-x²/4)^k / (k! (n+1)…(n+k)). */
 function seriesJ(n: number, x: number): number {
   let term = 1;
   if (n <= 170) for (let i = 1; i <= n; i++) term *= x / 2 / i;
@@ -83,7 +83,10 @@ function downwards(x: number, n: number): Float64Array {
   return values.map((value) => value / norm);
 }
 
-/** The forward recurrence from orders 0 and 1. Stable as long as the values do not decrease as the order grows. */
+/**
+ * Computes the Bessel function of order `n` by forward recurrence from its values at orders 0 and 1. This is
+ * numerically stable as long as the values do not shrink as the order grows.
+ */
 function upwards(n: number, x: number, order0: number, order1: number): number {
   if (n === 0) return order0;
   let before = order0;

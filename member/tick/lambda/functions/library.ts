@@ -204,7 +204,7 @@ const local = new Date(0);
 
 function defineTime(name: string, part: () => number): void {
   const ofSeconds = (seconds: number, context: KernelContext): number => {
-    // Once the zone offset is added, the UTC components give the local time.
+    // Shift the date by the zone's offset, so that `getUTCHours()` and the other UTC getters return local time.
     local.setTime((seconds + context.zone(seconds)) * 1000);
     return part();
   };

@@ -14,7 +14,7 @@ export function erf(x: number): number {
   if (Number.isNaN(x)) return NaN;
   if (x < 0) return -erf(-x);
   if (x >= erfBoundary) return 1 - erfcTail(x);
-  // 2/√π e^(-x²) Σ 2^n x^(2n+1) / (2n+1)!!, whose terms are all positive.
+  // Uses the series erf(x) = 2/√π e^(-x²) Σ 2^n x^(2n+1) / (2n+1)!!, whose terms are all positive.
   let term = x;
   let sum = x;
   for (let n = 1; term > sum * 1e-17; n++) {
@@ -29,7 +29,10 @@ export function erfc(x: number): number {
   return x >= erfBoundary ? erfcTail(x) : 1 - erf(x);
 }
 
-/** e^(-x²)/√π · 1/(x + ½/(x + 1/(x + 3⁄2/(x + …)))), calculated from the innermost term outwards. */
+/**
+ * Computes erfc(x) with the continued fraction e^(-x²)/√π · 1/(x + ½/(x + 1/(x + 3⁄2/(x + …)))), starting from the
+ * innermost term.
+ */
 function erfcTail(x: number): number {
   if (x > 28) return 0;
   let fraction = x;
@@ -37,7 +40,7 @@ function erfcTail(x: number): number {
   return Math.exp(-x * x) / sqrtPi / fraction;
 }
 
-/** Lanczos' approximation with g = 7 and nine terms. */
+/** Coefficients for the Lanczos approximation of the gamma function, with g = 7 and nine terms. */
 const lanczos = [
   0.99999999999980993, 676.5203681218851, -1259.1392167224028, 771.32342877765313, -176.61502916214059,
   12.507343278686905, -0.13857109526572012, 9.9843695780195716e-6, 1.5056327351493116e-7,

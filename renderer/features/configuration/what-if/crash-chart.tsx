@@ -8,7 +8,7 @@ import { classes } from '../../../ui/class-names.ts';
 import { predict, turnAfterMs, type ClusterSettings } from './predictions.ts';
 
 const shownOwners = 4;
-/** The scale's maximum. Anything later is drawn at the end and labelled with its actual time. */
+/** The longest time that the axis can show. Anything later is drawn at the end and labelled with its actual time. */
 const longestMs = 40_000;
 const ordinals = ['First', 'Second', 'Third', 'Fourth'] as const;
 

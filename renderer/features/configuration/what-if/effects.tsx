@@ -114,7 +114,7 @@ export function Effects({ running, settings, members, now, then }: EffectsProps)
         })}
         <tr className="h-[31px] border-t border-line-1 [&>td]:text-right">
           <th scope="row" className="pl-5">
-            Copies sent per event
+            Copies of each event sent to owners
           </th>
           <td className="text-ink-3">{predictions[0].copiesPerEvent}</td>
           <td />

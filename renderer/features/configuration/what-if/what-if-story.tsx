@@ -54,7 +54,7 @@ function sentence(now: Predicted, then: Predicted): ReactNode {
   if (then.latestDeliveryMs === null)
     return (
       <>
-        If a topic’s owner crashes, its alerts {isSame ? 'wait' : 'would wait'} <b>until it is back</b>
+        If a topic’s owner crashes, its alerts {isSame ? 'wait' : 'would wait'} <b>until the owner is back</b>
         {now.latestDeliveryMs !== null && ` instead of arriving up to ${duration(now.latestDeliveryMs)} late`}.
       </>
     );
