@@ -162,12 +162,10 @@ test("a surviving member's log describes a failover in a few lines", async () =>
   expect(second.member.log()).toContain(
     `msg="member is dead" service=cluster member=${first.member.listening.memberId} address=${address}`,
   );
-  expect(clusterLines(second.member.log()).slice(before)).toEqual([
-    'took over an alert',
-    'member is not responding and is now suspect',
-    'member is dead',
-    'member is back',
-  ]);
+  const lines = clusterLines(second.member.log()).slice(before);
+  // The takeover and a failed probe both take about a second, so either may come first.
+  expect(lines.slice(0, 2).toSorted()).toEqual(['member is not responding and is now suspect', 'took over an alert']);
+  expect(lines.slice(2)).toEqual(['member is dead', 'member is back']);
 });
 
 test("a member started on a copy of a running member's data always exits and says why; the original warns and continues", async () => {

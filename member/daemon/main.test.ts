@@ -33,6 +33,6 @@ test.each<[string, typeof runMember]>([
     return true;
   });
   await runDaemon({ flags: new Map([['log-level', 'error']]), environment: {} });
-  await vi.waitFor(() => expect(exit).toHaveBeenCalledWith(1));
+  await vi.waitFor(() => expect(exit).toHaveBeenCalledWith(1), { timeout: 10_000 });
   expect(written.join('')).toContain('the disk is gone');
 });

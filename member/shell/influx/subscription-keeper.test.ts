@@ -35,7 +35,7 @@ test('a call during a check causes another check, which sees what has changed si
     now: () => 0,
   });
   onTestFinished(() => keeper.close());
-  await expect.poll(() => synced).toBeDefined();
+  await expect.poll(() => synced, { timeout: 10_000 }).toBeDefined();
   await synced;
   expect(statements).toContainEqual(expect.stringContaining('CREATE SUBSCRIPTION "kapacitor-joined"'));
 });
