@@ -1,6 +1,6 @@
 import { createServer, type Server, type ServerResponse } from 'node:http';
 import { once } from 'node:events';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { ClusterTopics, ClusterView } from '../../member/api/cluster-routes.ts';
 import type { StampedObservation } from '../../member/base/observation.ts';
 import { hostState, labMemberState } from '../testing/states.ts';
@@ -42,11 +42,14 @@ let url = '';
  * immediately.
  */
 let held: ServerResponse[] | null = null;
+let told: string[] = [];
 let store: StateStore;
 let watch: ClusterWatch;
 
 beforeEach(async () => {
   held = null;
+  told = [];
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
   server = createServer((request, response) => {
     if (request.headers.authorization !== credentials) response.writeHead(401).end('{}');
     else if (request.url === '/kapacitor/v1/cluster') {
@@ -69,12 +72,13 @@ beforeEach(async () => {
     canAnswer: () => true,
     causeOf: () => null,
     onObservations: () => undefined,
-    onAlerts: () => undefined,
+    onAlerts: (alerts) => told.push(...alerts.map((alert) => alert.event)),
   });
 });
 
 afterEach(async () => {
   watch.dispose();
+  vi.useRealTimers();
   server.closeAllConnections();
   server.close();
   await once(server, 'close');
@@ -110,4 +114,21 @@ test('readNow waits for the request in progress, so that a member does not seem 
   for (const response of waiting) response.end(JSON.stringify(view));
   await read;
   expect(store.state.members[0]?.clusterState).toBe('initialized');
+});
+
+test('during a flood, only the alerts that are still listed are passed on, and the last ones when watching ends', () => {
+  let count = 0;
+  const deliverAndRefresh = (alerts: number): void => {
+    for (const end = count + alerts; count < end; count++) {
+      const time = new Date(count).toISOString();
+      watch.delivered({ topic: 'cpu', event: `${count}`, time, level: 'OK', member: null, at: count, path: '/t/cpu' });
+    }
+    vi.advanceTimersToNextTimer();
+  };
+  deliverAndRefresh(2);
+  expect(told).toEqual(['0', '1']);
+  for (let round = 0; round < 5; round++) deliverAndRefresh(400);
+  expect(told).toHaveLength(2);
+  watch.dispose();
+  expect([told.length, told[2], told.at(-1)]).toEqual([1_002, '1002', '2001']);
 });

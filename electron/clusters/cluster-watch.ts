@@ -28,6 +28,10 @@ const alertsEveryMs = 200;
  * alerts as waiting until the following update, long after they were delivered.
  */
 const flood = { alerts: 30, everyMs: 500, youngMs: 400 };
+/**
+ * How often `onAlerts` is called during a flood. Most alerts have left the list by then, and are never passed to it.
+ */
+const floodedTellMs = 30_000;
 
 export interface Noticed extends ReadObservation {
   readonly member: string;
@@ -57,7 +61,7 @@ export interface ClusterWatchOptions {
   readonly causeOf: (record: AlertRecord) => string | null;
   /** Called with each batch of observations. */
   readonly onObservations: (noticed: readonly Noticed[]) => void;
-  /** Called with the changed alerts, at most every two seconds. */
+  /** Called with the listed alerts that have changed, oldest first, at most every two seconds. */
   readonly onAlerts: (alerts: readonly AlertRecord[]) => void;
   /** Called with the member list that a member returned, or with the reason the request failed. */
   readonly onView?: (name: string, view: Result<ClusterView, string>) => void;
@@ -76,11 +80,13 @@ export class ClusterWatch {
   private readonly options: ClusterWatchOptions;
   private readonly watched = new Map<string, Watched>();
   private readonly alerts: AlertLog;
-  private readonly untold = new Map<string, AlertRecord>();
+  /** The keys of the alerts that have changed since the last call to `onAlerts`. */
+  private readonly untold = new Set<string>();
   private readonly timer: NodeJS.Timeout;
   private alertsTimer: NodeJS.Timeout | null = null;
   private topicsTimer: NodeJS.Timeout | null = null;
   private topicsAt = 0;
+  private toldAt = 0;
   private isFlooded = false;
 
   constructor(options: ClusterWatchOptions) {
@@ -161,7 +167,7 @@ export class ClusterWatch {
     );
     this.alerts.tick(Date.now(), isWhole);
     this.showAlerts();
-    this.tellAlerts();
+    if (!this.isFlooded || Date.now() - this.toldAt >= floodedTellMs) this.tellAlerts();
   }
 
   private readSoon(watched: Watched): void {
@@ -239,13 +245,15 @@ export class ClusterWatch {
     // else happens.
     if (wasFlooded) this.alertsSoon();
     if (changed.length === 0) return;
-    for (const value of changed) this.untold.set(value.key, value);
+    for (const { key } of changed) this.untold.add(key);
     this.options.store.changeRoutinely(...changed.map((value) => ({ part: 'alert' as const, value })));
   }
 
   /** Each alert changes several times in quick succession, so listeners are notified only every two seconds. */
   private tellAlerts(): void {
-    if (this.untold.size > 0) this.options.onAlerts([...this.untold.values()]);
+    const changed = this.options.store.state.alerts.filter(({ key }) => this.untold.has(key));
+    if (changed.length > 0) this.options.onAlerts(changed.toReversed());
     this.untold.clear();
+    this.toldAt = Date.now();
   }
 }

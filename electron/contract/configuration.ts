@@ -76,9 +76,9 @@ export const measurement = z.object({
    */
   crashes: z.array(
     z.object({
-      /** Time until all other members had declared the owner dead. */
+      /** Time from the crash until the last member declared the owner dead. */
       deadAfterMs: z.number(),
-      /** Time until another owner had delivered the alert. Null if the topic has no other owner. */
+      /** Time from sending the test alert to its delivery by another owner. Null if the topic has no other owner. */
       deliveredAfterMs: z.number().nullable(),
       /**
        * How long the suspicion took to spread: from when the first member suspected the crashed owner until the last

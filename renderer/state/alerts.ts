@@ -226,7 +226,7 @@ export function silentOwnersOf(
   // steps are merely reported late does not count.
   if (alert.inline || acting === undefined) return [];
   const limit = acting.rank ?? alert.owners.indexOf(nameOf(host.members, acting.member));
-  // An owner that learned of the event only after the takeover still counts as unresponsive.
+  // The members that responded in time. Steps reported after another owner took over the alert are too late to count.
   const active = new Set(
     alert.steps
       .filter((step) => tookOver === undefined || (step.did !== 'published' && step.at <= tookOver.at))

@@ -307,8 +307,8 @@ class Run {
     }
     for (const [i, name] of names.entries()) {
       const isLast = i === names.length - 1;
-      // If the chain continues after a plain value from a `map[string]interface {}`, as in `.Fields.value.X`, Go's
-      // error names the type `interface {}` instead of the value's own type.
+      // In `.Fields.value.X`, `value` is a number or string from a `map[string]interface {}`, so it has no field `X`.
+      // Go's error message then reports the type as `interface {}`, not as the value's own type.
       if (i > 0 && before instanceof GoMap && before.element !== 'string' && isPlain(receiver))
         this.#fail(`can't evaluate field ${name} in type interface {}`);
       before = receiver;

@@ -1,5 +1,5 @@
 import { Check, Copy, History, SquareTerminal, Zap } from 'lucide-react';
-import { useState, type ReactElement } from 'react';
+import { Fragment, useState, type ReactElement } from 'react';
 import { startOf } from '../../../electron/contract/alert-times.ts';
 import { filmMs } from '../../../electron/contract/film.ts';
 import type { AlertRecord } from '../../../electron/contract/state.ts';
@@ -31,12 +31,14 @@ export function AlertDetail({ alert }: { readonly alert: AlertRecord }): ReactEl
     >
       <div className="px-5 pt-4 pb-3.5">
         <div className="flex flex-wrap items-center gap-x-2 gap-y-1">
-          <SeverityChip of={alert.level} />
-          <h2 className="overflow-hidden text-lg font-semibold tracking-[-.012em] text-ellipsis whitespace-nowrap">
-            {alert.event}
-          </h2>
-          <span className="text-xs whitespace-nowrap text-ink-3">topic {alert.topic}</span>
-          {alert.inline && <Chip tone="suspect">inline handler, one per member</Chip>}
+          <Fragment key={`title ${alert.key}`}>
+            <SeverityChip of={alert.level} />
+            <h2 className="overflow-hidden text-lg font-semibold tracking-[-.012em] text-ellipsis whitespace-nowrap">
+              {alert.event}
+            </h2>
+            <span className="text-xs whitespace-nowrap text-ink-3">topic {alert.topic}</span>
+            {alert.inline && <Chip tone="suspect">inline handler, one per member</Chip>}
+          </Fragment>
           <span className="ml-auto flex items-center">
             {isLab && <ShowMoment alert={alert} />}
             <CopyAsText key={alert.key} text={() => alertAsText(host, history, alert)} />

@@ -1,6 +1,6 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { ArrowUp } from 'lucide-react';
-import { useRef, type KeyboardEvent, type ReactElement } from 'react';
+import { Fragment, useRef, type KeyboardEvent, type ReactElement } from 'react';
 import { startOf } from '../../../electron/contract/alert-times.ts';
 import type { AlertRecord, HostState } from '../../../electron/contract/state.ts';
 import { handledBy, hasFailed, outcomeText } from '../../state/alerts.ts';
@@ -145,21 +145,24 @@ function Row({ host, alert, index, top, isChosen, onChoose }: RowProps): ReactEl
         <span className="pt-[3px]">
           <SeverityGlyph of={alert.level} size={14} />
         </span>
-        <span className="overflow-hidden font-[550] text-ellipsis whitespace-nowrap">{alert.event}</span>
-        <Time at={startOf(alert)} format={startTime} className="num pl-2 text-xs leading-5 text-ink-2" />
-        <span />
-        <span className="overflow-hidden text-xs text-ellipsis whitespace-nowrap text-ink-2">
-          {by.member !== null && <span className="font-[550]">{by.member} </span>}
-          {by.text}
-        </span>
-        <span
-          className={classes(
-            'pl-2 text-xs',
-            isOdd ? 'font-[550] text-warning' : hasFailed(alert) ? 'font-[550] text-dead' : quiet,
-          )}
-        >
-          {outcomeText(alert)}
-        </span>
+        {/* Another alert's text replaces the old text. If the cells were reused, the browser would count a layout shift. */}
+        <Fragment key={alert.key}>
+          <span className="overflow-hidden font-[550] text-ellipsis whitespace-nowrap">{alert.event}</span>
+          <Time at={startOf(alert)} format={startTime} className="num pl-2 text-xs leading-5 text-ink-2" />
+          <span />
+          <span className="overflow-hidden text-xs text-ellipsis whitespace-nowrap text-ink-2">
+            {by.member !== null && <span className="font-[550]">{by.member} </span>}
+            {by.text}
+          </span>
+          <span
+            className={classes(
+              'pl-2 text-xs',
+              isOdd ? 'font-[550] text-warning' : hasFailed(alert) ? 'font-[550] text-dead' : quiet,
+            )}
+          >
+            {outcomeText(alert)}
+          </span>
+        </Fragment>
       </Spoken>
     </div>
   );

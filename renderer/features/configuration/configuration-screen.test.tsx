@@ -109,7 +109,7 @@ test("marks an invalid line and its member's tab, also while another member is s
   expect(document.querySelector('.cm-line-wrong .cm-line-note-bad')?.textContent).toBe('invalid');
   await lab.user.click(screen.getByRole('tab', { name: 'kapacitor-2' }));
   await lab.pass(300);
-  await lab.user.click(screen.getByRole('tab', { name: 'kapacitor-1, has an error' }));
+  await lab.user.click(screen.getByRole('tab', { name: 'kapacitor-1 has an error' }));
   await lab.user.click(screen.getByRole('button', { name: 'Discard' }));
   expect(screen.getByRole('tab', { name: 'kapacitor-1' })).toBeTruthy();
 });

@@ -64,7 +64,7 @@ function MemberTab({ name, file }: { readonly name: string; readonly file: strin
   const { text } = useDraft(configFile(name), file);
   const isWrong = (useCheck(name, text === file ? null : text)?.problem ?? null) !== null;
   return (
-    <Spoken name={isWrong ? `${name}, has an error` : name}>
+    <Spoken name={isWrong ? `${name} has an error` : name}>
       <StatusGlyph of={isLost ? 'unknown' : isRunning ? 'alive' : 'stopped'} size={9} />
       {isNarrow ? numberOf(name) : name}
       {isWrong && <Icon of={CircleX} size={13} className="text-dead" />}

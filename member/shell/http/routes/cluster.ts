@@ -8,6 +8,7 @@ import { basePath } from '../api-server.ts';
 import { failure, json, noContent, type PlainReply } from '../exchange.ts';
 import type { GoJson } from '../go-json.ts';
 import { readJson } from '../json-body.ts';
+import { lineBatcher } from '../line-batcher.ts';
 import type { Route } from '../router.ts';
 
 interface OperationError {
@@ -141,17 +142,11 @@ function topicsJson(topics: ClusterTopics): GoJson {
 async function streamObservations(response: ServerResponse, after: number, api: ClusterApi): Promise<void> {
   response.writeHead(200, { 'Content-Type': 'application/x-ndjson; charset=utf-8', 'Cache-Control': 'no-store' });
   response.flushHeaders();
-  // Observations from the same turn of the event loop are sent as one chunk, which is cheaper for both sides.
-  let lines = '';
-  const flush = (): void => {
-    if (!response.destroyed && !response.writableEnded) response.write(lines);
-    lines = '';
+  const addLine = lineBatcher((chunk) => {
+    if (!response.destroyed && !response.writableEnded) response.write(chunk);
     if (response.writableLength > backlogLimitBytes) response.destroy();
-  };
-  const write = (observation: StampedObservation): void => {
-    if (lines === '') setImmediate(flush);
-    lines += `${JSON.stringify(observation)}\n`;
-  };
+  });
+  const write = (observation: StampedObservation): void => addLine(JSON.stringify(observation));
   for (const observation of api.observations.after(after)) write(observation);
   const unsubscribe = api.observations.subscribe(write);
   await new Promise<void>((resolve) => response.once('close', resolve));
