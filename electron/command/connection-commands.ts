@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { LabBridge } from '../contract/bridge.ts';
-import { canRollOut, type ConnectionSettings, type RolloutState } from '../contract/connections.ts';
+import { canRollOut, oldFileName, type ConnectionSettings, type RolloutState } from '../contract/connections.ts';
 import type { RequestInput, RequestName, RequestOutput } from '../contract/requests.ts';
 import { wireBridge } from '../contract/wire-bridge.ts';
 import { connectionCalls, type StartedLab } from '../host/connection-calls.ts';
@@ -189,8 +189,10 @@ async function rollOut(
   const started = await bridge.request('rollout.start', { lab, items, watchMs, ...confirmed });
   if (!started.ok) return refuse(started.error.message, output);
   void interrupted.then(() => bridge.request('rollout.control', { order: 'roll-back' }));
-  const { status, reason } = await finished;
-  output.event({ event: 'rolled-out', status, reason });
+  const { status, reason, oldFiles } = await finished;
+  output.event({ event: 'rolled-out', status, reason, oldFiles });
+  for (const file of oldFiles)
+    if (file.text !== null) output.text(`The old version, without secrets (${oldFileName(file)}):\n${file.text}`);
   const done = isWhole
     ? `${name} has the changes.`
     : `${name} has ${items.length} of ${changes.length} changes. The others are blocked.`;

@@ -83,7 +83,7 @@ export const rolledBack =
     const file = { kind: 'task', topic: null, member: memberName(2) } as const;
     const oldFiles = isStuck
       ? [
-          { ...file, id: 'cpu_high', text: 'stream|from()' },
+          { ...file, id: 'cpu_high', text: '{"script":"stream|from()"}' },
           { ...file, id: 'queue_depth', text: null },
         ]
       : [];

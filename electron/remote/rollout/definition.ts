@@ -65,8 +65,8 @@ export function textOf(definition: Definition | null): string {
 }
 
 /**
- * Returns the contents of a file from which the `kapacitor` command can recreate the definition, without secrets. For a
- * task, this is the script, with the task's other settings above it as comments.
+ * Returns the contents of a file from which the `kapacitor` command can recreate the definition, without secrets. A
+ * template is a TICKscript. A handler is JSON, and so is a task, for `kapacitor define ID -file FILE`.
  */
 export function fileOf(definition: Definition): string {
   const one = cleaned(definition);
@@ -74,5 +74,5 @@ export function fileOf(definition: Definition): string {
     const { id, topic, kind, match, options } = one;
     return JSON.stringify({ id, topic, kind, match, options }, null, 2);
   }
-  return [...(isTask(one) ? taskFacts(one) : []).map((fact) => fact && `// ${fact}`), one.script].join('\n');
+  return isTask(one) ? JSON.stringify(itemOf(one).body, null, 2) : one.script;
 }

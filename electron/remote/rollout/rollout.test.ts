@@ -123,9 +123,17 @@ describe('a rollout', () => {
     expect(state.reason).toContain('Still changed: kapacitor-2');
     expect(state.members.map((member) => member.state)).toEqual(['restored', 'failed', 'waiting']);
     expect([scripts()[0], scripts()[2]]).toEqual([script, script]);
-    expect(state.oldFiles).toEqual([
-      { kind: 'task', id: 'cpu', topic: null, member: 'kapacitor-2', text: expect.stringContaining(script) },
-    ]);
+    expect(state.oldFiles).toMatchObject([{ kind: 'task', id: 'cpu', topic: null, member: 'kapacitor-2' }]);
+  });
+
+  it('offers the old version of a task with its variables and databases', async () => {
+    const old = { ...task(script), vars: { crit: { type: 'float', value: 90 } } };
+    for (const member of cluster) member.definitions.set('/tasks/cpu', old);
+    const state = await rolledOut((_, rollout) => {
+      for (const member of cluster) member.onRequest = () => 'store closed';
+      rollout.rollBack();
+    });
+    expect(JSON.parse(state.oldFiles[0]?.text ?? '')).toMatchObject(old);
   });
 
   it('keeps each member’s own variables, and does not add an edited task where it is missing', async () => {

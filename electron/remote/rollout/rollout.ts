@@ -186,7 +186,9 @@ export class Rollout {
     const stuck: string[] = [];
     const oldFiles: RolloutState['oldFiles'] = [];
     const [first] = this.options.members;
-    if (hasHandlers && first !== undefined && !(await undoSteps(first.api, this.sharedSteps())).ok) {
+    const handlers = hasHandlers && first !== undefined ? await undoSteps(first.api, this.sharedSteps()) : null;
+    if (handlers?.ok === false) {
+      this.tell(`The handlers were not restored: ${handlers.error}`);
       stuck.push('the handlers');
       oldFiles.push(...oldFilesOf(null, this.sharedSteps()));
     }

@@ -41,7 +41,7 @@ const causes: readonly (readonly [RegExp, string])[] = [
   [/Connection refused/, 'The SSH host is up but accepts no SSH connections on this port.'],
   [/timed out|No route to host|Network is unreachable/, "The SSH host can't be reached from this computer."],
   [/administratively prohibited|open failed/, 'The SSH host does not allow connections to the member.'],
-  [/No such file|invalid format/, 'The key file does not contain a readable key.'],
+  [/No such file|invalid format/, 'The key file is missing or does not contain a readable key.'],
   [/ENOENT/, 'This computer has no ssh program.'],
 ];
 

@@ -31,6 +31,6 @@ test('plays the last hour through both versions, and counts their alerts', async
   expect(counts[0]).toBeGreaterThan(10);
   expect(counts[1]).toBe(0);
   expect(part.getByRole('status').textContent).toMatch(
-    /^With this change, prod-eu would have raised .*0 alerts instead of .*\d alerts\.$/,
+    /^With this change, the task would have raised .*0 alerts instead of .*\d alerts\.$/,
   );
 });

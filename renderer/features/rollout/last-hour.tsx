@@ -70,7 +70,7 @@ export function LastHour({ versions }: { readonly versions: NonNullable<RolloutC
           The data could not be read: {played}.
         </p>
       )}
-      {played !== null && typeof played === 'object' && <Outcome name={name} played={played} />}
+      {played !== null && typeof played === 'object' && <Outcome played={played} />}
       {played !== null && typeof played === 'object' && (
         <dl className="mt-2 grid grid-cols-[auto_1fr_auto] items-center gap-x-4 gap-y-1.5">
           <AlertRow title={`In ${name}`} of={played.before} until={played.at} />
@@ -81,19 +81,13 @@ export function LastHour({ versions }: { readonly versions: NonNullable<RolloutC
   );
 }
 
-function Outcome({
-  name,
-  played: { before, after },
-}: {
-  readonly name: string;
-  readonly played: Played;
-}): ReactElement | null {
+function Outcome({ played: { before, after } }: { readonly played: Played }): ReactElement | null {
   if (typeof before === 'string' || typeof after === 'string') return null;
   const isSame = before.isWhole && after.isWhole && before.times.length === after.times.length;
-  const strong = `${countText(after)}${isSame ? ', the same as before' : ` instead of ${countText(before)}`}.`;
+  const strong = `${countText(after)}${isSame ? ', as many as before' : ` instead of ${countText(before)}`}.`;
   return (
     <p role="status" className="mt-2">
-      <Sentence parts={[`With this change, ${name} would have raised `, { strong }]} />
+      <Sentence parts={[`With this change, the task would have raised `, { strong }]} />
     </p>
   );
 }

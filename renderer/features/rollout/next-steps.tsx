@@ -1,7 +1,7 @@
 /** What the user can do after a rollback has failed. */
 import { Download, GitCompare } from 'lucide-react';
 import type { ReactElement } from 'react';
-import type { RolloutState } from '../../../electron/contract/connections.ts';
+import { oldFileName, type RolloutState } from '../../../electron/contract/connections.ts';
 import { download } from '../../shared/download.ts';
 import { goTo } from '../../shared/session.ts';
 import { Button } from '../../ui/button.tsx';
@@ -12,8 +12,8 @@ export function NextSteps({ oldFiles }: Pick<RolloutState, 'oldFiles'>): ReactEl
     <section aria-label="What to do next" className="grid justify-items-start gap-2">
       <h2 className="text-ink-3">What to do next</h2>
       <p>
-        Save the old versions now, because the app does not keep them. Then fix the error below and restore them. The
-        saved files contain no secrets.
+        Save the old versions now, because the app does not keep them. Then fix the error below and restore them. In
+        these files, each secret is replaced by “removed”. Put the secrets back first.
       </p>
       {places.map((place) => (
         <div key={place} className="w-full">
@@ -34,8 +34,9 @@ export function NextSteps({ oldFiles }: Pick<RolloutState, 'oldFiles'>): ReactEl
   );
 }
 
-function OldFile({ member, kind, id, topic, text }: RolloutState['oldFiles'][number]): ReactElement {
-  const name = `${[member, topic, id].filter((part) => part !== null).join('-')}.${kind === 'handler' ? 'json' : 'tick'}`;
+function OldFile(file: RolloutState['oldFiles'][number]): ReactElement {
+  const { kind, id, text } = file;
+  const name = oldFileName(file);
   return (
     <li className="flex min-h-7 items-center justify-between gap-2">
       <span className="min-w-0 break-words">

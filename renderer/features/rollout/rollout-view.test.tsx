@@ -50,6 +50,6 @@ test('a stuck rollout offers the old files, and names what must be deleted', asy
   const lab = await renderLab('rollout-stuck', { screen: 'tasks', views: { tasks: 'rollout' } });
   await lab.pass(100);
   const next = within(screen.getByRole('region', { name: 'What to do next' }));
-  expect(next.getByRole('button', { name: 'Save kapacitor-2-cpu_high.tick' })).toBeTruthy();
+  expect(next.getByRole('button', { name: 'Save kapacitor-2-cpu_high.json' })).toBeTruthy();
   expect(next.getAllByRole('listitem').at(-1)?.textContent).toBe('queue_depth taskadded by this rollout; delete it');
 });

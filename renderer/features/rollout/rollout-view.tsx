@@ -144,7 +144,9 @@ function Changes({ lab, rollout }: { readonly lab: string; readonly rollout: Rol
         <ChangeHead of={change} />
         <ChangeChecks of={change} />
         <Diffs of={change} />
-        {change.versions !== null && <LastHour key={keyOf(change)} versions={change.versions} />}
+        {change.versions !== null && (
+          <LastHour key={`${keyOf(change)} ${change.fingerprint}`} versions={change.versions} />
+        )}
       </div>
       {(!isNarrow || isSlim) && <WhatHappens changes={changes} />}
     </div>
