@@ -140,7 +140,7 @@ const shots = {
   'recordings-full': ['scene=recordings-full&still&screen=tasks', openTab(/^Recordings/)],
   'recordings-delete-old': [
     'scene=recordings-full&still&screen=tasks',
-    openTab(/^Recordings/, (page) => page.getByRole('button', { name: 'Delete older than a week' }).click()),
+    openTab(/^Recordings/, (page) => page.getByRole('button', { name: 'Delete any over a week old' }).click()),
   ],
   'recordings-empty': ['scene=bare&still&screen=tasks', openTab(/^Recordings/)],
   'tasks-empty': ['scene=bare&still&screen=tasks'],

@@ -11,6 +11,7 @@ import type { ClusterList } from '../../electron/contract/state.ts';
 import { assert } from '../../member/base/assert.ts';
 import { FilmReader, type OpenedFilm } from '../state/film-file.ts';
 import { feedFilm, feedWorld } from '../state/store.ts';
+import { showNote } from '../ui/toasts.tsx';
 import { filmBridge, noteFilmRefused } from './film-tab.ts';
 import type { LabHandle } from './lab-context.tsx';
 import { presentOnly } from './past-guard.ts';
@@ -129,6 +130,7 @@ export class ClusterTabs {
   async create(): Promise<void> {
     const created = await this.window.request('clusters.create', null);
     if (created.ok) this.open(created.value.name);
+    else showNote({ title: 'Could not create a lab.', original: created.error.message, tone: 'bad' });
   }
 
   /**

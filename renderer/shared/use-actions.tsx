@@ -39,7 +39,8 @@ import { keyText } from './keys.ts';
 export const cutFault: LinkSettings = { ...healthyLink, cut: true };
 
 export interface Actions {
-  readonly startLab: () => Promise<void>;
+  /** Resolves with false if the request failed. */
+  readonly startLab: () => Promise<boolean>;
   readonly planLab: () => Promise<void>;
   readonly cancelStart: () => Promise<void>;
   readonly stopLab: () => Promise<void>;
@@ -248,7 +249,7 @@ function labActions({ ask }: Tools): LabActions {
       };
       showNote({ title: 'Inbox emptied.', icon: Eraser, actions: [{ label: 'Undo', run: () => void undo() }] });
     },
-    startLab: async () => void (await ask('lab.start', null, 'Could not start the lab.')),
+    startLab: async () => (await ask('lab.start', null, 'Could not start the lab.')) !== null,
     planLab: async () => void (await ask('lab.plan', { freshPorts: true }, 'Could not choose other ports.')),
     cancelStart: async () => void (await ask('lab.cancel', null, 'Could not cancel startup.')),
     stopLab: async () => void (await ask('lab.stop', null, 'Could not stop the lab.')),

@@ -25,7 +25,7 @@ const httpPostDefinition: ObjectDefinition<HttpPostNode> = nodeDefinition({
   help: {
     endpoint: ['A URL from the configuration, by its name.', ".endpoint('billing')"],
     header: ['Adds a header to each request.', ".header('X-Source', 'kapacitor')"],
-    captureResponse: ['Adds the fields of the response to the data. The response must be JSON.', '.captureResponse()'],
+    captureResponse: ['Logs the response if it reports an error.', '.captureResponse()'],
     codeField: ['Adds a field with the status code of the response.', ".codeField('status')"],
     timeout: ['The timeout for each request.', '.timeout(10s)'],
   },

@@ -1,5 +1,6 @@
 import { screen, within } from '@testing-library/react';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import { present } from '../../../member/base/assert.ts';
 import { renderLab } from '../../testing/render-lab.tsx';
 
 test('shows what will run, and mentions ports that are in use', async () => {
@@ -73,6 +74,18 @@ test('cancelling the start also cancels the scenario', async () => {
   await user.click(screen.getByRole('button', { name: 'Watch a scenario first' }));
   await pass(500);
   await user.click(screen.getByRole('button', { name: 'Cancel' }));
+  await pass(100);
+  await user.click(screen.getByRole('button', { name: 'Start lab' }));
+  await pass(4_500);
+  expect(asked()).not.toContain('scenario.start');
+});
+
+test('if the request to start fails, a later start does not play the scenario', async () => {
+  const { user, pass, asked, tabs } = await renderLab('plain');
+  const { bridge } = present(tabs.store.getState().tabs[0], 'a tab').handle;
+  const error = { code: 'unreachable', message: 'no connection', details: null } as const;
+  vi.spyOn(bridge, 'request').mockResolvedValueOnce({ ok: false, error });
+  await user.click(screen.getByRole('button', { name: 'Watch a scenario first' }));
   await pass(100);
   await user.click(screen.getByRole('button', { name: 'Start lab' }));
   await pass(4_500);

@@ -184,7 +184,7 @@ function Progress(): ReactElement {
       <div className="mt-5 flex flex-wrap gap-2">
         {isFailed ? (
           <>
-            <Button look="primary" icon={RotateCcw} onClick={() => actions.startLab()}>
+            <Button look="primary" icon={RotateCcw} onClick={async () => void (await actions.startLab())}>
               Try again
             </Button>
             {lab.error?.step !== 'profile' && <Button onClick={() => actions.planLab()}>Choose other ports</Button>}

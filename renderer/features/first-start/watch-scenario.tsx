@@ -35,5 +35,5 @@ async function watch(lab: LabHandle, scenario: string): Promise<void> {
     stop();
     if (status === 'running') void actions.startScenario(scenario);
   });
-  await actions.startLab();
+  if (!(await actions.startLab())) stop();
 }

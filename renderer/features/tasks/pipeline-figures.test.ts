@@ -32,7 +32,7 @@ const detail = (count: number, ns: number, series: number): TaskDetail => ({
   stats: {
     'node-stats': {
       stream0: { collected: count, emitted: count },
-      from1: { collected: count, emitted: count, avg_exec_time_ns: ns, working_cardinality: series },
+      from1: { collected: count, emitted: 2 * count, avg_exec_time_ns: ns, working_cardinality: series },
       alert2: { collected: count, alerts_triggered: 1 },
       http_out3: { collected: count },
     },
@@ -52,7 +52,7 @@ test('shows the figures of one member as they are', () => {
 
 test('adds up the counts of several members, and averages their times', () => {
   const { nodes, edges } = pipelineOf([detail(10, 1_000, 3), detail(30, 2_000, 5)]);
-  expect(nodes[1]?.stats).toEqual({ collected: 40, emitted: 40, avg_exec_time_ns: 1_750, working_cardinality: 5 });
+  expect(nodes[1]?.stats).toEqual({ collected: 40, emitted: 80, avg_exec_time_ns: 1_750, working_cardinality: 5 });
   expect(edges[0]?.processed).toBe(40);
 });
 

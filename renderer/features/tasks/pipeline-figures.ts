@@ -10,6 +10,8 @@ export interface PipelineNode {
   /** The node's name as written in the script, such as `httpOut`. */
   readonly title: string;
   readonly stats: NodeStats;
+  /** How many points or batches the node has passed on. `stats.emitted` differs: it counts each once per child. */
+  readonly passed: number;
 }
 
 export interface PipelineEdge {
@@ -47,7 +49,13 @@ export function pipelineOf(details: readonly TaskDetail[]): Pipeline {
       edges.set(key, { ...edge, processed: edge.processed + (edges.get(key)?.processed ?? 0) });
     }
   }
-  const nodes = [...stats].map(([name, each]) => ({ name, title: titleOf(name), stats: sumOf(each) }));
+  const passed = new Map([...edges.values()].map(({ from, processed }) => [from, processed]));
+  const nodes = [...stats].map(([name, each]) => ({
+    name,
+    title: titleOf(name),
+    stats: sumOf(each),
+    passed: passed.get(name) ?? 0,
+  }));
   return { nodes: nodes.toSorted((a, b) => numberIn(a.name) - numberIn(b.name)), edges: [...edges.values()] };
 }
 
@@ -86,23 +94,23 @@ const givesBatches = new Set(['window', 'query']);
 const filters = new Set(['from', 'where', 'sample', 'changeDetect']);
 
 /** A short summary of a node's activity. */
-export function summaryOf({ title, stats }: PipelineNode): string {
-  const { collected = 0, emitted = 0, working_cardinality: series = 0, alerts_triggered: alerts } = stats;
+export function summaryOf({ title, stats, passed }: PipelineNode): string {
+  const { collected = 0, working_cardinality: series = 0, alerts_triggered: alerts } = stats;
   if (alerts !== undefined) return alerts === 1 ? '1 event' : `${figure(alerts)} events`;
-  if (title === 'stream') return `${figure(emitted)} points in`;
-  if (filters.has(title)) return `${figure(emitted)} of ${figure(collected)} pass`;
-  if (givesBatches.has(title)) return `${figure(emitted)} batches${series > 0 ? `, ${figure(series)} series` : ''}`;
-  return `${figure(emitted > 0 ? emitted : collected)} points`;
+  if (title === 'stream') return `${figure(passed)} points in`;
+  if (filters.has(title)) return `${figure(passed)} of ${figure(collected)} pass`;
+  if (givesBatches.has(title)) return `${figure(passed)} batches${series > 0 ? `, ${figure(series)} series` : ''}`;
+  return `${figure(passed > 0 ? passed : collected)} points`;
 }
 
 /**
  * Explains why a filter passes on fewer points than it gets. Null if it passes all or none, or if errors may be the
  * cause.
  */
-export function filterHint({ name, title, stats }: PipelineNode, script: ScriptNodes): string | null {
-  const { collected = 0, emitted = 0, errors = 0 } = stats;
-  if ((title !== 'from' && title !== 'where') || errors > 0 || emitted === 0) return null;
-  const dropped = 1 - emitted / collected;
+export function filterHint({ name, title, stats, passed }: PipelineNode, script: ScriptNodes): string | null {
+  const { collected = 0, errors = 0 } = stats;
+  if ((title !== 'from' && title !== 'where') || errors > 0 || passed === 0) return null;
+  const dropped = 1 - passed / collected;
   const [measurement] = script.texts(name, 'measurement');
   const conditions = script.lambdas(name, title === 'from' ? 'where' : null).map((one) => formatExpression(one));
   if (dropped < 0.01 || (measurement === undefined && conditions.length === 0)) return null;

@@ -131,3 +131,15 @@ test('S1: the commands that delete and define a handler name the member', async 
     expect.stringMatching(/ && kapacitor -url http:\S+ define-topic-handler /),
   ]);
 });
+
+test('cancelling the deletion of a handler keeps it and shows no error', async () => {
+  const lab = await renderLab('topics', { screen: 'topics', prefersUndo: false });
+  await lab.pass(500);
+  await lab.user.click(screen.getByRole('button', { name: 'slack-ops' }));
+  await lab.user.click(screen.getByRole('button', { name: 'Delete slack-ops' }));
+  await lab.pass(100);
+  await lab.user.click(within(screen.getByRole('alertdialog')).getByRole('button', { name: 'Cancel' }));
+  await lab.pass(100);
+  expect(screen.getByRole('button', { name: 'slack-ops' })).toBeTruthy();
+  expect(screen.queryByText(/could not be deleted/)).toBeNull();
+});

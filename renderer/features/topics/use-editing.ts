@@ -3,7 +3,7 @@ import { Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import type { HandlerSpec } from '../../../member/alerts/event.ts';
 import type { Result } from '../../../member/base/result.ts';
-import { useMemberApi, type MemberApi } from '../../shared/api/member-api.ts';
+import { isCancelled, useMemberApi, type MemberApi } from '../../shared/api/member-api.ts';
 import { handlersPath } from '../../shared/api/topics.ts';
 import { useDraft } from '../../shared/drafts.ts';
 import { useAddress } from '../../shared/lab-context.tsx';
@@ -187,13 +187,13 @@ function define({ api, member, address }: Target, saved: HandlerSpec | null, han
   });
 }
 
-/** Deletes the handler. Returns an error message, or null on success. */
+/** Deletes the handler. Returns an error message, or null on success or if the user cancels. */
 async function remove(target: Target, handler: HandlerSpec): Promise<string | null> {
   const { topic, id } = handler;
   const { api, member, address } = target;
   const command = kapacitorCommand(address, 'delete', 'topic-handlers', topic, id);
   const done = await api.change(member, { method: 'DELETE', path: handlersPath(topic, id), command });
-  if (!done.ok) return done.error.message;
+  if (!done.ok) return isCancelled(done) ? null : done.error.message;
   const undo = async (): Promise<void> => {
     const back = await define(target, null, handler);
     if (!back.ok) showNote({ title: `Could not restore ${id}.`, original: back.error.message, tone: 'bad' });

@@ -60,3 +60,7 @@ test('a measurement counts for the settings and members that it was made with', 
 test('a limit may be kept by any margin', () => {
   expect([deviation(200, 100, true), deviation(200, 250, true), deviation(200, 100, false)]).toEqual([0, 0.25, -0.5]);
 });
+
+test('reads a duration in single quotes, which TOML allows', () => {
+  expect(settingsFrom((path) => (path === 'alert.delay-per-member' ? "'2s'" : undefined)).delayMs).toBe(2_000);
+});

@@ -37,9 +37,7 @@ const usual: ClusterSettings = {
 export function settingsFrom(valueOf: (path: string) => string | undefined): ClusterSettings {
   const read = (name: SettingName): number => {
     const text = valueOf(settingPaths[name]) ?? '0';
-    const number = text.startsWith('"')
-      ? Number((parseGoDuration(text.slice(1, -1)) ?? 0n) / 1_000_000n)
-      : Number(text);
+    const number = /^["']/.test(text) ? Number((parseGoDuration(text.slice(1, -1)) ?? 0n) / 1_000_000n) : Number(text);
     return number === 0 || !Number.isFinite(number) ? usual[name] : number;
   };
   return {
