@@ -31,17 +31,17 @@ test('every screen under load', async ({ lab, runningApp }) => {
 
   await visitAll(lab, 500);
   const [host = runningApp.pid] = descendantsLike(runningApp.pid, /browser\.js/);
-  const heaps = [await heapMb(session)];
+  const heaps = [await heapText(session)];
   const before = { alerts: await delivered(lab), cpu: cpuSeconds(host), ms: performance.now(), batches: load.sent() };
   const measured = await visitAll(lab, (minutes * 60_000) / screenNames.length);
   const seconds = (performance.now() - before.ms) / 1_000;
   const cpu = (cpuSeconds(host) - before.cpu) / seconds;
   const rate = (load.sent() - before.batches) / seconds;
   const alerts = ((await delivered(lab)) - before.alerts) / seconds;
-  heaps.push(await heapMb(session));
+  heaps.push(await heapText(session));
   // The heap grows at first, while lists fill up and code is compiled. A second round shows whether it levels off.
   await visitAll(lab, 120_000 / screenNames.length);
-  heaps.push(await heapMb(session));
+  heaps.push(await heapText(session));
   await load.stop();
 
   for (const [screen, { frames, firstSecond, shift }] of measured) {
@@ -51,7 +51,7 @@ test('every screen under load', async ({ lab, runningApp }) => {
   }
   const all = [...measured.values()].flatMap(({ frames }) => frames);
   console.log(`all screens            ${described(all)}`);
-  console.log(`heap before, after, and two minutes later: ${heaps.map((mb) => mb.toFixed(1)).join(', ')} MB`);
+  console.log(`heap before, after, and two minutes later: ${heaps.join(', ')}`);
   console.log(`host ${(cpu * 100).toFixed(1)} % of a core`);
   console.log(`${Math.round(rate * pointsPerBatch)} points/s written, ${Math.round(alerts)} alerts/s delivered`);
   expect(all.length).toBeGreaterThan(0);
@@ -83,10 +83,28 @@ function lowerPriority(pid: number): void {
   if (existsSync(session)) writeFileSync(session, String(constants.priority.PRIORITY_LOW));
 }
 
-async function heapMb(session: CDPSession): Promise<number> {
+interface HeapSnapshot {
+  readonly snapshot: { readonly meta: { readonly node_fields: string[]; readonly node_types: [string[]] } };
+  /** For each object, one number per entry of `node_fields`. The first is an index into `node_types[0]`. */
+  readonly nodes: number[];
+}
+
+/** The size of the page's heap, and how much of it is the page's data. The rest is mostly code that V8 has compiled. */
+async function heapText(session: CDPSession): Promise<string> {
   await session.send('HeapProfiler.collectGarbage');
   const { usedSize } = await session.send('Runtime.getHeapUsage');
-  return usedSize / 1_000_000;
+  let json = '';
+  const take = ({ chunk }: { readonly chunk: string }): void => void (json += chunk);
+  session.on('HeapProfiler.addHeapSnapshotChunk', take);
+  await session.send('HeapProfiler.takeHeapSnapshot');
+  session.off('HeapProfiler.addHeapSnapshotChunk', take);
+  const { snapshot, nodes } = JSON.parse(json) as HeapSnapshot;
+  const { node_fields: fields, node_types: types } = snapshot.meta;
+  const size = fields.indexOf('self_size');
+  let data = 0;
+  for (let at = 0; at < nodes.length; at += fields.length)
+    if (!/^(code|native)$/.test(types[0][nodes[at] ?? 0] ?? '')) data += nodes[at + size] ?? 0;
+  return `${(usedSize / 1e6).toFixed(1)} MB (data ${(data / 1e6).toFixed(1)})`;
 }
 
 /** A process's CPU time, which Linux counts in hundredths of a second. */

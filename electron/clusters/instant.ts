@@ -15,8 +15,8 @@ export function instantNs(text: string): bigint | undefined {
 
 /** Milliseconds since 1970, rounded down. Undefined if the text has a different format. */
 export function instantMs(text: string): number | undefined {
-  const ns = instantNs(text);
-  return ns === undefined ? undefined : Number(ns / 1_000_000n);
+  const ms = pattern.test(text) ? Date.parse(text) : Number.NaN;
+  return Number.isNaN(ms) ? undefined : ms;
 }
 
 /** Formats a duration, such as `38 ms`, `2.03 s` or `4 min 12 s`. */

@@ -1,7 +1,7 @@
 import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { InboxDelivery } from '../../contract/inbox.ts';
 import { DeliveryStore } from './delivery-store.ts';
 
@@ -9,7 +9,10 @@ let dir = '';
 beforeEach(() => {
   dir = mkdtempSync(join(tmpdir(), 'deliveries-'));
 });
-afterEach(() => rmSync(dir, { recursive: true, force: true }));
+afterEach(() => {
+  vi.useRealTimers();
+  rmSync(dir, { recursive: true, force: true });
+});
 
 const open = (): DeliveryStore => new DeliveryStore(join(dir, 'inbox.jsonl'));
 const delivery = (event: string, body = '{}'): Omit<InboxDelivery, 'seq' | 'isCut'> => ({
@@ -70,5 +73,20 @@ test('limits the number and size of stored deliveries', () => {
   expect(store.after(0).deliveries[0]).toMatchObject({ isCut: true, body: 'x'.repeat(65_536) });
   for (let i = 0; i < 1_000; i++) store.add(delivery(`e${i}`));
   expect([shown(store).length, store.after(0).first]).toEqual([1_000, 2]);
+  store.close();
+});
+
+test('a single delivery is saved at once, and those right after it within 200 ms', () => {
+  vi.useFakeTimers();
+  const store = open();
+  const saved = (): readonly string[] => {
+    const reopened = open();
+    reopened.close();
+    return shown(reopened);
+  };
+  for (const event of ['a', 'b', 'c']) store.add(delivery(event));
+  expect(saved()).toEqual(['1 a']);
+  vi.advanceTimersByTime(200);
+  expect(saved()).toEqual(['1 a', '2 b', '3 c']);
   store.close();
 });

@@ -11,6 +11,8 @@ const keptBytes = 16 * 1024 * 1024;
 const fileBytes = 16 * 1024 * 1024;
 /** Longer bodies are truncated. */
 const bodyLimit = 64 * 1024;
+/** After a write to the file, further deliveries are collected for this long. Writing each on its own is slow. */
+const writePauseMs = 200;
 
 /**
  * A line that is appended to the file each time the inbox is emptied or restored. It contains the sequence number of
@@ -23,6 +25,8 @@ interface Emptied {
 export class DeliveryStore {
   private readonly file: BoundedFile;
   private readonly kept: InboxDelivery[] = [];
+  private unwritten: (InboxDelivery | Emptied)[] = [];
+  private pause: NodeJS.Timeout | null = null;
   private bytes = 0;
   private last = 0;
   private first = 1;
@@ -53,7 +57,8 @@ export class DeliveryStore {
     const body = isCut ? delivery.body.slice(0, bodyLimit) : delivery.body;
     const whole: InboxDelivery = { ...delivery, body, isCut, seq: this.last + 1 };
     this.keep(whole);
-    this.file.append(`${JSON.stringify(whole)}\n`);
+    this.unwritten.push(whole);
+    if (this.pause === null) this.write();
   }
 
   after(seq: number): InboxPage {
@@ -65,12 +70,27 @@ export class DeliveryStore {
   empty(isEmpty: boolean): void {
     if (isEmpty) this.firstBefore = this.first;
     this.first = isEmpty ? this.last + 1 : this.firstBefore;
-    const line: Emptied = { first: this.first };
-    this.file.append(`${JSON.stringify(line)}\n`);
+    this.unwritten.push({ first: this.first });
+    this.write();
   }
 
   close(): void {
+    this.write();
+    this.endPause();
     this.file.close();
+  }
+
+  private write(): void {
+    this.endPause();
+    if (this.unwritten.length === 0) return;
+    this.file.append(this.unwritten.map((line) => `${JSON.stringify(line)}\n`).join(''));
+    this.unwritten = [];
+    this.pause = setTimeout(() => this.write(), writePauseMs);
+  }
+
+  private endPause(): void {
+    if (this.pause !== null) clearTimeout(this.pause);
+    this.pause = null;
   }
 
   private keep(delivery: InboxDelivery): void {
