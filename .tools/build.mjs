@@ -54,6 +54,7 @@ const parts = {
         'member/replay-recording': 'member/cli/replay-recording.ts',
         'member/check-scripts': 'member/cli/check-scripts.ts',
       });
+      requireNoZod(join(root, 'dist/member/kapacitord-main.js'));
       await bundleProtocols();
       await makeBytecode(join(root, 'dist/member/kapacitord.js'), bytecode);
     },
@@ -151,6 +152,12 @@ async function bundleProtocols() {
 function requireLatin1(file) {
   const [found] = /.{0,30}[^\0-\xff].{0,30}/.exec(readFileSync(file, 'utf8')) ?? [];
   if (found !== undefined) throw new Error(`${file}: write ${JSON.stringify(found)} with an escape such as \\u03bc`);
+}
+
+/** Fails the build if the member contains zod, which would slow down every start. Import only types from schema files. */
+function requireNoZod(file) {
+  if (readFileSync(file, 'utf8').includes('ZodError'))
+    throw new Error(`${file} contains zod; import only types from the files in member/api that use it`);
 }
 
 function newest(path) {

@@ -2,7 +2,11 @@
 // compiled from source, its bytecode is written to BYTECODE_FILE when the process exits. If it was loaded from
 // bytecode, the exit code indicates whether V8 accepted that bytecode.
 import { writeFileSync } from 'node:fs';
+import v8 from 'node:v8';
 import vm from 'node:vm';
+
+// Bytecode is valid only under the flags that were set when it was saved. A member loads it before it changes any.
+v8.setFlagsFromString = () => undefined;
 
 let program;
 vm.Script = class extends vm.Script {

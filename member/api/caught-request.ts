@@ -21,12 +21,3 @@ export const caughtRequest = z.object({
 });
 
 export type CaughtRequest = z.infer<typeof caughtRequest>;
-
-/** The event ID of a handler's test alert. Receivers can use it to recognize the alert as a test. */
-export function handlerTestId(topic: string, handler: string): string {
-  return `testing ${topic}:${handler}`;
-}
-
-export function isHandlerTest(event: string): boolean {
-  return event.startsWith('testing ');
-}

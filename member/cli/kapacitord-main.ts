@@ -4,6 +4,7 @@
  */
 import { errorText } from '../base/error-text.ts';
 import { version } from '../base/version.ts';
+import { tuneRuntime } from '../daemon/tune-runtime.ts';
 import { endWhenCutOff } from './client/cut-off.ts';
 import { Failure } from './client/failure.ts';
 import { parseFlags, type FlagSpec, type ParsedFlags } from './client/flags.ts';
@@ -90,6 +91,8 @@ async function main(args: readonly string[]): Promise<void> {
     case 'run': {
       const flags = parse('run', rest, runFlags);
       const { runDaemon } = await import('../daemon/main.ts');
+      // Only now, because V8 rejects cached bytecode once a flag has changed. That includes Node's built-in modules.
+      tuneRuntime();
       await runDaemon({ flags: flags.text, environment: process.env });
       return;
     }

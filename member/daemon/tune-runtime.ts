@@ -1,5 +1,5 @@
 /**
- * Configures V8 before any other code runs. A member's hot paths are a few loops over columns of data, each compiled
+ * Configures V8 before the member does its work. A member's hot paths are a few loops over columns of data, each compiled
  * once. With V8's default inlining limit, the optimizing compiler inlines the same functions into every loop. That
  * costs more CPU in the first few seconds than it ever saves (performance.md).
  */

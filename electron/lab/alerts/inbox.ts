@@ -6,7 +6,7 @@
  * write to members. Only the lab's owner may read from it.
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
-import { isHandlerTest } from '../../../member/api/caught-request.ts';
+import { isHandlerTest } from '../../../member/api/handler-test.ts';
 import { ok, err, type Result } from '../../../member/base/result.ts';
 import type { InboxDelivery as EventDelivery } from '../../clusters/alert-log.ts';
 import { isOwnCall } from '../access/own-call.ts';

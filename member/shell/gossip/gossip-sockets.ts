@@ -5,7 +5,7 @@
  */
 import { lookup } from 'node:dns/promises';
 import { createSocket, type Socket as PacketSocket } from 'node:dgram';
-import { createConnection, createServer, isIPv6, type Server, type Socket } from 'node:net';
+import { createConnection, createServer, type Server, type Socket } from 'node:net';
 import type { LinkFault } from '../../api/private-channel.ts';
 import { unreachable } from '../../base/assert.ts';
 import { errorText } from '../../base/error-text.ts';
@@ -395,4 +395,9 @@ function isWildcard(host: string): boolean {
 /** Removes the `::ffff:` prefix that a dual-stack socket adds to IPv4 addresses. */
 function plainIp(address: string): string {
   return address.startsWith('::ffff:') && address.includes('.') ? address.slice('::ffff:'.length) : address;
+}
+
+/** `address` must be an IP address. Node's own `isIPv6` would compile a large regular expression at every start. */
+function isIPv6(address: string): boolean {
+  return address.includes(':');
 }

@@ -6,7 +6,7 @@ import type { HostError } from '../../../electron/contract/requests.ts';
 import type { LevelName } from '../../../electron/contract/state.ts';
 import type { HandlerSpec } from '../../../member/alerts/event.ts';
 import { levels } from '../../../member/alerts/publication.ts';
-import { handlerTestId } from '../../../member/api/caught-request.ts';
+import { handlerTestId } from '../../../member/api/handler-test.ts';
 import { useMemberApi } from '../../shared/api/member-api.ts';
 import { titleOf } from '../../shared/deliveries/message.ts';
 import { DeliveryPreview } from '../../shared/deliveries/preview.tsx';

@@ -1,5 +1,5 @@
 /** `/cluster/handler-tests`: sends a test alert through one handler (http-api.md#alert-topics). */
-import { handlerTestId } from '../../../api/caught-request.ts';
+import { handlerTestId } from '../../../api/handler-test.ts';
 import { emptyEvent, type AlertEvent, type HandlerSpec, type PrepareHandler } from '../../../alerts/event.ts';
 import type { AttemptResult, HandlerPort } from '../../../alerts/handler-port.ts';
 import { levels, type Level } from '../../../alerts/publication.ts';
