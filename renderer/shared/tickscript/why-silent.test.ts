@@ -104,7 +104,7 @@ test.each([
     `${cpu}    |alert()\n        .crit(lambda: "usage_idle" < 10)\n        .topic('t')\n`,
     undefined,
     undefined,
-    /^alert2: .* "usage_idle" < 10 was never true\. usage_idle was between 60\.5 and 89\.5/,
+    /^alert2: .* "usage_idle" < 10 was never true\. In the first 100 points, usage_idle was between 60\.5 and 89\.5/,
   ],
   [
     'the alert has no topic and no handler',
@@ -118,7 +118,7 @@ test.each([
     `${cpu}        .where(lambda: "host" == 'web-3')\n${alert}`,
     undefined,
     undefined,
-    /^from1: .* "host" == 'web-3' was never true\. host was web-01, web-02/,
+    /^from1: .* "host" == 'web-3' was never true\. In the first 100 points, host was web-01, web-02/,
   ],
 ])('%s', (_, script, dbrps, written, expected) => {
   expect(explain(script, dbrps, written)).toMatch(expected);

@@ -62,17 +62,19 @@ class Reasons {
   private readonly node: PreviewNode;
   private readonly script: ScriptNodes;
   private readonly names: DataNames;
-  /** The points that reach the node. */
+  /** The first points that reach the node. */
   private readonly points: readonly PreviewPoint[];
+  /** Whether more points reach the node than `points` holds. */
+  private readonly hasMore: boolean;
 
   constructor(task: SilentTask, node: PreviewNode) {
     this.task = task;
     this.node = node;
     this.script = new ScriptNodes(task.script, task.vars);
     this.names = namesIn(task.writes);
-    this.points = task.outcome.nodes
-      .filter(({ name }) => task.outcome.dot.includes(`${name} -> ${node.name} `))
-      .flatMap(({ points, batches }) => [...points, ...batches.flatMap((batch) => batch.points)]);
+    const parents = task.outcome.nodes.filter(({ name }) => task.outcome.dot.includes(`${name} -> ${node.name} `));
+    this.points = parents.flatMap(({ points, batches }) => [...points, ...batches.flatMap((batch) => batch.points)]);
+    this.hasMore = parents.some(({ cutPoints }) => cutPoints > 0);
   }
 
   find(): string {
@@ -179,7 +181,8 @@ class Reasons {
       return `${this.node.kind === 'alert' ? 'never fires' : 'lets nothing through'}: '${text}' in single quotes is a string. ${remedy}`;
     const seen = [...new Set(names)].flatMap((name) => this.seen(name) ?? []);
     const verb = this.node.kind === 'alert' ? quiet : 'lets nothing through';
-    return `${verb}: ${formatExpression(lambda)} was never true. ${seen.join(' ')}`.trim();
+    const scope = this.hasMore && seen.length > 0 ? `In the first ${this.points.length} points, ` : '';
+    return `${verb}: ${formatExpression(lambda)} was never true. ${scope}${seen.join(' ')}`.trim();
   }
 
   private columns(): readonly string[] {
