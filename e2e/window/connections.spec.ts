@@ -60,7 +60,9 @@ test('M18, M23: one address is enough to see a whole cluster, and a member that 
   // When all members stop responding, the map still shows each member along with the age of its data.
   for (const { pid } of remote.ready.members.slice(0, 2)) process.kill(pid ?? 0, 'SIGKILL');
   await tab.click();
-  await expect(page.getByText(/^as of \d+\ss ago$/)).toHaveCount(3);
+  await expect(
+    page.getByRole('application', { name: 'Cluster map' }).getByText(/^no response for \d+\ss$/),
+  ).toHaveCount(3);
   await expect(page.getByRole('application', { name: 'Cluster map' })).toContainText('rank 0');
 });
 

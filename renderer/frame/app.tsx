@@ -59,7 +59,8 @@ function Window(): ReactElement {
   return (
     <FrameContext value={frame}>
       <div ref={root} className="h-full w-full">
-        <FrontTab />
+        {/* Screens measure themselves once they are shown, so they wait until the window's size is known. */}
+        {size !== null && <FrontTab />}
       </div>
     </FrameContext>
   );

@@ -18,6 +18,9 @@ import { dockTabsFor } from './places.tsx';
  */
 const pastPx = 300;
 
+/** The height that the dock leaves free: enough for the header, a two-line story and one row of labelled members. */
+const screenPx = 244;
+
 export function Dock(): ReactElement {
   const isOpen = useSession((state) => state.panes[state.screen].isDockOpen);
   const isMaximised = useSession((state) => state.isDockMaximised) && isOpen;
@@ -35,7 +38,7 @@ export function Dock(): ReactElement {
       ? { flex: '1 1 0' }
       : {
           height: isPast && active === 'timeline' ? Math.max(height, pastPx) : height,
-          maxHeight: 'calc(100% - 220px)',
+          maxHeight: `calc(100% - ${screenPx}px)`,
           minHeight: dockLimits.smallest,
         };
   return (
@@ -56,7 +59,10 @@ export function Dock(): ReactElement {
       >
         <DockTabs isOpen={isOpen} active={active} />
         <div className="ml-auto flex min-w-0 items-center gap-1.5">
-          {isOpen && !isHidden && pane?.tools}
+          {/* Tools that don't fit scroll, so the dock's own buttons stay visible. The padding is for focus rings. */}
+          <div className="relative -m-1 flex min-w-0 items-center gap-1.5 overflow-x-auto p-1 [scrollbar-width:none]">
+            {isOpen && !isHidden && pane?.tools}
+          </div>
           {isOpen && (
             <Button
               look="ghost"
@@ -131,8 +137,15 @@ function DockTabs({ isOpen, active }: { readonly isOpen: boolean; readonly activ
             )}
           >
             <Icon of={icon} size={14} className="text-ink-3" />
-            {/* In history view the timeline has more tools, so a narrow dock hides the inactive tabs' names. */}
-            <span className={classes(isPast && isOpen && !isOn && '@max-[1080px]:sr-only')}>{name}</span>
+            {/* Logs and the history view have more tools, so a narrow dock hides tab names, the active one last. */}
+            <span
+              className={classes(
+                isPast && isOpen && (isOn ? '@max-[800px]:sr-only' : '@max-[1080px]:sr-only'),
+                isOpen && !isOn && active === 'logs' && '@max-[800px]:sr-only',
+              )}
+            >
+              {name}
+            </span>
             {tab === 'terminals' && (
               <span aria-hidden="true" className="num font-normal text-ink-3">
                 {members}

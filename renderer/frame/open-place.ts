@@ -4,7 +4,7 @@ import type { Place } from '../../electron/contract/app-link.ts';
 import type { Desktop } from '../../electron/contract/desktop.ts';
 import type { ClusterTabs } from '../shared/cluster-tabs.ts';
 import { goTo, isScreen, openAlert, select } from '../shared/session.ts';
-import type { Replay } from '../state/replay.ts';
+import { showMoment } from '../shared/show-moment.ts';
 import { showNote } from '../ui/toasts.tsx';
 
 /**
@@ -39,26 +39,6 @@ function openPlace(tabs: ClusterTabs, { cluster, at, screen, alert, member }: Pl
   if (screen !== null && isScreen(screen)) goTo(screen);
   if (alert !== null) openAlert(alert);
   if (member !== null) select({ kind: 'member', name: member });
-}
-
-/** Shows the lab at the given time. If that time is outside the recorded history, a toast tells the user. */
-function showMoment(replay: Replay, cluster: string, at: number): void {
-  replay.goTo(at);
-  const check = (): void => {
-    const { at: shown, isReading } = replay.moment.getState();
-    if (isReading) return;
-    stop();
-    if (shown !== null && Math.abs(shown - at) < 1_000) return;
-    if (!replay.isFilm) replay.leave();
-    showNote({
-      title: `${cluster} has no record of that moment.`,
-      text: 'A lab keeps only the last hour. For anything earlier, open a saved history file.',
-      icon: Link2Off,
-      tone: 'bad',
-    });
-  };
-  const stop = replay.moment.subscribe(check);
-  check();
 }
 
 /**

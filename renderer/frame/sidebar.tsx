@@ -144,8 +144,9 @@ function LabHead(): ReactElement {
 }
 
 const link = 'flex h-7 w-full shrink-0 items-center gap-[9px] rounded-sm px-2 text-ink-2 hover:bg-hover';
+/** In a low window, these links shrink before the sidebar starts to scroll. */
 const railLink =
-  'relative flex h-[34px] w-9 shrink-0 items-center justify-center gap-1 rounded-sm text-ink-2 hover:bg-hover';
+  'relative flex h-[34px] min-h-7 w-9 items-center justify-center gap-1 rounded-sm text-ink-2 hover:bg-hover';
 
 function ScreenLink({ screen, note }: { readonly screen: ScreenPlace; readonly note: string | null }): ReactElement {
   const { isNarrow } = useFrame();
@@ -232,6 +233,12 @@ function noteOf(host: HostState, member: MemberFacts, owner: Owner | undefined):
   if (member.badge !== null) return member.badge;
   const { sides } = clusterSides(host);
   if (sides.length > 1 && sides.some((side) => side.length === 1 && side[0] === member.name)) return 'alone';
+  const rollout = host.connection?.rollout;
+  if (rollout?.status === 'running' || rollout?.status === 'paused') {
+    const state = rollout.members.find(({ name }) => name === member.name)?.state;
+    if (state === 'watched') return 'monitored';
+    if (state === 'done' || state === 'changed') return 'changed';
+  }
   if (owner === undefined) return null;
   if (owner.tookOver !== null) return 'took over';
   return owner.wait === null ? null : 'holds 1';

@@ -109,6 +109,25 @@ function EditingFacts(): ReactElement | null {
   );
 }
 
+/** A rollout continues while the user is on another screen, so the status bar shows it too. */
+function RolloutFact(): ReactElement | null {
+  const rollout = useHost((host) => host.connection?.rollout ?? null);
+  if (rollout === null || rollout.status === 'done' || rollout.status === 'rolled-back') return null;
+  const reached = `${rollout.members.filter(({ state }) => state !== 'waiting').length} of ${rollout.members.length}`;
+  const words = {
+    running: `rolling out, ${reached}`,
+    paused: `rollout paused, ${reached}`,
+    'rolling-back': 'rolling back',
+    stuck: 'last rollback failed',
+  };
+  return (
+    <>
+      <Sep />
+      <span>{words[rollout.status]}</span>
+    </>
+  );
+}
+
 function LabFacts(): ReactElement {
   const { isNarrow } = useFrame();
   const faults = useHost((host) => host.faults.length);
@@ -135,6 +154,7 @@ function LabFacts(): ReactElement {
           </span>
         </>
       )}
+      <RolloutFact />
       {isLab && <Sep />}
       {!isLab ? null : isInTerminals ? (
         <span className="overflow-hidden text-ellipsis">
@@ -142,7 +162,9 @@ function LabFacts(): ReactElement {
         </span>
       ) : (
         <>
-          <span>{rate === null ? 'data rate unknown' : `${figure(rate)} points/s`}</span>
+          <span title="The lab’s sample data. Points that you write yourself are not counted.">
+            {rate === null ? 'data rate unknown' : `${figure(rate)} points/s`}
+          </span>
           <Sep />
           <button type="button" onClick={() => goTo('alerts', 'inbox')} className="hover:text-ink-1">
             Inbox {figure(deliveries)}

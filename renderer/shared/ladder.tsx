@@ -5,7 +5,7 @@
 import { Check, Minus, X } from 'lucide-react';
 import type { ReactElement } from 'react';
 import type { ProbeReport, ProbeStep } from '../../electron/contract/connections.ts';
-import { duration } from '../state/words.ts';
+import { clock, duration } from '../state/words.ts';
 import { classes } from '../ui/class-names.ts';
 import { StatusGlyph } from '../ui/glyphs.tsx';
 import { Icon } from '../ui/icon.tsx';
@@ -73,6 +73,12 @@ export function StepTable({ report }: { readonly report: ProbeReport }): ReactEl
       })}
     </ol>
   );
+}
+
+/** The report as plain text, for the clipboard. */
+export function reportText({ url, at, steps, cause }: ProbeReport): string {
+  const lines = steps.map(({ id, state, detail }) => `${stepNames[id]}: ${state} ${detail}`.trim());
+  return [`${url} at ${clock(at)}`, ...lines, ...(cause === null ? [] : [cause])].join('\n');
 }
 
 /** The total time of all steps. */

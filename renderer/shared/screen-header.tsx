@@ -85,7 +85,7 @@ export function ScreenHeader({
       >
         {facts}
       </div>
-      <div className="ml-auto flex items-center gap-2">
+      <div className="ml-auto flex min-w-0 items-center gap-2">
         {isPast ? (
           <PastActions />
         ) : (
@@ -205,7 +205,7 @@ function FaultButtons(): ReactElement | null {
       >
         {isNarrow ? null : 'Undo'}
       </Button>
-      <span className="inline-flex h-7 items-stretch rounded-sm bg-fault-soft font-medium text-fault shadow-fault">
+      <span className="inline-flex h-7 shrink-0 rounded-sm bg-fault-soft font-medium text-fault shadow-fault">
         <ButtonMenu
           label="Active faults"
           groups={[items]}

@@ -183,9 +183,16 @@ test('the label of a wait is beside the copies that were dropped meanwhile, and 
   const [wait] = bars(picture, 'wait');
   const half = ((wait?.label?.length ?? 0) * 6) / 2;
   const middle = wait?.labelX ?? 0;
-  expect(wait?.label).toBe('waits 2 s');
+  expect(wait?.label).toMatch(/^(waits )?up to 2 s$/);
   for (const mark of [...drawn(picture, 'dropped'), ...drawn(picture, 'tick')])
     expect('x' in mark && Math.abs(mark.x - middle)).toBeGreaterThan(half);
+});
+
+test('a wait that ends early shows its delay as a limit', () => {
+  const steps = [aStep('waiting', three, event + 14, { rank: 1 }), aStep('told', three, event + 40, { rank: 1 })];
+  const alert = anAlert({ at: event, owners: [two, three], outcome: 'once', steps });
+  const picture = lifeOfAlert(aHost(), emptyHistory, alert, 858, event + 60_000);
+  expect(bars(picture, 'wait').map((bar) => bar.label)).toEqual(['waits up to 2 s']);
 });
 
 test('a duplicate from another publisher does not end a wait', () => {

@@ -436,7 +436,10 @@ function waitBar(layout: Layout, step: AlertStep): readonly LifeMark[] {
   const [x1, x2] = [scale.x(step.at), scale.x(ended?.at ?? now)];
   const rank = step.rank ?? 1;
   const delay = host.lab.plan.delayPerMemberMs;
-  const labels = [waitText('waits', rank, delay), `waits ${duration(rank * delay)}`];
+  const limit = duration(rank * delay);
+  const hasEndedEarly = ended !== undefined && ended.did !== 'took-over' && ended.at - step.at < rank * delay;
+  const short = hasEndedEarly ? `up to ${limit}` : `waits ${limit}`;
+  const labels = [hasEndedEarly ? `waits ${short}` : waitText('waits', rank, delay), short];
   return [
     {
       kind: 'bar',
@@ -445,7 +448,7 @@ function waitBar(layout: Layout, step: AlertStep): readonly LifeMark[] {
       x2: Math.max(x2, x1 + 3),
       y: lineOf(step.member),
       label: labels.find((label) => x2 - x1 > label.length * 6 + 24) ?? null,
-      short: `waits ${duration(rank * delay)}`,
+      short,
     },
   ];
 }

@@ -118,6 +118,19 @@ function wordsOf(there: Lane, back: Lane): string {
   return kinds.includes('not-yet') ? 'not yet' : 'unanswered';
 }
 
+/** Counts the links by state, such as `20 of 21 healthy, 0.3 ms to 1.4 ms. 1 slow 200 ms.` */
+export function linksSummary(links: readonly LinkFacts[]): string {
+  const healthy = links.filter((link) => link.words === 'healthy');
+  const times = healthy.flatMap(({ there, back }) => [there.roundTripMs, back.roundTripMs]).filter((ms) => ms !== null);
+  const range = times.length === 0 ? [] : [duration(Math.min(...times)), duration(Math.max(...times))];
+  const latency = range.length === 0 ? '' : `, ${[...new Set(range)].join(' to ')}`;
+  const states = links.map(({ words }) => (words === 'not yet' ? 'not connected yet' : words));
+  const others = [...new Set(states)]
+    .filter((state) => state !== 'healthy')
+    .map((state) => ` ${states.filter((each) => each === state).length} ${state}.`);
+  return `${healthy.length} of ${links.length} healthy${latency}.${others.join('')}`;
+}
+
 /** A link's short name, made of its members' numbers, such as `1–3`. */
 export function shortLink(a: string, b: string): string {
   return `${numberOf(a)}–${numberOf(b)}`;

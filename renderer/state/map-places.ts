@@ -186,8 +186,8 @@ function placeRows(names: readonly string[], { left, right, height }: Frame): La
   const gap = rows === 1 ? 34 : 24;
   const pitch = { x: (right - left - 2 * gap) / columns, y: Math.min(72, (height - 24) / rows) };
   const lines = rows > 1 || pitch.x < 74 ? 0 : 1;
-  // Below each ring there must be room for the name and one more line.
-  const tallest = rows === 1 ? height / 2 - 42 : pitch.y / 2 - 4;
+  // Below each ring there must be room for a suspect's countdown arc, the name and one more line.
+  const tallest = rows === 1 ? height / 2 - 50 : pitch.y / 2 - 4;
   const radius = Math.round(Math.max(12, Math.min(rows === 1 ? 36 : 26, pitch.x / 2 - 9, tallest)));
   const center = { x: (left + right) / 2, y: height / 2 };
   const spots = names.map((_, index): Spot => {

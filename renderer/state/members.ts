@@ -122,6 +122,11 @@ function sinceOf(member: LabMember, status: MapStatus, believers: readonly ViewO
   return status === 'alive' ? Math.max(...times) : Math.min(...times);
 }
 
+/** Whether a remote member does not respond and no other member reports its status. It may still be running. */
+export function isOutOfReach({ status, process }: MemberFacts): boolean {
+  return status === 'unknown' && process === 'unreachable';
+}
+
 export function carriesOn(facts: MemberFacts): boolean {
   return facts.status === 'alive';
 }

@@ -125,11 +125,14 @@ function fitsFor(isLow: boolean): readonly Fit[] {
   ];
 }
 
-/** The space needed for one member: its ring, plus its name if names are shown. */
+/**
+ * The space needed for one member: its ring, the outer ring that marks a sender, and its name if names are shown. If
+ * the radius is below 32, an owner's rank doesn't fit inside the ring and takes another line below the name.
+ */
 function cellOf({ radius, hasNames }: Fit): { readonly width: number; readonly height: number } {
-  return hasNames
-    ? { width: Math.max(78, 2 * radius + 34), height: 2 * radius + 42 }
-    : { width: 2 * radius + 10, height: 2 * radius + 10 };
+  if (hasNames) return { width: Math.max(78, 2 * radius + 34), height: 2 * radius + (radius < 32 ? 58 : 42) };
+  const side = 2 * radius + Math.min(16, radius);
+  return { width: side, height: side };
 }
 
 function boxesOf(groups: readonly Group[], fit: Fit): readonly Box[] {

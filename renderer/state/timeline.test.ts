@@ -105,6 +105,21 @@ test('if labels of alerts are too close, the later one wins', () => {
   ]);
 });
 
+test('an owner that delivers after another owner is labelled "delivered too"', () => {
+  const labelsOf = (deliverers: readonly number[]) => {
+    const alert = anAlert({
+      at: anchor - 6_000,
+      outcome: 'duplicate',
+      deliveries: deliverers.map((number, index) => ({ member: idOf(number), at: anchor - 3_990 + index, path: '/' })),
+      steps: [aStep('took-over', memberName(3), anchor - 4_000, { rank: 1 })],
+    });
+    const { past } = timelineScene(aHost({ alerts: [alert] }), history, 'cpu-alerts', frame, anchor);
+    return past.flatMap((mark) => (mark.kind === 'takeover' ? [mark.label] : []));
+  };
+  expect(labelsOf([2, 3])).toEqual(['delivered too']);
+  expect(labelsOf([3, 2])).toEqual(['took over']);
+});
+
 test('takeovers close together have one label, and so does a takeover just before a deadline', () => {
   const takeover = (ago: number) =>
     anAlert({

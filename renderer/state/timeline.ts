@@ -3,7 +3,7 @@
  * labels. Upcoming deadlines are to the right of the current time. Positions are in pixels relative to a fixed anchor
  * time, so the drawing only needs to be shifted as time passes.
  */
-import type { AlertStep, HostState } from '../../electron/contract/state.ts';
+import type { AlertRecord, AlertStep, HostState } from '../../electron/contract/state.ts';
 import { startOf } from '../../electron/contract/alert-times.ts';
 import { faultGroups, inRows, type FaultGroup } from './fault-groups.ts';
 import type { History, StatusSpan } from './history.ts';
@@ -340,6 +340,12 @@ function firstTakeovers(steps: readonly AlertStep[]): readonly AlertStep[] {
   return takeovers.filter((step, index) => takeovers.findIndex((other) => other.member === step.member) === index);
 }
 
+/** Whether this member delivered the alert although another member had already delivered it. */
+function isSecondDeliverer({ members }: HostState, alert: AlertRecord, member: string): boolean {
+  const deliverers = alert.deliveries.map((delivery) => nameOf(members, delivery.member ?? ''));
+  return alert.outcome === 'duplicate' && deliverers.indexOf(nameOf(members, member)) > 0;
+}
+
 function takeoverMarks({ host, x, from, isSeen, laneY }: Draw): readonly TimelineMark[] {
   return host.alerts
     .filter((alert) => isActive(alert, from))
@@ -350,7 +356,7 @@ function takeoverMarks({ host, x, from, isSeen, laneY }: Draw): readonly Timelin
           kind: 'takeover',
           x: x(step.at),
           y: laneY(`member:${nameOf(host.members, step.member)}`),
-          label: 'took over',
+          label: isSecondDeliverer(host, alert, step.member) ? 'delivered too' : 'took over',
         })),
     );
 }

@@ -40,6 +40,7 @@ export const split =
     const count = groups.flat().length;
     const all = members(count, now).map((member) => ({
       ...member,
+      seenAt: now,
       views: member.views.map((view) =>
         areTogether(member.name, view.member) ? view : aView(view.member, 'dead', { since: now - 32_000 }),
       ),
@@ -51,7 +52,10 @@ export const split =
       ...withOwners(count, owners),
       members: all,
       links: pairs.map(([from, to]) => ({ from, to, ...healthyLink, cut: true })),
-      faults: [{ id: 'cut', kind: 'cut', members: [...(pairs[0] ?? [])], since: now - 38_000 }],
+      // Like the real lab, list one fault for each link that is cut.
+      faults: pairs
+        .filter(([from, to]) => from < to)
+        .map((pair) => ({ id: pair.join(), kind: 'cut' as const, members: [...pair], since: now - 38_000 })),
       alerts: [deliveredTwice(now - 10_000, owners)],
     };
   };
@@ -89,6 +93,7 @@ export const crashedAndIsolated =
     };
   };
 
+/** The second owner delivers without waiting, because it considers the first owner dead (rule D18). */
 function deliveredTwice(at: number, [first, second]: readonly [number, number]): AlertRecord {
   return anAlert({
     key: 'twice',
@@ -97,13 +102,13 @@ function deliveredTwice(at: number, [first, second]: readonly [number, number]):
     cause: 'an owner was cut off while it was handling the alert',
     deliveries: [
       { member: idOf(first), at: at + 40, path: '/t/cpu-alerts' },
-      { member: idOf(second), at: at + 2_030, path: '/t/cpu-alerts' },
+      { member: idOf(second), at: at + 50, path: '/t/cpu-alerts' },
     ],
     steps: [
       aStep('published', memberName(first), at + 12, { rank: 0 }),
       aStep('handled', memberName(first), at + 20, { rank: 0 }),
-      aStep('waiting', memberName(second), at + 14, { rank: 1 }),
-      aStep('took-over', memberName(second), at + 2_014, { rank: 1 }),
+      aStep('published', memberName(second), at + 22, { rank: 1 }),
+      aStep('handled', memberName(second), at + 30, { rank: 1 }),
     ],
   });
 }

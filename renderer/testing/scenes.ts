@@ -90,7 +90,7 @@ export function takenOver(at: number): AlertRecord {
       aStep('published', memberName(3), at + 12, { rank: 1 }),
       aStep('waiting', memberName(3), at + 13, { rank: 1 }),
       aStep('published', memberName(1), at + 14),
-      aStep('took-over', memberName(3), at + 2_013, { rank: 1, note: 'kapacitor-2 was silent' }),
+      aStep('took-over', memberName(3), at + 2_013, { rank: 1, note: 'after 2 s, kapacitor-2 silent' }),
       aStep('attempted', memberName(3), at + 2_034, { rank: 1, note: 'pager: POST /t/cpu-alerts, 200 in 21 ms' }),
     ],
   });
@@ -198,7 +198,10 @@ const scenes: Readonly<Record<string, Scene>> = {
         lab: aLab({
           status: 'planned',
           inbox: null,
-          plan: aPlan(3, { portNotes: [{ port: 19_091, holder: 'kafka (pid 2114)', instead: 19_099 }] }),
+          plan: aPlan(3, {
+            members: aPlan().members.map((member) => (member.rpc === 19_091 ? { ...member, rpc: 19_099 } : member)),
+            portNotes: [{ port: 19_091, holder: 'kafka (pid 2114)', instead: 19_099 }],
+          }),
         }),
       }),
     }),
@@ -320,7 +323,12 @@ const scenes: Readonly<Record<string, Scene>> = {
   },
   slow: {
     title: 'Everything is read slowly',
-    make: (now) => ({ state: runningHost(now), answerAfterMs: 700 }),
+    make: (now) => ({
+      state: runningHost(now, fakeTopicState(now)),
+      api: { ...fakeTopicApi(), ...fakeTasks(), ...fakeRecordings(), ...statistics(now) },
+      inbox: fakeDeliveries(now),
+      answerAfterMs: 700,
+    }),
   },
   'reading-remote': {
     title: 'Nothing has been read from a connection yet',

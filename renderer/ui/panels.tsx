@@ -32,6 +32,8 @@ export function EmptyPanel({
 
 interface LoadingPanelProps {
   readonly what: string;
+  /** The accessible name of the status. */
+  readonly label?: string;
   readonly note?: string;
   /**
    * Whether to show the elapsed time. Set this to false if the work began before the panel appeared, because the timer
@@ -40,9 +42,9 @@ interface LoadingPanelProps {
   readonly isTimed?: boolean;
 }
 
-export function LoadingPanel({ what, note, isTimed = true }: LoadingPanelProps): ReactElement {
+export function LoadingPanel({ what, label, note, isTimed = true }: LoadingPanelProps): ReactElement {
   return (
-    <div role="status" className="px-[18px] py-4">
+    <div role="status" aria-label={label} className="px-[18px] py-4">
       <div className="mb-3.5 flex items-center gap-2">
         <StatusGlyph of="starting" size={14} />
         <span className="font-[550]">{what}</span>

@@ -42,6 +42,13 @@ export function textDiff(before: string, after: string, context = 1): TextDiff {
   return { added: count('added'), removed: count('removed'), parts };
 }
 
+/** Every line of both texts. Equal texts have no hunks, so their lines are listed directly. */
+function wholeDiff(before: string, after: string): TextDiff['parts'] {
+  if (before !== after) return textDiff(before, after, Infinity).parts;
+  const lines = after.replace(/\n$/, '').split('\n');
+  return [{ skipped: 0, lines: lines.map((text, index) => ({ number: index + 1, kind: 'same', text })) }];
+}
+
 const looks = { same: '', added: 'bg-(--kl-add-bg)', removed: 'bg-(--kl-del-bg)' } as const;
 const signs = { same: ' ', added: '+', removed: '−' } as const;
 const words = { same: '', added: 'added: ', removed: 'removed: ' } as const;
@@ -53,15 +60,21 @@ export function TextDiffView({
   after,
   secrets = nothing,
   language = null,
+  isWhole = false,
   className,
 }: {
   readonly before: string;
   readonly after: string;
   readonly secrets?: FindSecrets;
   readonly language?: Language | null;
+  /** Whether to show all unchanged lines too. */
+  readonly isWhole?: boolean;
   readonly className?: string;
 }): ReactElement {
-  const { parts } = useMemo(() => textDiff(before, after), [before, after]);
+  const parts = useMemo(
+    () => (isWhole ? wholeDiff(before, after) : textDiff(before, after).parts),
+    [before, after, isWhole],
+  );
   const [old, now] = useMemo(
     () => [hiddenLines(before, secrets, language), hiddenLines(after, secrets, language)] as const,
     [before, after, secrets, language],

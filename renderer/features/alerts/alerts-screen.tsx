@@ -92,7 +92,7 @@ function AlertActions({
         label="Filter by ID or member"
         value={filter.text}
         onChange={(text) => onFilter({ ...filter, text })}
-        className="w-44"
+        className="w-44 min-w-20 [&>input]:text-ellipsis"
       />
       {isLab && <SendTest isBare={isNarrow} />}
     </>
@@ -128,7 +128,7 @@ function TopicFilter({
       trigger={
         <button
           type="button"
-          className="flex h-7 w-34 items-center gap-2 rounded-sm bg-sunken px-[9px] text-xs shadow-line hover:bg-overlay"
+          className="flex h-7 w-34 min-w-28 items-center gap-2 rounded-sm bg-sunken px-[9px] text-xs shadow-line hover:bg-overlay"
         >
           <Spoken layout="through" name="Topic filter">
             <Icon of={Split} size={13} />

@@ -6,6 +6,7 @@ import type { ConfigCheck, MemberConfigFile } from '../../../electron/contract/c
 import { tomlEntries, valueText, type TomlEntry } from '../../../member/base/toml-text.ts';
 import { optionAt } from '../../../member/config/schema.ts';
 import type { Configs } from '../../shared/api/use-configs.ts';
+import { useCursorWords } from '../../shared/editing.ts';
 import { useFrame } from '../../shared/frame-context.tsx';
 import { useInspectorOpen } from '../../shared/use-inspector.ts';
 import { Button } from '../../ui/button.tsx';
@@ -38,6 +39,7 @@ export function ConfigEditor(props: ConfigEditorProps): ReactElement {
   const isInspectorOpen = useInspectorOpen();
   const [view, setView] = useState<EditorView | null>(null);
   const [line, setLine] = useState(1);
+  const showCursor = useCursorWords('TOML');
   const entries = useMemo(() => tomlEntries(text), [text]);
   const problem = check?.problem ?? null;
   const wrongLine = problem?.line ?? null;
@@ -82,7 +84,10 @@ export function ConfigEditor(props: ConfigEditorProps): ReactElement {
           label={`kapacitor.conf of ${name}`}
           value={text}
           onChange={onChange}
-          onCursor={(cursor) => setLine(cursor.line)}
+          onCursor={(cursor) => {
+            setLine(cursor.line);
+            showCursor(cursor);
+          }}
           extensions={configLanguage}
           notes={notes}
           className="flex-1 bg-sunken"

@@ -125,3 +125,20 @@ test('shows how long an alert waits with the running, the edited and the default
   ]);
   await lab.user.click(screen.getByRole('button', { name: 'Discard' }));
 });
+
+test('offers no command for a wrong value, or for an option that the lab manages', async () => {
+  const lab = await configuration();
+  await write(lab, '"2s"', '"5s"');
+  expect(inspector().textContent).toContain('kapacitor-lab config kapacitor-1 alert.delay-per-member=5s');
+  await write(lab, '"5s"', '"5"');
+  expect(inspector().textContent).not.toContain('kapacitor-lab config');
+  await write(lab, 'hostname', 'hostname');
+  expect(inspector().textContent).toContain('Managed by the lab.');
+  expect(inspector().textContent).not.toContain('kapacitor-lab config');
+});
+
+test('shows the position of the cursor in the status bar', async () => {
+  await configuration();
+  act(() => editor().dispatch({ selection: { anchor: 2 } }));
+  expect(screen.getByLabelText('Status').textContent).toContain('Line 1, column 3TOML');
+});

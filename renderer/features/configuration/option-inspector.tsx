@@ -95,6 +95,7 @@ function Option({
   const { section, key, field } = option;
   const written = valueText(text, entry);
   const change = { path, value: written };
+  const isLocked = config.locked.includes(path);
   const [standard, isDelay] = [defaultText(field), path === settingPaths.delayMs];
   const sources = {
     default: 'default',
@@ -129,7 +130,7 @@ function Option({
           <dt>Default</dt>
           <dd className="mono">{standard}</dd>
           <dt>Allowed</dt>
-          <dd>{config.locked.includes(path) ? 'Managed by the lab.' : allowedText(field)}</dd>
+          <dd>{isLocked ? 'Managed by the lab.' : allowedText(field)}</dd>
           <Others name={name} path={path} configs={configs} />
           <dt>Takes effect</dt>
           <dd>after a restart, which takes about 1 s</dd>
@@ -170,9 +171,11 @@ function Option({
           </Button>
         </Part>
       )}
-      <Part title="On the command line">
-        <Command line={configCommand(name, [change], () => field.secret)} />
-      </Part>
+      {!isWrong && !isLocked && (
+        <Part title="On the command line">
+          <Command line={configCommand(name, [change], () => field.secret)} />
+        </Part>
+      )}
     </>
   );
 }

@@ -1,12 +1,14 @@
 /** All labs on this computer, and all connections to remote clusters. Each opens in its own tab. */
 import { FlaskConical, Plug, Plus } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
+import { useStore } from 'zustand';
 import type { ConnectionSettings } from '../../../electron/contract/connections.ts';
 import type { ClusterSummary } from '../../../electron/contract/state.ts';
-import { hueOf, useTabs, useTabsState } from '../../shared/cluster-tabs.ts';
+import { hueOf, useTabs, useTabsState, type ClusterTab } from '../../shared/cluster-tabs.ts';
 import { useFrame } from '../../shared/frame-context.tsx';
 import { LoadingColumns } from '../../shared/loading-columns.tsx';
 import { connectTo, session, useSession } from '../../shared/session.ts';
+import { answers } from '../../state/sides.ts';
 import { counted, dayAndTime } from '../../state/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { Chip, StatusChip } from '../../ui/chip.tsx';
@@ -159,7 +161,7 @@ function ClusterRow({
             </span>
           )}
         </span>
-        {connection === null && <StateChip status={status} />}
+        {connection === null ? <StateChip status={status} /> : tab !== undefined && <HealthChip tab={tab} />}
       </button>
     </li>
   );
@@ -173,6 +175,19 @@ function StateChip({ status }: { readonly status: ClusterSummary['status'] }): R
   if (status === 'running') return <StatusChip of="alive">running</StatusChip>;
   if (status === 'failed') return <StatusChip of="failed">did not start</StatusChip>;
   return <Chip>{status === 'planned' ? 'new' : status}</Chip>;
+}
+
+/** Shows how many members respond. It needs an open tab, because the list itself never contacts a cluster. */
+function HealthChip({ tab }: { readonly tab: ClusterTab }): ReactElement | null {
+  const members = useStore(tab.handle.feed.live, ({ connection, host }) =>
+    connection === 'lost' ? undefined : host?.members,
+  );
+  if (members === undefined) return null;
+  const up = members.filter(answers).length;
+  if (up > 0 && up === members.length) return <StatusChip of="alive">connected</StatusChip>;
+  if (up > 0) return <StatusChip of="suspect">{`${up} of ${members.length}`}</StatusChip>;
+  if (members.some(({ process }) => process === 'starting')) return <Chip>connecting</Chip>;
+  return <StatusChip of="dead">no response</StatusChip>;
 }
 
 function LabDetail({ lab }: { readonly lab: ClusterSummary }): ReactElement {

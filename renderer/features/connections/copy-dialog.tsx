@@ -4,9 +4,11 @@
 import { BellOff, Check, KeyRound, Minus } from 'lucide-react';
 import { useEffect, useState, type ReactElement } from 'react';
 import type { ClusterContents, CopyResult, CopyName } from '../../../electron/contract/connections.ts';
+import { shellWord } from '../../../electron/contract/shell-word.ts';
 import { useTabs } from '../../shared/cluster-tabs.ts';
 import { counted, duration } from '../../state/words.ts';
 import { Button } from '../../ui/button.tsx';
+import { CommandLine } from '../../ui/copy-button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { CheckField } from '../../ui/fields.tsx';
 import { StatusGlyph } from '../../ui/glyphs.tsx';
@@ -29,6 +31,9 @@ export function CopyDialog({ from, onClose }: { readonly from: string; readonly 
   const { contents, chosen, done, error, isBusy } = copy;
   if (done !== null) return <DoneDialog from={from} lab={done.lab} result={done.result} onClose={onClose} />;
   const target = copy.into === '' ? 'a new lab' : copy.into;
+  // The command always copies everything, so it is only shown while everything is ticked.
+  const isAll = contents?.items.every((item) => item.problem !== null || chosen.has(keyOf(item))) === true;
+  const words = copy.into === '' ? [from] : [from, copy.into];
   return (
     <Dialog
       label={`Copy ${from} into a lab`}
@@ -36,19 +41,23 @@ export function CopyDialog({ from, onClose }: { readonly from: string; readonly 
       onClose={onClose}
       width={820}
       foot={
-        <span className="ml-auto flex items-center gap-2">
-          {isBusy && (
-            <span role="status" className="flex items-center gap-2 text-xs text-ink-2">
-              <StatusGlyph of="starting" size={12} /> Starting the lab and copying everything. This takes a few seconds.
-            </span>
-          )}
-          <Button look="ghost" onClick={onClose}>
-            Cancel
-          </Button>
-          <Button look="primary" isOff={isBusy || chosen.size === 0} onClick={copy.run}>
-            Copy into {target}
-          </Button>
-        </span>
+        <>
+          {isAll && !isBusy && <CommandLine line={`kapacitor-lab copy ${words.map(shellWord).join(' ')}`} />}
+          <span className="ml-auto flex items-center gap-2">
+            {isBusy && (
+              <span role="status" className="flex items-center gap-2 text-xs text-ink-2">
+                <StatusGlyph of="starting" size={12} /> Starting the lab and copying everything. This takes a few
+                seconds.
+              </span>
+            )}
+            <Button look="ghost" onClick={onClose}>
+              Cancel
+            </Button>
+            <Button look="primary" isOff={isBusy || chosen.size === 0} onClick={copy.run}>
+              Copy into {target}
+            </Button>
+          </span>
+        </>
       }
     >
       <div className="grid min-h-0 grid-cols-[1fr_280px] gap-x-5 gap-y-3.5 overflow-y-auto px-[22px] pb-[18px]">
@@ -81,6 +90,7 @@ export function CopyDialog({ from, onClose }: { readonly from: string; readonly 
             </span>
           </p>
           {contents !== null && contents.secrets.length > 0 && <Secrets from={from} secrets={contents.secrets} />}
+          <p className="text-ink-2">Data points and recordings are not copied.</p>
         </aside>
       </div>
     </Dialog>
@@ -174,8 +184,9 @@ function Group({ title, items, chosen, onChoose }: GroupProps): ReactElement | n
               isOff={item.problem !== null}
               onChange={(isOn) => onChoose([item], isOn)}
             >
-              <span className="w-40 overflow-hidden font-[550] text-ellipsis">{item.id}</span>
+              <span className="w-40 shrink-0 overflow-hidden font-[550] text-ellipsis">{item.id}</span>
               <span className="text-xs text-ink-3">
+                {item.problem !== null && <span className="text-suspect">cannot be copied: </span>}
                 {item.problem ?? [item.detail, ...(item.topic === null ? [] : [`topic ${item.topic}`])].join(', ')}
               </span>
             </CheckField>

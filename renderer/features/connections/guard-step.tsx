@@ -1,5 +1,6 @@
 import type { ReactElement, ReactNode } from 'react';
-import { measured } from '../../state/words.ts';
+import { shortId } from '../../state/names.ts';
+import { listed, measured } from '../../state/words.ts';
 import { SwitchButton } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { TextField } from '../../ui/fields.tsx';
@@ -18,8 +19,17 @@ const hues = [1, 2, 3, 4, 5, 6] as const;
 export function GuardStep({ draft, onDraft, probed }: GuardProps): ReactElement {
   const { settings } = draft;
   const set = (part: Partial<Draft['settings']>): void => onDraft({ ...draft, settings: { ...settings, ...part } });
+  const versions = [...new Set(probed.state.reach.flatMap(({ report }) => report?.version ?? []))];
+  const facts = [
+    ...(versions.length === 0 ? [] : [`Kapacitor ${listed(versions)}`]),
+    ...(probed.clusterId === null ? [] : [`cluster ${shortId(probed.clusterId)}`]),
+  ];
   return (
     <>
+      <p className="mb-3 flex items-baseline justify-between gap-3 text-xs">
+        <span className="mono min-w-0 truncate">{settings.urls.join(' ')}</span>
+        <span className="text-ink-2">{facts.join(', ')}</span>
+      </p>
       <h3 className="mb-1.5 text-xs text-ink-2">Members found</h3>
       <ul aria-label="Members found" className="rounded-md shadow-line">
         {probed.state.reach.map(({ member, report }) => (

@@ -1,18 +1,19 @@
 /** Shows the latest connection test for one member of a remote cluster, and what is known about that member. */
 import { PanelRightClose, RefreshCw } from 'lucide-react';
 import type { ReactElement } from 'react';
-import type { ProbeReport } from '../../../electron/contract/connections.ts';
+import { shellWord } from '../../../electron/contract/shell-word.ts';
 import type { ConnectionState, HostState } from '../../../electron/contract/state.ts';
 import { useFrame } from '../../shared/frame-context.tsx';
 import { Section } from '../../shared/inspector-parts.tsx';
 import { useLab } from '../../shared/lab-context.tsx';
-import { stepNames, StepTable } from '../../shared/ladder.tsx';
+import { reportText, StepTable } from '../../shared/ladder.tsx';
+import { withoutSecret } from '../../state/commands.ts';
 import { memberOf } from '../../state/names.ts';
 import { ranksOf } from '../../state/topics.ts';
-import { age, clock, counted } from '../../state/words.ts';
+import { age, counted } from '../../state/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
-import { CopyButton } from '../../ui/copy-button.tsx';
+import { CommandLine, CopyButton } from '../../ui/copy-button.tsx';
 
 interface ReachInspectorProps {
   readonly host: HostState;
@@ -82,11 +83,29 @@ export function ReachInspector({ host, reach, now, onClose }: ReachInspectorProp
           )}
         </dl>
       </Section>
+      {host.connection !== null && <FromTerminal connection={host.connection} url={url} />}
     </aside>
   );
 }
 
-function reportText({ url, at, steps, cause }: ProbeReport): string {
-  const lines = steps.map(({ id, state, detail }) => `${stepNames[id]}: ${state} ${detail}`.trim());
-  return [`${url} at ${clock(at)}`, ...lines, ...(cause === null ? [] : [cause])].join('\n');
+function FromTerminal({
+  connection,
+  url,
+}: {
+  readonly connection: ConnectionState;
+  readonly url: string;
+}): ReactElement | null {
+  if (connection.lacks.includes('members')) return null;
+  const { login, ca, certificate, tunnel, skipVerify } = connection.settings;
+  const isPlain = login === 'none' && ca === null && certificate === null && tunnel === null;
+  return (
+    <Section title="Same from a terminal">
+      <CommandLine
+        line={`kapacitorctl member list -url ${shellWord(withoutSecret(url))}${skipVerify ? ' -skipVerify' : ''}`}
+      />
+      {!isPlain && (
+        <p className="mt-2 text-ink-3">This command doesn’t use the saved login, certificates or SSH tunnel.</p>
+      )}
+    </Section>
+  );
 }

@@ -199,14 +199,18 @@ function TimeAxis({ second }: { readonly second: number }): ReactElement {
     <div role="row" className={classes(hostColumns, 'h-7 text-2xs text-ink-3')}>
       <span role="columnheader">Host</span>
       <span role="columnheader">Shape</span>
-      <span role="columnheader" aria-label="CPU usage, last 5 minutes and the next minute" className="num relative h-4">
+      <span
+        role="columnheader"
+        aria-label="CPU usage, last 5 minutes and the next minute"
+        className="num @container relative h-4"
+      >
         {minutes.map((at) => (
           <span key={at} className="absolute -translate-x-1/2" style={{ left: `${((at - first) / all) * 100}%` }}>
             {hourMinute(at * 1_000)}
           </span>
         ))}
         <span className="absolute pl-1 whitespace-nowrap text-ink-2" style={{ left: `${(pastSeconds / all) * 100}%` }}>
-          next minute
+          next<span className="@max-[340px]:hidden"> minute</span>
         </span>
       </span>
       <span role="columnheader" className="text-right">

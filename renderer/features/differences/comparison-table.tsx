@@ -85,6 +85,8 @@ export function ComparisonTable(props: ComparisonTableProps): ReactElement {
             {groups.map(({ kind, name, icon }) => {
               const own = shown.filter(({ item }) => item.kind === kind);
               const different = own.filter(({ isDifferent }) => isDifferent).length;
+              const listed = rows.filter(({ item }) => item.kind === kind).length;
+              const count = listed + (kind === 'option' ? comparison.equalOptions : 0);
               if (own.length === 0 && (isShort || kind !== 'option')) return null;
               return (
                 <Fragment key={kind}>
@@ -92,7 +94,7 @@ export function ComparisonTable(props: ComparisonTableProps): ReactElement {
                     <th scope="rowgroup" colSpan={members.length + 1} className="pr-5 pl-5">
                       <span className="flex items-center gap-2 font-medium text-ink-2">
                         <Icon of={icon} size={14} />
-                        {name}
+                        {name} <span className="num font-normal text-ink-3">{count}</span>
                         <span className="ml-auto text-ink-3">
                           {different > 0
                             ? `${different} ${different === 1 ? 'differs' : 'differ'}`
@@ -136,7 +138,7 @@ export function ComparisonTable(props: ComparisonTableProps): ReactElement {
         ))}
       </div>
       <div className="flex h-11 shrink-0 items-center border-t border-line-1 pr-2 pl-5 text-xs text-ink-3">
-        = means the same, – means not defined on that member
+        = means the same, – means most members don’t have it
         <span className="ml-auto">
           <SwitchButton label="Only differences" on={isShort} onChange={setShort}>
             Only differences
@@ -192,7 +194,7 @@ function CellMark({
     <span className={classes('inline-flex items-center gap-1 align-middle font-medium', ink)}>
       <span className="sr-only">{`${member}: ${cell ?? 'not compared'}`}</span>
       <span aria-hidden="true" className="contents">
-        {icon === null ? '–' : <Icon of={icon} size={13} />}
+        {cell === undefined ? '?' : icon === null ? '–' : <Icon of={icon} size={13} />}
         {isWide && isDifference(cell) && cell}
       </span>
     </span>

@@ -80,3 +80,9 @@ test('says who has which lines, and colours the script in both views', async () 
   await user.click(detail.getByRole('radio', { name: 'Side by side' }));
   expect(detail.getByText("'host'").className).toBe('text-(--kl-code-str)');
 });
+
+test('counts the items in each group, and explains the dash without calling it missing', async () => {
+  await differences();
+  expect(screen.getByRole('row', { name: /^Templates/ }).querySelector('.num')?.textContent).toBe('2');
+  expect(screen.getByText(/– means most members don’t have it/)).toBeTruthy();
+});

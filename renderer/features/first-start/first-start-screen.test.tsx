@@ -8,7 +8,7 @@ test('shows what will run, and mentions ports that are in use', async () => {
   const rows = within(screen.getByRole('table', { name: 'What will run' })).getAllByRole('row');
   expect(rows.map((row) => row.textContent)).toEqual([
     'MemberGossipRPCAPI',
-    'kapacitor-1190901909119092',
+    'kapacitor-1190901909919092',
     'kapacitor-2190931909419095',
     'kapacitor-3190961909719098',
   ]);

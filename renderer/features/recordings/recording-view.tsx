@@ -78,11 +78,9 @@ export function RecordingView({ recorded }: { readonly recorded: Recorded }): Re
               {facts.places.join(', ')}
             </Chip>
           )}
-          {!isNarrow && (
-            <span className="min-w-0 overflow-hidden text-xs text-ellipsis whitespace-nowrap text-ink-3">
-              recorded on {member} at {clock(recorded.at).slice(0, 5)}; replays send no alerts
-            </span>
-          )}
+          <span className="min-w-0 overflow-hidden text-xs text-ellipsis whitespace-nowrap text-ink-3">
+            {!isNarrow && `recorded on ${member} at ${clock(recorded.at).slice(0, 5)}; `}replays send no alerts
+          </span>
           {canChange && <DeleteRecording recorded={recorded} />}
         </div>
         {status === 'failed' ? (
@@ -232,10 +230,11 @@ function Outcome({ replayed, task }: { readonly replayed: Replayed; readonly tas
   if (error !== null)
     return <ErrorPanel title="The recording could not be read." original={error} onRetry={readAgain} />;
   if (refused?.kind === 'refused') return <ErrorPanel title="The script could not run." original={refused.message} />;
+  if (running.shown === null) return <LoadingPanel what="Replaying" label="Outcome" />;
   const troubles =
     edited === null ? troubleOf(running, '') : [...troubleOf(running, 'Running'), ...troubleOf(edited, 'Edited')];
   const isSilent = edited === null ? running.alerts.length === 0 : rows.length === 0;
-  const isReplaying = running.shown === null || (isBusy && rows.length === 0 && edited !== null);
+  const isReplaying = isBusy && rows.length === 0 && edited !== null;
   return (
     <div className="grid justify-items-start gap-1 px-5 pt-3 pb-1">
       {(isReplaying || !isSilent || troubles.length === 0) && (

@@ -69,6 +69,12 @@ test('compares the alerts of the saved script with those of the draft', async ()
   discard();
 });
 
+test('the chart names the series whose alerts have changed', async () => {
+  const discard = await edit(await recordings(), (saved) => saved.replace('var warn = 20.0', 'var warn = 16.0'));
+  expect(screen.getByText(/^web-\d+$/, { selector: 'svg text' }).textContent).toBe('web-02');
+  discard();
+});
+
 test('Left and Right go from difference to difference', async () => {
   const lab = await recordings();
   const discard = await edit(lab, (saved) => saved.replace('var warn = 20.0', 'var warn = 16.0'));

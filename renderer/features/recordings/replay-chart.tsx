@@ -23,7 +23,8 @@ const laneHeight = 46;
 
 export function ReplayChart({ replayed, range, playedMs, chosen, onChoose }: ReplayChartProps): ReactElement | null {
   const { running, edited, rows } = replayed;
-  const chart = running.shown === null ? null : tryChart(running.shown);
+  const subject = chosen ?? rows.find(({ change }) => change !== 'same');
+  const chart = running.shown === null ? null : tryChart(running.shown, subject?.before ?? subject?.after ?? undefined);
   if (chart === null) return null;
   const { from, to } = range;
   const series = chart.series.map((one) => ({

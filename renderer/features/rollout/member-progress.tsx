@@ -121,9 +121,19 @@ function Dial({
   );
 }
 
-const rows: readonly { readonly name: string; readonly of: (figures: MemberFigures) => string }[] = [
+interface Row {
+  readonly name: string;
+  readonly of: (figures: MemberFigures) => string;
+  readonly isWorse?: (before: MemberFigures, now: MemberFigures) => boolean;
+}
+
+const rows: readonly Row[] = [
   { name: 'points/s', of: ({ pointsPerSecond }) => (pointsPerSecond === null ? '–' : figure(pointsPerSecond)) },
-  { name: 'tasks with errors', of: ({ failingTasks }) => figure(failingTasks) },
+  {
+    name: 'tasks with errors',
+    of: ({ failingTasks }) => figure(failingTasks),
+    isWorse: (before, now) => now.failingTasks > before.failingTasks,
+  },
   { name: 'alerts/min', of: ({ alertsPerMinute }) => alertsPerMinute?.toFixed(1) ?? '–' },
 ];
 
@@ -148,11 +158,18 @@ function Figures({ name, before, now, isBack }: FiguresProps): ReactElement {
         </tr>
       </thead>
       <tbody>
-        {rows.map(({ name: row, of }) => (
+        {rows.map(({ name: row, of, isWorse }) => (
           <tr key={row} className="border-t border-line-1">
             <th className="py-1 text-ink-2">{row}</th>
             <td className="text-right text-ink-3">{before === null ? '–' : of(before)}</td>
-            <td className="text-right font-[550]">{now === null ? '–' : of(now)}</td>
+            <td
+              className={classes(
+                'text-right font-[550]',
+                before !== null && now !== null && isWorse?.(before, now) === true && 'text-dead',
+              )}
+            >
+              {now === null ? '–' : of(now)}
+            </td>
           </tr>
         ))}
       </tbody>

@@ -1,14 +1,16 @@
 /** Shows a rollout's progress: each member in turn, what happened to it, and how to undo the changes. */
-import { HeartPulse, Pause, Play, Undo2 } from 'lucide-react';
+import { HeartPulse, Pause, Play, ScrollText, Undo2 } from 'lucide-react';
 import type { ReactElement } from 'react';
 import type { RolloutState } from '../../../electron/contract/connections.ts';
 import type { RequestInput } from '../../../electron/contract/requests.ts';
 import { useFrame } from '../../shared/frame-context.tsx';
 import { useHost, useLab } from '../../shared/lab-context.tsx';
 import { ScreenHeader } from '../../shared/screen-header.tsx';
+import { openLog } from '../../shared/session.ts';
 import { clock, counted } from '../../state/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
+import { CopyButton } from '../../ui/copy-button.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { MemberProgress } from './member-progress.tsx';
@@ -26,8 +28,9 @@ export function Progress({
   const { bridge } = useLab();
   const name = useHost((host) => host.lab.plan.name);
   const now = useNow(1000);
-  const { isSlim } = useFrame();
+  const { isNarrow } = useFrame();
   const isRunning = state.status === 'running' || state.status === 'paused';
+  const watched = state.members.find((member) => member.state === 'watched')?.name;
   const order = async (wanted: RequestInput<'rollout.control'>['order']): Promise<void> => {
     await bridge.request('rollout.control', { order: wanted });
   };
@@ -59,7 +62,7 @@ export function Progress({
       <p
         role="status"
         className={classes(
-          'flex min-h-11 shrink-0 items-center gap-3 border-b border-line-1 px-5 text-md',
+          'flex min-h-11 shrink-0 items-center gap-3 border-b border-line-1 px-5 py-1.5 text-md',
           state.reason !== null && 'bg-suspect-soft',
         )}
       >
@@ -70,8 +73,8 @@ export function Progress({
         />
         {sentence(state, name)}
       </p>
-      <div data-region="canvas" className={classes('flex min-h-0 flex-1', isSlim && 'flex-col overflow-y-auto')}>
-        <div className={classes('@container flex min-w-0 flex-1 flex-col', isSlim ? 'shrink-0' : 'overflow-y-auto')}>
+      <div data-region="canvas" className={classes('flex min-h-0 flex-1', isNarrow && 'flex-col overflow-y-auto')}>
+        <div className={classes('@container flex min-w-0 flex-1 flex-col', isNarrow ? 'shrink-0' : 'overflow-y-auto')}>
           <ol aria-label="Order" className="my-auto flex flex-wrap justify-center gap-x-7 gap-y-8 px-5 py-6">
             {state.members.map((member) => (
               <MemberProgress
@@ -96,12 +99,18 @@ export function Progress({
           className={classes(
             'shrink-0 border-line-1 bg-raised text-xs [&>section]:border-b [&>section]:border-line-1',
             '[&>section]:px-4 [&>section]:py-3',
-            isSlim ? 'border-t' : 'w-[300px] overflow-y-auto border-l',
+            // The pane leaves 730 px, so that three members fit in one row.
+            !isNarrow && 'w-[clamp(240px,100%_-_730px,300px)] overflow-y-auto border-l',
+            // After a failed rollback, the advice is urgent and must be visible without scrolling.
+            isNarrow && (state.status === 'stuck' ? 'order-first' : 'border-t'),
           )}
         >
           {state.status === 'stuck' && <NextSteps oldFiles={state.oldFiles} />}
           <section>
-            <h2 className="mb-2 text-ink-3">{isRunning ? 'So far' : 'What happened'}</h2>
+            <div className="mb-2 flex items-center justify-between">
+              <h2 className="text-ink-3">{isRunning ? 'So far' : 'What happened'}</h2>
+              <CopyButton label="Copy report" text={report(state, name)} className="-my-1" />
+            </div>
             <ol className="grid gap-1.5">
               {state.log.map(({ at, text }) => (
                 <li key={`${at} ${text}`} className="flex gap-3">
@@ -110,12 +119,25 @@ export function Progress({
                 </li>
               ))}
             </ol>
+            {isRunning && watched !== undefined && (
+              <Button icon={ScrollText} className="mt-3" onClick={() => openLog(watched)}>
+                Log of {watched}
+              </Button>
+            )}
           </section>
           {isRunning && <WhenRolledBack />}
         </aside>
       </div>
     </>
   );
+}
+
+function report(state: RolloutState, name: string): string {
+  return [
+    `Rollout from ${state.lab} to ${name}: ${state.items.map(({ kind, id }) => `${kind} ${id}`).join(', ')}`,
+    sentence(state, name),
+    ...state.log.map(({ at, text }) => `${new Date(at).toISOString()} ${text}`),
+  ].join('\n');
 }
 
 function sentence({ status, reason, members, items }: RolloutState, name: string): string {

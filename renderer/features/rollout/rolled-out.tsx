@@ -36,7 +36,7 @@ const sharedMarks: Readonly<Record<RolloutState['status'], string>> = {
 };
 
 export function RolledOut({
-  state: { items, members, status },
+  state: { lab, items, members, status },
 }: {
   readonly state: RolloutState;
 }): ReactElement | null {
@@ -50,7 +50,7 @@ export function RolledOut({
     <table aria-label="Changes" className="w-full shrink-0 border-t border-line-1 text-xs">
       <thead className="text-2xs text-ink-3">
         <tr className="h-7 border-b border-line-1">
-          <th className={cell}>Change</th>
+          <th className={cell}>Changes from {lab}</th>
           {members.map(({ name }) => (
             <th key={name} className={cell}>
               {name}

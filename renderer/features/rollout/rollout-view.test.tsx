@@ -1,7 +1,8 @@
 import { screen, within } from '@testing-library/react';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 // This view is lazy-loaded. Importing it here makes it open immediately.
 import './rollout-view.tsx';
+import { session } from '../../shared/session.ts';
 import { renderLab } from '../../testing/render-lab.tsx';
 import { openScene } from '../../testing/scenes.ts';
 import { wallNow } from '../../ui/clock.ts';
@@ -44,6 +45,42 @@ test.each([1_440, 1_024, 800])('shows the checks before a rollout in a window th
   await lab.user.selectOptions(screen.getByLabelText('Lab with the changes'), 'triangle-mon');
   await lab.pass(500);
   expect(screen.getByText('The database for queue_depth may not exist')).toBeTruthy();
+});
+
+test('shows the whole script on request', async () => {
+  const lab = await renderLab('remote-well', { screen: 'tasks', views: { tasks: 'rollout' } });
+  lab.links.add('triangle-mon', openScene('topology', wallNow()));
+  await lab.pass(100);
+  await lab.user.selectOptions(screen.getByLabelText('Lab with the changes'), 'triangle-mon');
+  await lab.pass(500);
+  const text = (): string | null => screen.getByRole('group', { name: 'Definition' }).textContent;
+  expect(text()).toContain('3 lines unchanged');
+  await lab.user.click(screen.getByRole('radio', { name: 'Whole script' }));
+  expect(text()).not.toContain('unchanged');
+  expect(text()).toMatch(/^1.*stream.*removed: .*added: /);
+});
+
+test('a running rollout appears in the status bar and the sidebar, and opens the log of the monitored member', async () => {
+  const lab = await renderLab('rolling-out', { screen: 'tasks', views: { tasks: 'rollout' } });
+  await lab.pass(100);
+  expect(screen.getByText('rolling out, 2 of 3')).toBeTruthy();
+  expect(screen.getByRole('link', { name: /^kapacitor-2/ }).textContent).toContain('monitored');
+  await lab.user.click(screen.getByRole('button', { name: 'Log of kapacitor-2' }));
+  expect(session.getState()).toMatchObject({ dockTab: 'logs', logMember: 'kapacitor-2' });
+});
+
+test('after a rollback, marks the new task errors and copies a report', async () => {
+  const lab = await renderLab('rolled-back', { screen: 'tasks', views: { tasks: 'rollout' } });
+  await lab.pass(100);
+  const marked = screen.getByRole('list', { name: 'Order' }).querySelectorAll('td.text-dead');
+  expect([...marked].map((cell) => cell.closest('table')?.getAttribute('aria-label'))).toEqual([
+    'Statistics for kapacitor-2',
+  ]);
+  const writeText = vi.fn((_text: string) => Promise.resolve());
+  vi.stubGlobal('navigator', { userAgent: '', clipboard: { writeText } });
+  onTestFinished(() => void vi.unstubAllGlobals());
+  await lab.user.click(screen.getByRole('button', { name: 'Copy report' }));
+  expect(writeText.mock.calls[0]?.[0]).toMatch(/^Rollout from .* task cpu_high.*Z kapacitor-1 has been restored\.$/s);
 });
 
 test('a stuck rollout offers the old files, and names what must be deleted', async () => {

@@ -14,6 +14,7 @@ import { Chip } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { CheckField, SelectField } from '../../ui/fields.tsx';
 import { EmptyPanel, ErrorPanel } from '../../ui/panels.tsx';
+import { Segmented } from '../../ui/segmented.tsx';
 import { textDiff, TextDiffView } from '../../ui/text-diff.tsx';
 import { ChangeChecks } from './checks.tsx';
 import { LastHour } from './last-hour.tsx';
@@ -92,6 +93,7 @@ function Changes({ lab, rollout }: { readonly lab: string; readonly rollout: Rol
   const { changes, error, chosen, choose } = rollout;
   const { isNarrow, isSlim } = useFrame();
   const [shown, setShown] = useState<string | null>(null);
+  const [isWhole, setWhole] = useState(false);
   if (error !== null)
     return (
       <ErrorPanel title="The lab could not be compared with the cluster." original={error} onRetry={rollout.compare} />
@@ -141,9 +143,9 @@ function Changes({ lab, rollout }: { readonly lab: string; readonly rollout: Rol
         {isNarrow && !isSlim && <WhatHappens changes={changes} />}
       </div>
       <div className={classes('flex min-w-0 flex-1 flex-col', isSlim && 'shrink-0')}>
-        <ChangeHead of={change} />
+        <ChangeHead of={change} isWhole={isWhole} onWhole={setWhole} />
         <ChangeChecks of={change} />
-        <Diffs of={change} />
+        <Diffs of={change} isWhole={isWhole} />
         {change.versions !== null && (
           <LastHour key={`${keyOf(change)} ${change.fingerprint}`} versions={change.versions} />
         )}
@@ -153,21 +155,30 @@ function Changes({ lab, rollout }: { readonly lab: string; readonly rollout: Rol
   );
 }
 
-function Diffs({ of: { kind, diffs } }: { readonly of: RolloutChange }): ReactElement {
+interface DiffsProps {
+  readonly of: RolloutChange;
+  readonly isWhole: boolean;
+}
+
+function Diffs({ of: { kind, diffs }, isWhole }: DiffsProps): ReactElement {
   const count = useHost((host) => host.members.length);
   return (
-    <div className="min-h-0 flex-1 overflow-y-auto bg-sunken">
+    <div role="group" aria-label="Definition" tabIndex={0} className="min-h-0 flex-1 overflow-y-auto bg-sunken">
       {diffs.map(({ members, before, after }) => (
         <div key={members[0]} className="py-3">
           {members.length < count && <h3 className="px-5 pb-2 text-xs font-[550]">On {members.join(', ')}</h3>}
-          <TextDiffView before={before} after={after} language={languageOf[kind]} />
+          <TextDiffView before={before} after={after} language={languageOf[kind]} isWhole={isWhole} />
         </div>
       ))}
     </div>
   );
 }
 
-function ChangeHead({ of: { id, kind, diffs } }: { readonly of: RolloutChange }): ReactElement {
+interface ChangeHeadProps extends DiffsProps {
+  readonly onWhole: (isWhole: boolean) => void;
+}
+
+function ChangeHead({ of: { id, kind, diffs }, isWhole, onWhole }: ChangeHeadProps): ReactElement {
   const { added, removed } = textDiff(diffs[0]?.before ?? '', diffs[0]?.after ?? '');
   return (
     <div className="flex h-11 shrink-0 items-center gap-2.5 border-b border-line-1 pr-3.5 pl-5">
@@ -176,6 +187,16 @@ function ChangeHead({ of: { id, kind, diffs } }: { readonly of: RolloutChange })
       <span className="num text-xs whitespace-nowrap">
         <span className="text-alive">+{added}</span> <span className="text-dead">−{removed}</span>
       </span>
+      <Segmented
+        label="Lines to show"
+        className="ml-auto"
+        value={isWhole ? 'whole' : 'changes'}
+        segments={[
+          { value: 'changes', label: 'Changes' },
+          { value: 'whole', label: kind === 'handler' ? 'Whole handler' : 'Whole script' },
+        ]}
+        onChange={(value) => onWhole(value === 'whole')}
+      />
     </div>
   );
 }

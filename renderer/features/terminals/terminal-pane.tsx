@@ -48,7 +48,7 @@ export function TerminalPane({ member }: { readonly member: string }): ReactElem
         )}
       >
         <StatusGlyph of={status} size={9} />
-        <span className="font-[550]">{member}</span>
+        <span className="font-[550] whitespace-nowrap">{member}</span>
         <span className="mono overflow-hidden text-ellipsis whitespace-nowrap text-ink-3">
           {withoutSecret(api).replace(/^https?:\/\//, '')}
         </span>

@@ -60,15 +60,15 @@ export function Overview({ width }: { readonly width: number }): ReactElement {
         <>
           <path d={`M${xOf(recorded)} 12V48`} stroke="var(--kl-line-3)" />
           {xOf(recorded) > labelColumn + 150 && (
-            // Keep this label to the left of the frame that marks the visible range.
+            // Keep this label above the alerts, and to the left of the frame that marks the visible range.
             <text
               x={Math.min(xOf(recorded), xOf(from)) - 8}
-              y="33"
+              y="22"
               textAnchor="end"
               fill="var(--kl-ink-3)"
               className="halo"
             >
-              recorded since {hourMinute(recorded)}
+              playback starts at {hourMinute(recorded)}
             </text>
           )}
         </>

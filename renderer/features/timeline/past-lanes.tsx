@@ -58,7 +58,7 @@ export function PastLanes({ width, least }: { readonly width: number; readonly l
       <LaneLines scene={scene} width={width} />
       <g clipPath="url(#tl-plot)">
         <g transform={`translate(${labelColumn} 0)`}>
-          <Grid frame={frame} height={height} />
+          <Grid frame={frame} height={height} start={from} end={from + ms} />
         </g>
       </g>
       <g clipPath="url(#tl-past)">

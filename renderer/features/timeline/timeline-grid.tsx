@@ -6,7 +6,17 @@ import { clock, hourMinute } from '../../state/words.ts';
 export const labelColumn = 128;
 export const axisPx = 26;
 
-export function Grid({ frame, height }: { readonly frame: TimelineFrame; readonly height: number }): ReactElement {
+const halfLabelPx = 26;
+
+interface GridProps {
+  readonly frame: TimelineFrame;
+  readonly height: number;
+  /** The times at the left and right edges. A label that an edge would cut off is left out. */
+  readonly start: number;
+  readonly end: number;
+}
+
+export function Grid({ frame, height, start, end }: GridProps): ReactElement {
   const ticks = axisTicks(frame.anchor + frame.fromMs, frame.anchor + frame.toMs, frame.pxPerMs);
   const isMinutes = 60_000 * frame.pxPerMs < 140;
   return (
@@ -16,7 +26,7 @@ export function Grid({ frame, height }: { readonly frame: TimelineFrame; readonl
         return (
           <g key={tick.at}>
             <path d={`M${x.toFixed(1)} ${axisPx}V${height}`} stroke="var(--kl-line-1)" />
-            {tick.isLabelled && (
+            {tick.isLabelled && Math.min(tick.at - start, end - tick.at) * frame.pxPerMs >= halfLabelPx && (
               <text x={x} y="17" textAnchor="middle" fill="var(--kl-ink-3)">
                 {isMinutes ? hourMinute(tick.at) : clock(tick.at)}
               </text>

@@ -100,7 +100,7 @@ function Drawn({ width, least }: { readonly width: number; readonly least: numbe
       </defs>
       <g clipPath="url(#tl-plot)">
         <g ref={moving}>
-          <Grid frame={frame} height={height} />
+          <Grid frame={frame} height={height} start={now - ms * (1 - aheadPart)} end={now + ms * aheadPart} />
         </g>
       </g>
       <rect x={nowX} y={axisPx} width={width - nowX} height={height - axisPx} fill="var(--kl-hover)" />

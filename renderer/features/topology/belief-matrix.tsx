@@ -58,6 +58,8 @@ function MatrixTable({ matrix }: { readonly matrix: Matrix }): ReactElement {
   const names = matrix.rows.map((row) => row.observer);
   const density = densityOf(names.length);
   const gap = density === 'small' ? 'border-spacing-px' : 'border-spacing-[3px]';
+  // At most twenty column numbers fit, even sideways. Larger clusters show every second or third number.
+  const every = Math.ceil(names.length / 20);
   return (
     <table
       aria-label="Who believes what"
@@ -68,10 +70,12 @@ function MatrixTable({ matrix }: { readonly matrix: Matrix }): ReactElement {
           <th scope="col" className="w-[86px] text-2xs leading-[18px] text-ink-3">
             observer
           </th>
-          {names.map((name) => (
+          {names.map((name, index) => (
             <th key={name} scope="col" className="!text-center text-2xs leading-[18px] text-ink-3">
               <Spoken name={name}>
-                <span className={names.length > 12 ? turned : undefined}>{numberOf(name)}</span>
+                <span className={names.length > 12 ? turned : undefined}>
+                  {index % every === 0 ? numberOf(name) : null}
+                </span>
               </Spoken>
             </th>
           ))}

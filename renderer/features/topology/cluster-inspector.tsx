@@ -7,6 +7,7 @@ import { select, useSession } from '../../shared/session.ts';
 import { startOf } from '../../../electron/contract/alert-times.ts';
 import { countAlerts } from '../../state/alerts.ts';
 import type { Owner } from '../../state/deliveries.ts';
+import { allLinks, linksSummary } from '../../state/links.ts';
 import { shownTopic } from '../../state/topics.ts';
 import { clusterSides } from '../../state/sides.ts';
 import { duration, figure, inWords } from '../../state/words.ts';
@@ -52,6 +53,7 @@ function CalmSections(): ReactElement {
     <>
       {!lacksMembers && <BeliefSection />}
       {!lacksAlerts && <TopicSection />}
+      {!lacksAlerts && <LinksSection />}
       {!lacksAlerts && <CountsSection />}
       {!lacksAlerts && <GossipSection />}
       {lacksAlerts && <UnknownSection lacksMembers={lacksMembers} />}
@@ -87,7 +89,7 @@ function SplitSections(): ReactElement {
 /** If the cluster has more members than this, the members that don't own the topic are summarised in one line. */
 const manyMembers = 4;
 
-function TopicSection(): ReactElement | null {
+export function TopicSection(): ReactElement | null {
   const host = useWorld((world) => world.host);
   const wanted = useSession((state) => state.topic);
   const { owners } = useTopicScene();
@@ -149,6 +151,22 @@ function OwnerLine({ name, rank, children }: OwnerLineProps): ReactElement {
       </button>
       <span className={`ml-auto ${rank === null ? '' : 'text-ink-2'}`}>{children}</span>
     </li>
+  );
+}
+
+/**
+ * Sums up the links of a lab with four or more members, where the map doesn't draw the healthy ones. A remote cluster
+ * gets no summary, because a member that the app can't reach may still have healthy links.
+ */
+function LinksSection(): ReactElement | null {
+  const host = useWorld((world) => (world.connection === 'lost' ? null : world.host));
+  const facts = useWorld((world) => world.facts);
+  const isLab = useIsLab();
+  if (host === null || !isLab || host.members.length <= 3) return null;
+  return (
+    <Section title="Links">
+      <p className="num text-xs text-ink-2">{linksSummary(allLinks(host, facts))}</p>
+    </Section>
   );
 }
 

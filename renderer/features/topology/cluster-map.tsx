@@ -14,7 +14,7 @@ import { PictureDefs } from '../../ui/glyphs.tsx';
 import type { Size } from '../../ui/use-size.ts';
 import { DragHint, DragMarks } from './drag-marks.tsx';
 import { MapLegend, ZoomButtons } from './map-legend.tsx';
-import { FeedLines, HealthyLinks, Sides } from './map-lines.tsx';
+import { FeedLines, HealthyLinks, RowFaults, Sides } from './map-lines.tsx';
 import { MapLinks } from './map-links.tsx';
 import { MapMembers } from './map-members.tsx';
 import { MapOverlay } from './map-overlay.tsx';
@@ -77,11 +77,12 @@ export function ClusterMap({ size }: { readonly size: Size }): ReactElement {
             onFocusKey={focus.setKey}
           />
           <DeliveryLines routes={model.routes} patternId="map" />
+          <RowFaults model={model} />
           <MapMembers model={model} drag={drag} focus={focus} onHover={setHovered} onMenu={openAt} />
           {drag.drag !== null && <DragMarks drag={drag.drag} model={model} />}
         </svg>
         {isGossipShown && <Pulses model={model} links={links} size={size} />}
-        <MapOverlay model={model} lit={lit} />
+        <MapOverlay model={model} lit={lit} height={size.height} />
       </div>
       {hasLegend && <MapLegend isMany={model.places.kind === 'circle'} hasLinks={model.links.length > 0} />}
       {hasZoom && <ZoomButtons onZoom={zoom} onFit={fit} />}

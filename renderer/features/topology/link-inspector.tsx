@@ -46,7 +46,7 @@ export function LinkInspector({ a, b }: { readonly a: string; readonly b: string
 }
 
 function LaneLine({ lane }: { readonly lane: Lane }): ReactElement {
-  const measured = lane.roundTripMs === null ? 'not measured yet' : `${duration(lane.roundTripMs)} measured`;
+  const measured = lane.roundTripMs === null ? 'not measured yet' : `${duration(lane.roundTripMs)} round trip`;
   const kind = linkFaultKind(lane.fault);
   const { state } = lane;
   const [word, tone] = isLinkFault(state) ? [faultWord(state), 'fault' as const] : [words[state], tones[state]];

@@ -1,10 +1,12 @@
 import { Activity, Inbox, Plus, Send, type LucideIcon } from 'lucide-react';
 import type { ReactElement } from 'react';
+import type { HostState } from '../../../electron/contract/state.ts';
 import { useCanBreak, useHost, useIsLab } from '../../shared/lab-context.tsx';
 import { useActions } from '../../shared/use-actions.tsx';
 import { goTo } from '../../shared/session.ts';
 import type { Point } from '../../state/map-geometry.ts';
 import { mapCard } from '../../state/map-places.ts';
+import { nameOf } from '../../state/names.ts';
 import { shortEvent } from '../../state/topics.ts';
 import {
   bytes,
@@ -106,11 +108,7 @@ function useDataLine({ members, places }: MapModel): string {
   return `${figure(data.pointsPerSecond)} points/s`;
 }
 
-interface InboxProps extends CardProps {
-  readonly sender: string | null;
-}
-
-export function InboxCard(props: InboxProps): ReactElement {
+export function InboxCard(props: CardProps): ReactElement {
   return useIsLab() ? (
     <LabInbox {...props} />
   ) : (
@@ -122,13 +120,15 @@ export function InboxCard(props: InboxProps): ReactElement {
  * The inbox card on the map. It summarises the deliveries, and points out an alert that was delivered after a takeover
  * or that arrived more than once.
  */
-function LabInbox({ at, model, sender }: InboxProps): ReactElement {
+function LabInbox({ at, model }: CardProps): ReactElement {
   const deliveries = useHost((host) => host.lab.deliveries);
-  const last = useHost((host) => lastDelivery(host.alerts));
+  const last = useHost((host) => lastDelivery(host)?.at ?? 0);
+  const sender = useHost(lastSender);
   const now = useNow(1000);
   const { arrival, owners, doubled, mayDouble } = model.scene;
   const taken = arrival !== null && owners.some((owner) => owner.tookOver !== null);
-  const from = sender !== null && model.members.length > 3 ? `by ${sender}` : `last ${coarseAge(now - last)} ago`;
+  const from =
+    sender !== null && model.members.length > 3 ? `last from ${numberOf(sender)}` : `last ${coarseAge(now - last)} ago`;
   const [first, second] =
     doubled !== null
       ? [
@@ -164,10 +164,17 @@ function LabInbox({ at, model, sender }: InboxProps): ReactElement {
   );
 }
 
-function lastDelivery(alerts: readonly { readonly deliveries: readonly { readonly at: number }[] }[]): number {
+function lastDelivery({ alerts }: HostState): { readonly at: number; readonly member: string | null } | undefined {
   return alerts
     .slice(0, 20)
-    .reduce((latest, alert) => Math.max(latest, ...alert.deliveries.map((delivery) => delivery.at)), 0);
+    .flatMap((alert) => alert.deliveries)
+    .toSorted((a, b) => b.at - a.at)[0];
+}
+
+/** The member that made the latest delivery. It may no longer be the topic's first owner. */
+function lastSender(host: HostState): string | null {
+  const member = lastDelivery(host)?.member ?? null;
+  return member === null ? null : nameOf(host.members, member);
 }
 
 /** Shown when the cluster has only one member. Says that no other member can take over, and offers to add one. */

@@ -1,5 +1,7 @@
 import { Minus, Plus, Scan } from 'lucide-react';
 import type { ReactElement } from 'react';
+import { useWorld } from '../../shared/lab-context.tsx';
+import { answers } from '../../state/sides.ts';
 import { Button } from '../../ui/button.tsx';
 import { StatusGlyph, type StatusShape } from '../../ui/glyphs.tsx';
 import { classes } from '../../ui/class-names.ts';
@@ -40,6 +42,20 @@ export function MapLegend({
  * Legend entries for links: a healthy link, drawn as one line for each direction, and the faults that a link can have.
  */
 function LinkLines(): ReactElement {
+  // If nothing responds and no link has a fault, every line on the map is grey and dotted.
+  const isSilent = useWorld(
+    ({ connection, host }) => connection === 'lost' || (host?.links.length === 0 && !host.members.some(answers)),
+  );
+  if (isSilent) {
+    return (
+      <span className="ml-2">
+        <svg width="24" height="10">
+          <path d="M0 5H24" stroke="var(--kl-line-ctl)" strokeWidth="1.5" strokeDasharray="2 5" />
+        </svg>
+        no traffic seen
+      </span>
+    );
+  }
   return (
     <>
       <span className="ml-2">

@@ -4,6 +4,7 @@
  */
 import { Unlink } from 'lucide-react';
 import type { ReactElement } from 'react';
+import { faultIcons } from '../../shared/fault-icons.ts';
 import type { Area } from '../../state/map-geometry.ts';
 import { mapCard } from '../../state/map-places.ts';
 import type { MemberFacts } from '../../state/members.ts';
@@ -82,7 +83,7 @@ function SharedFeed({ model: { places, members, isPast } }: { readonly model: Ma
   if (end - from < 14) return null;
   const isRead = !isPast && members.some((member) => member.process === 'running');
   const isFree = [...spots.values()].every((spot) => spot.text.x > -0.99);
-  const hasWords = kind === 'circle' && isFree && end - from > 76;
+  const hasWords = (kind === 'circle' || kind === 'row') && members.length > 1 && isFree && end - from > 76;
   return (
     <g aria-hidden="true">
       <path
@@ -100,7 +101,7 @@ function SharedFeed({ model: { places, members, isPast } }: { readonly model: Ma
           className="halo"
           fill="var(--kl-ink-3)"
         >
-          to all {inWords(members.length)}
+          {members.length === 2 ? 'to both' : `to all ${inWords(members.length)}`}
         </text>
       )}
     </g>
@@ -127,6 +128,35 @@ export function HealthyLinks({ model: { places } }: { readonly model: Pick<MapMo
   }
   if (places.kind !== 'row') return null;
   return <path d={`M${first.x} ${first.y}H${last.x}`} stroke="var(--kl-link-soft)" strokeWidth="1.5" />;
+}
+
+/** Marks each faulty link with a bracket above the row, because a straight line would pass behind other members. */
+export function RowFaults({ model: { places, links } }: { readonly model: MapModel }): ReactElement | null {
+  const { kind, spots, center, radius } = places;
+  if (kind !== 'row') return null;
+  const foot = center.y - radius - 1;
+  return (
+    <g aria-hidden="true" pointerEvents="none" fill="none" strokeWidth="1.5" style={{ color: 'var(--kl-fault)' }}>
+      {links
+        .filter((link) => link.hasFault)
+        .map(({ key, a, b, sign }) => {
+          const ends = [a, b].map((name) => (spots.get(name) ?? center).x);
+          // A bracket that spans other members is higher and wider, so that it doesn't merge with theirs.
+          const isLong = [...spots.values()].some(({ x }) => x > Math.min(...ends) && x < Math.max(...ends));
+          const [inset, top] = isLong ? [-8, Math.max(11, foot - 44)] : [8, foot - 13];
+          const [left, right] = [Math.min(...ends) + inset, Math.max(...ends) - inset];
+          return (
+            <g key={key} data-faulty-link={key}>
+              <path d={`M${left} ${foot}L${left + 6} ${top}H${right - 6}L${right} ${foot}`} stroke="currentColor" />
+              <g transform={`translate(${(left + right) / 2 - 6} ${top - 6})`}>
+                <circle cx="6" cy="6" r="10" fill="var(--kl-canvas)" stroke="currentColor" />
+                <Icon of={faultIcons[sign ?? 'cut']} size={12} />
+              </g>
+            </g>
+          );
+        })}
+    </g>
+  );
 }
 
 /** Draws an area for each side of a split, and a line between them. */

@@ -15,12 +15,17 @@ interface MapOverlayProps {
   readonly model: MapModel;
   /** The highlighted member. Its name is shown even if the map is too crowded to show the others' names. */
   readonly lit: string | null;
+  readonly height: number;
 }
 
+/** The height of `LonelyNote`. A map that is too short for the note leaves it out. */
+const noteHeight = 52;
+
 /** The labels and cards that are shown on top of the map. */
-export function MapOverlay({ model, lit }: MapOverlayProps): ReactElement {
+export function MapOverlay({ model, lit, height }: MapOverlayProps): ReactElement {
   const { members, places, spots, topic } = model;
   const ages = useStaleness();
+  const noteAt = { x: places.center.x, y: places.center.y + (places.kind === 'row' ? places.radius + 44 : 130) };
   return (
     <>
       {members.map((member) => (
@@ -39,8 +44,8 @@ export function MapOverlay({ model, lit }: MapOverlayProps): ReactElement {
       ))}
       {places.kind === 'circle' && topic !== null && <TopicHub at={places.center} sender={senderOf(model)} />}
       <DataCard at={places.data} model={model} />
-      <InboxCard at={places.inbox} model={model} sender={senderOf(model)} />
-      {members.length === 1 && <LonelyNote at={{ x: places.center.x, y: places.center.y + 130 }} />}
+      <InboxCard at={places.inbox} model={model} />
+      {members.length === 1 && noteAt.y + noteHeight <= height && <LonelyNote at={noteAt} />}
       <AsOf />
     </>
   );

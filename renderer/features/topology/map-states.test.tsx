@@ -59,6 +59,13 @@ describe('when kapacitor-2 is cut off from the other two', () => {
     expect(host.cluster.state.links).toEqual([]);
   });
 
+  test('the sample shows both cuts, fresh views and a second delivery without a wait', async () => {
+    const { host } = await renderLab('split-3');
+    expect(host.cluster.state.faults).toHaveLength(2);
+    expect(map().textContent).not.toContain('as of');
+    expect(inspector().textContent).toContain('0.05 skapacitor-3');
+  });
+
   test('Tab reaches each side', async () => {
     await renderLab('split-3');
     const stops = within(map())
@@ -73,6 +80,7 @@ describe('when the first owner is silent', () => {
     await renderLab('takeover-waiting', { selection: { kind: 'member', name: 'kapacitor-2' } });
     expect(within(map()).getByRole('button', { name: /^kapacitor-2, alive, holds web-03 for 0\.\d s$/ })).toBeTruthy();
     expect(map().textContent).toMatch(/delivers web-03 in 0\.\d s/);
+    expect(inspector().textContent).toContain('Topic cpu-alerts0kapacitor-1silent1kapacitor-2waits 2 s');
     expect(
       within(inspector()).getByRole('progressbar', { name: 'Time until the second owner takes over' }),
     ).toBeTruthy();
@@ -95,11 +103,46 @@ test('with four or more members, the topic is in the middle and says who deliver
   expect(within(map()).queryAllByRole('button', { name: /^Link / })).toEqual([]);
 });
 
+test('the inbox names the member that made the last delivery, not the current first owner', async () => {
+  await renderLab('many-4');
+  expect(within(map()).getByRole('button', { name: /^Inbox/ }).textContent).toBe('Inbox16 deliverieslast from 2');
+});
+
+test('the inspector sums up the links of a large cluster', async () => {
+  await renderLab('many-7');
+  expect(inspector().textContent).toMatch(/Links20 of 21 healthy.*\. 1 slow 200 ms\./);
+});
+
+test('a low, narrow map marks a faulty link and offers to open the inspector', async () => {
+  await renderLab('many-7', {}, { width: 1000, height: 280 });
+  expect(map().querySelector('[data-faulty-link="kapacitor-4~kapacitor-6"]')).not.toBeNull();
+  expect(screen.getByRole('button', { name: 'Open inspector' })).toBeTruthy();
+});
+
 test('does not claim that an unreachable cluster has stopped, and shows where each probe fails', async () => {
   await renderLab('remote-down');
   expect(document.body.textContent).not.toMatch(/none running|0 of 3 running|Start only/);
   expect(inspector().textContent.match(/port failed/g)).toHaveLength(3);
   expect(screen.getByText('Not connected')).toBeTruthy();
+});
+
+test('the map says for how long an unreachable member has not responded, and does not draw it as left', async () => {
+  await renderLab('remote-down');
+  expect(within(map()).getAllByText(/^no response for 4\smin/)).toHaveLength(3);
+  expect(map().querySelector('[data-member] [stroke-dasharray]')).toBeNull();
+  expect(within(inspector()).getByRole('button', { name: 'Copy report' })).toBeTruthy();
+});
+
+test.each(['down', 'remote-down'])('the legend does not call the dotted lines lossy in the scene %s', async (scene) => {
+  await renderLab(scene);
+  expect(map().textContent).toContain('no traffic seen');
+  expect(map().textContent).not.toContain('lossy');
+});
+
+test('the inspector of a link calls the measured time a round trip', async () => {
+  const { pass } = await renderLab('links', { selection: { kind: 'link', a: 'kapacitor-1', b: 'kapacitor-2' } });
+  await pass(3_000);
+  expect(inspector().textContent).toMatch(/200\sms set, 40\d\sms round trip/);
 });
 
 test('M19: a connection with a single, silent member offers neither to add nor to start one', async () => {

@@ -219,7 +219,7 @@ function Foot({ facts }: { readonly facts: MemberFacts }): ReactElement | null {
   if (!isLab && held === null) return null;
   const isDown = facts.process === 'crashed' || facts.process === 'stopped' || facts.process === 'failed';
   return (
-    <div className="sticky bottom-0 mt-auto flex items-center gap-1.5 border-t border-line-1 bg-raised py-2.5 pr-2 pl-4">
+    <div className="sticky bottom-0 mt-auto flex flex-wrap items-center gap-1.5 border-t border-line-1 bg-raised py-2.5 pr-2 pl-4">
       {isDown && (
         <Button look="primary" icon={Play} onClick={() => actions.process('start', facts.name)}>
           Start again
@@ -240,8 +240,13 @@ function Foot({ facts }: { readonly facts: MemberFacts }): ReactElement | null {
           <Button icon={ScrollText} onClick={() => openLog(facts.name)}>
             Log
           </Button>
-          <Button icon={SquareTerminal} onClick={() => openTerminal(facts.name)}>
-            Terminal
+          <Button
+            icon={SquareTerminal}
+            bare={held !== null}
+            aria-label="Terminal"
+            onClick={() => openTerminal(facts.name)}
+          >
+            {held === null ? 'Terminal' : null}
           </Button>
           <Button
             look="ghost"

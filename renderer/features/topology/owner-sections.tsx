@@ -14,6 +14,7 @@ import { Bar } from '../../ui/bar.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { useNow } from '../../ui/use-now.ts';
 import { Section } from '../../shared/inspector-parts.tsx';
+import { TopicSection } from './cluster-inspector.tsx';
 
 /** The alert that this owner is waiting to take over, or has just taken over. */
 export function useHeldAlert(name: string): AlertRecord | null {
@@ -33,6 +34,7 @@ export function OwnerSections({ name }: { readonly name: string }): ReactElement
   return (
     <>
       {owner.wait === null ? <Delivered alert={alert} rank={owner.rank} /> : <Waits wait={owner.wait} event={event} />}
+      <TopicSection />
       <Section title={`${event}, step by step`}>
         <ol className="grid grid-cols-[62px_1fr] gap-y-1 text-xs">
           {takeoverSteps(host, alert, name, owner.wait).map((step) => (

@@ -22,7 +22,10 @@ const lowBelow = 300;
 
 export function TopologyScreen(): ReactElement {
   const area = useRef<HTMLDivElement>(null);
+  const map = useRef<HTMLDivElement>(null);
   const size = useSize(area);
+  // The map is lower than its area while the scenario card is a strip below it.
+  const mapSize = useSize(map);
   const { isNarrow } = useFrame();
   const isInspectorOpen = useInspectorOpen();
   const isLow = size !== null && size.height < lowBelow;
@@ -34,8 +37,10 @@ export function TopologyScreen(): ReactElement {
       <ScreenHeader title="Topology" facts={<TopologyFacts />} actions={<TopologyActions isLow={isLow} />} />
       <StoryLine />
       <div className="relative flex min-h-31 flex-1 overflow-hidden">
-        <div ref={area} className="relative flex min-w-0 flex-1">
-          {size !== null && <ClusterMap size={size} />}
+        <div ref={area} className="relative flex min-w-0 flex-1 flex-col">
+          <div ref={map} className="flex min-h-0 flex-1">
+            {mapSize !== null && <ClusterMap size={mapSize} />}
+          </div>
           {!isLow && <PlayerCard />}
         </div>
         {isInspectorShown && <Inspector />}
@@ -102,7 +107,7 @@ function TopologyActions({ isLow }: { readonly isLow: boolean }): ReactElement {
         </Button>
       )}
       {isLab && (isDown ? <StartAll /> : <RunScenario />)}
-      {!isInspectorOpen && !isLow && (
+      {!isInspectorOpen && (isNarrow || !isLow) && (
         <Button bare icon={PanelRightOpen} aria-label="Open inspector" onClick={() => setInspector(true, isNarrow)} />
       )}
     </>

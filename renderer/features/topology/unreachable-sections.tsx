@@ -2,9 +2,10 @@
 import { RefreshCw } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { useHost, useLab } from '../../shared/lab-context.tsx';
-import { Ladder } from '../../shared/ladder.tsx';
+import { Ladder, reportText } from '../../shared/ladder.tsx';
 import { age } from '../../state/words.ts';
 import { Button } from '../../ui/button.tsx';
+import { CopyButton } from '../../ui/copy-button.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { Section } from '../../shared/inspector-parts.tsx';
 
@@ -14,6 +15,7 @@ export function UnreachableSections(): ReactElement {
   const now = useNow(1000);
   const causes = [...new Set(reach.flatMap(({ report }) => report?.cause ?? []))];
   const nextTryAt = Math.min(...reach.flatMap((member) => member.nextTryAt ?? []));
+  const reports = reach.flatMap(({ report }) => (report === null ? [] : reportText(report)));
   return (
     <>
       {causes.length > 0 && (
@@ -29,7 +31,15 @@ export function UnreachableSections(): ReactElement {
           </div>
         </Section>
       )}
-      <Section title="Connection checks" note={nextTryAt < Infinity && `retrying in ${age(nextTryAt - now)}`}>
+      <Section
+        title="Connection checks"
+        note={
+          <span className="flex items-center gap-1">
+            {nextTryAt < Infinity && `retrying in ${age(nextTryAt - now)}`}
+            {reports.length > 0 && <CopyButton label="Copy report" text={reports.join('\n\n')} />}
+          </span>
+        }
+      >
         <ul className="flex flex-col gap-2">
           {reach.map(({ member, report }) => (
             <li key={member}>

@@ -5,7 +5,8 @@ import type { HostError, TroubleFacts } from '../../../electron/contract/request
 import { useFrame } from '../../shared/frame-context.tsx';
 import { useHost, useLab } from '../../shared/lab-context.tsx';
 import { Fact, ScreenHeader } from '../../shared/screen-header.tsx';
-import { openLog } from '../../shared/session.ts';
+import { goTo, openLog } from '../../shared/session.ts';
+import { showMoment } from '../../shared/show-moment.ts';
 import { Time } from '../../shared/time.tsx';
 import { age, bytes, clock, duration, figure, finePercent } from '../../state/words.ts';
 import { Bar } from '../../ui/bar.tsx';
@@ -222,6 +223,12 @@ const eventIcons: Readonly<Record<TroubleFacts['events'][number]['kind'], readon
 const withTenths = (at: number): string => clock(at, 1);
 
 function Events({ events }: Pick<TroubleFacts, 'events'>): ReactElement {
+  const { replay } = useLab().feed;
+  const lab = useHost((host) => host.lab.plan.name);
+  const show = (at: number): void => {
+    showMoment(replay, lab, at);
+    goTo('topology');
+  };
   return (
     <Part title="Recent errors and exits" note="exact messages, newest first">
       {events.length === 0 ? (
@@ -243,6 +250,9 @@ function Events({ events }: Pick<TroubleFacts, 'events'>): ReactElement {
                 <span className={`min-w-0 flex-1 break-words whitespace-pre-wrap ${kind === 'error' ? 'mono' : ''}`}>
                   {text}
                 </span>
+                <Button look="ghost" className="text-xs!" onClick={() => show(at)}>
+                  Show moment
+                </Button>
                 {name !== 'host' && (
                   <Button look="ghost" className="text-xs!" onClick={() => openLog(name)}>
                     Open log

@@ -111,7 +111,7 @@ function Mail({ mail, at }: { readonly mail: Extract<Message, { kind: 'mail' }>;
         </div>
       </div>
       {/* An empty `sandbox` blocks scripts and forms. The content security policy blocks network access. */}
-      <iframe title="Email body" sandbox="" srcDoc={page} className="block h-40 w-full rounded-b-md" />
+      <iframe title="Email body" sandbox="" srcDoc={page} className="block h-40 w-full rounded-b-md px-px pb-px" />
     </div>
   );
 }
@@ -146,6 +146,13 @@ function Incident({
         <Chip tone={incident.isOver ? 'alive' : 'dead'}>{incident.isOver ? 'resolved' : 'triggered'}</Chip>
       </div>
       {incident.fields.length > 0 && <Fields rows={incident.fields} className="px-[18px] py-3.5" />}
+      {/* These only picture the receiving app's buttons, so screen readers skip them. */}
+      {!incident.isOver && (
+        <div aria-hidden="true" className="flex gap-2 px-[18px] pb-3.5 text-xs text-ink-3 select-none">
+          <span className="rounded-sm px-2.5 py-1 shadow-line">Acknowledge</span>
+          <span className="rounded-sm px-2.5 py-1 shadow-line">Resolve</span>
+        </div>
+      )}
     </div>
   );
 }

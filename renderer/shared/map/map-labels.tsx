@@ -7,7 +7,7 @@ import type { ReactElement } from 'react';
 import type { Owner } from '../../state/deliveries.ts';
 import type { LabelLook, Spot } from '../../state/map-geometry.ts';
 import { memberWord, statusWord } from '../../state/member-words.ts';
-import type { MemberFacts } from '../../state/members.ts';
+import { isOutOfReach, type MemberFacts } from '../../state/members.ts';
 import { shortEvent, type Waiting } from '../../state/topics.ts';
 import { age, bytes, countdown, finePercent } from '../../state/words.ts';
 import { classes } from '../../ui/class-names.ts';
@@ -132,6 +132,8 @@ function State(props: MapLabelProps): ReactElement | null {
     return <TookOver event={owner.tookOver} isShort={isShort} type={type} />;
   if (props.belief !== undefined && props.belief !== null)
     return <span className={classes(type.state, 'text-suspect')}>{props.belief}</span>;
+  if (staleMs !== null && isOutOfReach(facts))
+    return <span className="text-xs text-ink-3">{isShort ? 'no response' : `no response for ${age(staleMs)}`}</span>;
   // If the other members consider this one suspect or dead, show that status instead of "as of … ago". The status comes
   // from them, so it is current even though this member's own data is old.
   const hasVerdict = facts.status === 'suspect' || facts.status === 'dead';

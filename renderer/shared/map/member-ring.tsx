@@ -11,7 +11,7 @@ import {
   type PointerEventHandler,
   type ReactElement,
 } from 'react';
-import type { Badge, MemberFacts } from '../../state/members.ts';
+import { isOutOfReach, type Badge, type MemberFacts } from '../../state/members.ts';
 import type { Point } from '../../state/map-geometry.ts';
 import { Icon } from '../../ui/icon.tsx';
 import { useRunOut } from './use-run-out.ts';
@@ -92,7 +92,7 @@ export function MemberRing(props: MemberRingProps): ReactElement {
           />
         )}
         <circle className="focus-mark" r={outer + 7} fill="none" stroke="var(--kl-focus)" strokeWidth="2" />
-        {isStale ? <OldRing radius={radius} /> : <Ring facts={facts} radius={radius} />}
+        {isStale || isOutOfReach(facts) ? <OldRing radius={radius} /> : <Ring facts={facts} radius={radius} />}
         {wait !== null && <WaitingArc {...around} wait={wait} />}
         {wait === null && isSender && (
           <circle
@@ -181,7 +181,7 @@ function Figures({ facts, radius, rank, isQuiet }: FiguresProps): ReactElement {
   );
 }
 
-/** A neutral ring without a status colour, drawn while the host is not responding and the status may be stale. */
+/** A neutral ring without a status colour, drawn while the host or a remote cluster is not responding. */
 function OldRing({ radius }: { readonly radius: number }): ReactElement {
   return <circle r={radius} fill="var(--kl-canvas)" stroke="var(--kl-line-ctl)" strokeWidth={ringWidth(radius)} />;
 }

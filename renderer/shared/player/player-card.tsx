@@ -1,6 +1,6 @@
 /**
  * The scenario card at the lower left of the map: the current step, what it is waiting for, and the keyboard shortcuts
- * for playing the scenario.
+ * for playing the scenario. In a slim window the card would cover members, so it becomes a strip below the map.
  */
 import { Check, Pause, Play, Presentation, RotateCcw, StepForward, X } from 'lucide-react';
 import { useEffect, useState, type ReactElement } from 'react';
@@ -12,6 +12,7 @@ import { classes } from '../../ui/class-names.ts';
 import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { useNow } from '../../ui/use-now.ts';
+import { useFrame } from '../frame-context.tsx';
 import { isTyping } from '../keys.ts';
 import { useHost } from '../lab-context.tsx';
 import { session, useSession } from '../session.ts';
@@ -28,13 +29,19 @@ export function PlayerCard(): ReactElement | null {
 
 function Card({ run }: { readonly run: ScenarioRun }): ReactElement {
   const player = usePlayer(run);
+  const { isSlim } = useFrame();
   const step = run.steps[run.current];
   return (
     <div
       role="application"
       aria-label="Scenario player"
       data-region="player"
-      className="appear absolute bottom-11 left-5 z-10 w-100 max-w-[calc(100%-40px)] rounded-lg bg-overlay shadow-menu"
+      className={classes(
+        'appear bg-overlay',
+        isSlim
+          ? 'grid min-h-36 shrink-0 grid-cols-[minmax(0,1fr)_300px] grid-rows-[auto_1fr_auto] border-t border-line-2'
+          : 'absolute bottom-11 left-5 z-10 w-100 max-w-[calc(100%-40px)] rounded-lg shadow-menu',
+      )}
     >
       <div className="flex items-center gap-2 px-4 pt-3 text-xs">
         <span className="font-semibold">{run.title}</span>
@@ -62,7 +69,7 @@ function Card({ run }: { readonly run: ScenarioRun }): ReactElement {
         />
       </div>
       <StepDots run={run} />
-      <div className="px-4 pt-1 pb-3">
+      <div className={classes('px-4 pb-3', isSlim ? 'col-1 row-[1/4] border-r border-line-2 pt-3' : 'pt-1')}>
         <h2 className="text-lg font-semibold tracking-[-.016em]">{step?.title}</h2>
         <p className="mt-1 text-ink-2">{step?.text}</p>
         <WaitLine run={run} />

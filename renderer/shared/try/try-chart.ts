@@ -19,8 +19,11 @@ export interface TryChart {
  */
 const shownSeries = 40;
 
-/** Builds the chart for a trial run. Returns null if no alert node checks a numeric value. */
-export function tryChart(shown: PreviewShown): TryChart | null {
+/**
+ * Builds the chart for a trial run. Returns null if no alert node checks a numeric value. The chart highlights the
+ * series that `subject` belongs to, or else the one with the worst event.
+ */
+export function tryChart(shown: PreviewShown, subject?: PreviewAlert): TryChart | null {
   const events = firedEvents(shown);
   const drawn = shown.curves.filter(({ lines }) => lines.length > 0);
   const curve = drawn.find(({ alert }) => events.some(({ node }) => node === alert)) ?? drawn[0];
@@ -33,7 +36,7 @@ export function tryChart(shown: PreviewShown): TryChart | null {
     label: `${curve.field} and the events that would fire`,
     from,
     to,
-    series: seriesOf(curve, own, worst),
+    series: subject?.node === curve.alert ? seriesOf(curve, [subject, ...own], subject) : seriesOf(curve, own, worst),
     limits: limitsOf(curve),
     spans: criticalSpans(own, to),
     marks: own.filter(({ level, previousLevel }) => level !== previousLevel).map(markOf),
@@ -43,7 +46,7 @@ export function tryChart(shown: PreviewShown): TryChart | null {
 function seriesOf(
   { lines, field }: PreviewCurve,
   events: readonly PreviewAlert[],
-  worst: PreviewAlert | undefined,
+  highlighted: PreviewAlert | undefined,
 ): readonly ChartSeries[] {
   const names = seriesNames(
     lines.map(({ tags }) => tags),
@@ -59,7 +62,7 @@ function seriesOf(
     .map(({ line, name }) => ({
       name,
       points: line.timesMs.map((at, index) => ({ at, value: line.values[index] ?? null })),
-      isStrong: worst === undefined ? lines.length === 1 : belongs(line, worst),
+      isStrong: highlighted === undefined ? lines.length === 1 : belongs(line, highlighted),
     }));
 }
 

@@ -67,6 +67,13 @@ test('shows the points after every node, and who gets the events', async () => {
   expect(events[1]?.textContent).toMatch(/CRITICALcpu_high:web-03cpu_high:web-03 is CRITICALtopic cpu-alerts$/);
 });
 
+test('scrolls the selected node into view', async () => {
+  const scroll = vi.spyOn(Element.prototype, 'scrollIntoView');
+  await show();
+  fireEvent.click(screen.getByRole('radio', { name: 'Points' }));
+  expect(scroll.mock.contexts).toContain(screen.getByRole('button', { pressed: true }));
+});
+
 test('says that nobody would be told, if an alert node fires but has neither a topic nor a handler', async () => {
   await show({ script: script.replace(".topic('cpu-alerts')", '') });
   expect(outcome()).toBe('Nobody would be notified. alert2 fires 2 times, but has neither a topic nor a handler.');

@@ -118,7 +118,7 @@ export function TryPanel(props: TryPanelProps): ReactElement {
           )}
         </div>
       </div>
-      <div className="flex min-h-8 shrink-0 flex-wrap items-center gap-x-2.5 pr-3.5 pb-1 pl-5 text-xs text-ink-3">
+      <div className="flex min-h-8 shrink-0 flex-wrap items-center gap-x-2.5 py-1 pr-3.5 pl-5 text-xs text-ink-3">
         {choice.kind === 'recording' && (
           <RecordingChoice chosen={choice.recording} onChoose={(recording) => useTryChoice.setState({ recording })} />
         )}

@@ -9,6 +9,10 @@ import { valueText } from './try-words.ts';
 
 const withMs = (at: number): string => clock(at, 3);
 
+function reveal(element: HTMLElement | null): void {
+  element?.scrollIntoView?.({ block: 'nearest' });
+}
+
 export function TryPoints({
   nodes,
   node,
@@ -31,6 +35,7 @@ export function TryPoints({
         {nodes.map(({ name, emitted, provides }) => (
           <button
             key={name}
+            ref={name === chosen?.name ? reveal : null}
             type="button"
             aria-pressed={name === chosen?.name}
             onClick={() => setPicked({ name, after: node })}

@@ -13,10 +13,11 @@ export function PastedLines({
   readonly onChange: (text: string) => void;
 }): ReactElement {
   return (
-    <div className="relative ml-5 w-2/5 shrink-0">
+    <div className="relative ml-5 w-1/2 shrink-0">
       <textarea
         aria-label="Pasted lines"
         spellCheck={false}
+        wrap="off"
         value={text}
         placeholder="cpu,cpu=cpu-total,host=web-03 usage_idle=4.2"
         onChange={(event) => onChange(event.target.value)}

@@ -59,7 +59,7 @@ export function Figures({
   return (
     <dl className="grid shrink-0 grid-cols-3 border-b border-line-1">
       {cards.map(([name, value, before]) => (
-        <div key={name} className="border-l border-line-1 px-5 py-3 first:border-l-0">
+        <div key={name} className="row-span-2 grid grid-rows-subgrid border-l border-line-1 px-5 py-3 first:border-l-0">
           <dt className="text-xs text-ink-2">{name}</dt>
           <dd>
             <span className="num block text-2xl font-semibold tracking-[-.02em]">{value}</span>
