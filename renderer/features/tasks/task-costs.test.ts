@@ -8,7 +8,7 @@ const readings = (counts: readonly number[]): readonly SeriesReading[] =>
     [],
   );
 
-const aNode = (stats: Readonly<Record<string, number>>) => ({ name: 'window2', title: 'window', stats });
+const aNode = (stats: Readonly<Record<string, number>>) => ({ name: 'window2', title: 'window', stats, passed: 0 });
 
 test('a window whose series never stop growing is flagged', () => {
   const growth = growthOf(readings([10, 40, 70, 100, 130, 160, 190]), 'window2');
