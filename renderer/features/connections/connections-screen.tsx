@@ -161,7 +161,10 @@ function ClusterRow({
             </span>
           )}
         </span>
-        {connection === null ? <StateChip status={status} /> : tab !== undefined && <HealthChip tab={tab} />}
+        {/* Chips are translucent, and would have too little contrast directly on a selected row. */}
+        <span className="flex rounded-sm bg-raised empty:hidden">
+          {connection === null ? <StateChip status={status} /> : tab !== undefined && <HealthChip tab={tab} />}
+        </span>
       </button>
     </li>
   );
