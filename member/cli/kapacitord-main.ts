@@ -91,7 +91,7 @@ async function main(args: readonly string[]): Promise<void> {
     case 'run': {
       const flags = parse('run', rest, runFlags);
       const { runDaemon } = await import('../daemon/main.ts');
-      // Only now, because V8 rejects cached bytecode once a flag has changed. That includes Node's built-in modules.
+      // Set the flags after the import. Once a flag has changed, V8 rejects cached bytecode, even that of Node itself.
       tuneRuntime();
       await runDaemon({ flags: flags.text, environment: process.env });
       return;
