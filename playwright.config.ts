@@ -54,7 +54,7 @@ export default defineConfig<object, HostOptions>({
       : [
           {
             name: 'measurements',
-            testMatch: '**/window/{load,many-members,start-up}.ts',
+            testMatch: '**/window/{load,long-log,many-members,start-up}.ts',
             use: { trace: 'off' as const },
           },
         ]),

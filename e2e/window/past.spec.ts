@@ -2,19 +2,17 @@
  * The app can show any moment from the last hour. It can also save that hour as a history file (`.kapfilm`) that can be
  * viewed without the lab.
  */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { gunzipSync, gzipSync } from 'node:zlib';
-import type { Page } from '@playwright/test';
+import { gunzipSync } from 'node:zlib';
 import { labCommand, labFolder } from '../fixtures/running-lab.ts';
-import { described } from '../fixtures/frames.ts';
+import { openLongLog, scrollLog } from '../fixtures/long-log.ts';
 import { expect, test } from '../fixtures/window-test.ts';
 import { FirstStart } from '../pages/first-start.ts';
 import { LabWindow } from '../pages/lab-window.ts';
 import { Past } from '../pages/past.ts';
 
 const filmLimitBytes = 20_000_000;
-const logLines = 100_000;
 
 /** Crashes a member. Returns a time at which it was dead, and each member's view of the cluster at that time. */
 async function lastingDeath(lab: LabWindow): Promise<{ readonly at: number; readonly beliefs: readonly string[] }> {
@@ -121,22 +119,14 @@ test('the last hour is saved as one small film without secrets, which opens with
   expect(await past.at()).toBe(marked);
   await expect(shown.topology.member('kapacitor-2')).toHaveAttribute('aria-current', 'true');
 
-  // Add a huge number of log lines to the same saved history file (`.kapfilm`). The log must still scroll smoothly.
-  const first = text.indexOf('\n', text.indexOf('"kind":"past"')) + 1;
-  const long = join(lab.home, 'long.kapfilm');
-  writeFileSync(long, gzipSync(text.slice(0, first) + manyLines(at) + text.slice(first)));
-  await elsewhere.page.getByRole('tab', { name: 'All labs and connections' }).click();
-  await elsewhere.page.getByLabel('Film to open').setInputFiles(long);
-  await expect(elsewhere.page.getByRole('main', { name: 'Topology, past' })).toBeVisible();
-  await shown.openDock('Logs');
-  await elsewhere.page.getByRole('button', { name: 'Maximise dock' }).click();
-  for (const [how, stepPx] of Object.entries({ wheel: 100, 'scroll bar': 16_000 })) {
-    const { rows, frames } = await scrollThrough(elsewhere.page, stepPx);
-    console.log(`100,000 log lines by ${how}: ${described(frames)}`);
-    expect(rows).toBeLessThan(200);
-  }
+  // Only the visible rows of a long log are rendered, and the filter still searches all of it.
+  await openLongLog(elsewhere, file, at);
+  expect((await scrollLog(elsewhere.page, 16_000, 120)).rows).toBeLessThan(200);
   await elsewhere.page.getByRole('searchbox', { name: 'Filter lines' }).fill('line 99999 ');
-  await expect(elsewhere.page.getByRole('log', { name: 'Log lines' })).toContainText('line 99999 of many');
+  const log = elsewhere.page.getByRole('log', { name: 'Log lines' });
+  await expect(log).toContainText('line 99999 of many');
+  // The font would otherwise draw `!=` as a single sign.
+  await expect(log).toHaveCSS('font-feature-settings', /"calt" 0/);
 });
 
 test('the past and its marks outlive the lab and the app', async ({ fresh }) => {
@@ -155,29 +145,3 @@ test('the past and its marks outlive the lab and the app', async ({ fresh }) => 
   );
   expect(await past.beliefs()).toEqual(beliefs);
 });
-
-function manyLines(at: number): string {
-  return Array.from({ length: logLines }, (_, index) => {
-    const line = { member: 'kapacitor-1', seq: index, at, level: 'info', text: `line ${index} of many` };
-    return `${JSON.stringify({ at, kind: 'log', line })}\n`;
-  }).join('');
-}
-
-/** Scrolls down from the first line in 120 steps, and measures the time between frames. */
-async function scrollThrough(
-  page: Page,
-  stepPx: number,
-): Promise<{ readonly rows: number; readonly frames: readonly number[] }> {
-  return page.getByRole('log', { name: 'Log lines' }).evaluate(async (list, px) => {
-    const frame = (): Promise<number> => new Promise((resolve) => requestAnimationFrame(resolve));
-    const frames: number[] = [];
-    let before = await frame();
-    for (let step = 0; step <= 120; step += 1) {
-      list.scrollTop = step * px;
-      const now = await frame();
-      frames.push(now - before);
-      before = now;
-    }
-    return { rows: list.querySelectorAll('button').length, frames };
-  }, stepPx);
-}

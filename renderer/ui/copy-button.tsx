@@ -42,7 +42,7 @@ export function CopyButton({
 export function CommandLine({ line }: { readonly line: string }): ReactElement {
   return (
     <div className="flex items-start gap-2 rounded-sm bg-sunken py-1 pr-1 pl-2 shadow-line-1">
-      <span className="min-w-0 flex-1 py-1 font-mono text-2xs break-words text-ink-2 [font-variant-ligatures:none]">
+      <span className="min-w-0 flex-1 py-1 font-mono text-2xs break-words text-ink-2">
         {/* Each flag is kept in one piece, because browsers would otherwise break the line after its dashes. */}
         {line.split(/(?<= )(--?[a-z][\w-]*)/).map((part, index) =>
           index % 2 === 0 ? (

@@ -19,7 +19,6 @@ export function JsonText({
     <div
       className={classes(
         'grid grid-cols-[auto_minmax(0,1fr)] font-mono text-[length:var(--kl-text-code)] leading-(--kl-lead-code)',
-        '[font-feature-settings:normal] [font-variant-ligatures:none]',
         className,
       )}
     >

@@ -241,7 +241,7 @@ function CommandItem({ line, lines }: { readonly line: string; readonly lines: r
       className="flex items-start gap-2 rounded-sm bg-sunken px-2 py-1.5 shadow-line-1 outline-none data-[highlighted]:shadow-line-ctl"
     >
       <Spoken layout="through" name="Copy command">
-        <span className="grid min-w-0 flex-1 font-mono text-2xs text-ink-2 [font-variant-ligatures:none]">
+        <span className="grid min-w-0 flex-1 font-mono text-2xs text-ink-2">
           {lines.map((each, index) => (
             <span key={index} className={classes(commandPlace, 'invisible')}>
               {each}

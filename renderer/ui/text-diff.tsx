@@ -83,7 +83,7 @@ export function TextDiffView({
     <div
       className={classes(
         'overflow-auto font-mono text-[length:var(--kl-text-code)] leading-(--kl-lead-code)',
-        '[font-feature-settings:normal] [font-variant-ligatures:none] [--kl-code-com:var(--kl-ink-2)]',
+        '[--kl-code-com:var(--kl-ink-2)]',
         className,
       )}
     >

@@ -41,7 +41,7 @@ function CommandRow({ command }: { readonly command: CommandLine }): ReactElemen
     <li className="flex min-h-7 items-center gap-3 px-5 hover:bg-hover">
       <Time at={command.at} className="num text-2xs text-ink-3" />
       <span className="grid w-4 shrink-0 place-items-center">{mark(command.outcome)}</span>
-      <span className="min-w-0 font-mono text-xs break-words [font-variant-ligatures:none]">
+      <span className="min-w-0 font-mono text-xs break-words">
         {command.line}
         {command.error !== null && <span className="block text-dead">{command.error}</span>}
       </span>

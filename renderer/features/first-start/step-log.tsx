@@ -29,7 +29,7 @@ export function StepLog({
       tabIndex={0}
     >
       <h2 className="text-2xs font-medium text-ink-3">{title}</h2>
-      <pre className="font-mono text-2xs leading-[17px] break-words whitespace-pre-wrap text-ink-2 [font-variant-ligatures:none]">
+      <pre className="font-mono text-2xs leading-[17px] break-words whitespace-pre-wrap text-ink-2">
         {shown.length === 0 ? 'No output yet.' : shown.join('\n')}
       </pre>
     </section>

@@ -1,6 +1,6 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { ArrowDown, ChevronDown, ScrollText, SearchX } from 'lucide-react';
-import { memo, useEffect, useRef, useState, type KeyboardEvent, type ReactElement } from 'react';
+import { memo, useEffect, useLayoutEffect, useRef, useState, type KeyboardEvent, type ReactElement } from 'react';
 import { createStore } from 'zustand/vanilla';
 import { useStore } from 'zustand';
 import type { LogLine } from '../../../electron/contract/notices.ts';
@@ -171,9 +171,11 @@ function Lines({ lines }: { readonly lines: readonly LogLine[] }): ReactElement 
     count: lines.length,
     getScrollElement: () => box.current,
     estimateSize: () => rowPx,
-    overscan: 8,
+    overscan: 3,
     initialRect: { width: 1000, height: 400 },
   });
+  const visible = rows.getVirtualItems();
+  const keyOffset = useKeyOffset(visible[0]?.index ?? 0, visible.length);
   useEffect(() => {
     const element = box.current;
     if (element === null) return;
@@ -209,13 +211,13 @@ function Lines({ lines }: { readonly lines: readonly LogLine[] }): ReactElement 
         aria-live="off"
         tabIndex={0}
         onScroll={onScroll}
-        className="h-full overflow-auto py-1 font-mono text-xs leading-5 contain-strict [font-variant-ligatures:none]"
+        className="h-full overflow-auto py-1 font-mono text-xs leading-5 contain-strict [overflow-anchor:none]"
       >
-        <div className="relative min-w-max" style={{ height: rows.getTotalSize() }}>
-          {rows.getVirtualItems().map((item) => {
-            const line = lines[item.index];
+        <div className="relative" style={{ height: rows.getTotalSize(), paddingTop: visible[0]?.start }}>
+          {visible.map(({ index }) => {
+            const line = lines[index];
             return line === undefined ? null : (
-              <Line key={item.key} line={line} top={item.start} isLater={place !== null && item.index >= place} />
+              <Line key={index + keyOffset} line={line} isLater={place !== null && index >= place} />
             );
           })}
           {place !== null && (
@@ -233,6 +235,21 @@ function Lines({ lines }: { readonly lines: readonly LogLine[] }): ReactElement 
       )}
     </div>
   );
+}
+
+/**
+ * Returns the number to add to a line's index to get its React key. A line keeps its key while it is visible, and with
+ * it the focus and the selection. After a jump, such as a drag of the scroll bar, the new lines get the keys of the old
+ * ones. React then only changes their text, which takes half as long as creating new rows.
+ */
+function useKeyOffset(first: number, count: number): number {
+  const last = useRef({ first, offset: 0 });
+  const moved = first - last.current.first;
+  const offset = last.current.offset - (Math.abs(moved) > count ? moved : 0);
+  useLayoutEffect(() => {
+    last.current = { first, offset };
+  });
+  return offset;
 }
 
 /** Moves focus up or down one line. If no line has focus, the last visible line gets it. */
@@ -253,22 +270,15 @@ const inks: Readonly<Record<LogLine['level'], string>> = {
 
 interface LineProps {
   readonly line: LogLine;
-  readonly top: number;
   /** In history view: true if the line was logged after the time being viewed. Such lines are dimmed. */
   readonly isLater: boolean;
 }
 
 /** One log line. Clicking its timestamp shows the lab at that moment. The text can be selected. */
-const Line = memo(function Line({ line, top, isLater }: LineProps): ReactElement {
+const Line = memo(function Line({ line, isLater }: LineProps): ReactElement {
   const { replay } = useLab().feed;
   return (
-    <div
-      className={classes(
-        'absolute left-0 flex h-5 items-center gap-2.5 pr-5 pl-5 whitespace-pre',
-        isLater && 'text-ink-3',
-      )}
-      style={{ transform: `translateY(${top}px)` }}
-    >
+    <div className={classes('flex h-5 w-max items-center gap-2.5 px-5 whitespace-pre', isLater && 'text-ink-3')}>
       <button
         type="button"
         tabIndex={-1}
@@ -276,13 +286,12 @@ const Line = memo(function Line({ line, top, isLater }: LineProps): ReactElement
         onClick={() => replay.goTo(line.at)}
         className="flex items-center gap-2.5 rounded-xs hover:bg-hover"
       >
-        <Spoken layout="through" name={`Show ${withMs(line.at)}`}>
-          <Time at={line.at} format={withMs} className="min-w-[74px] text-start text-2xs text-ink-3" />
-          <span className="font-sans">
-            <RoundFigure>{numberOf(line.member)}</RoundFigure>
-          </span>
-          <span className={classes('w-10 text-start', inks[line.level])}>{line.level}</span>
-        </Spoken>
+        <span className="sr-only">Show </span>
+        <Time at={line.at} format={withMs} className="min-w-[74px] text-start text-2xs text-ink-3" />
+        <span className="font-sans">
+          <RoundFigure>{numberOf(line.member)}</RoundFigure>
+        </span>
+        <span className={classes('w-10 text-start', inks[line.level])}>{line.level}</span>
       </button>
       <span>{line.text}</span>
     </div>

@@ -1,0 +1,27 @@
+/**
+ * Measures how smoothly 100,000 log lines scroll. This is not a test and not part of the suite. Run `MEASUREMENTS=1 npx
+ * playwright test --project=measurements` on an otherwise idle computer.
+ */
+import { join } from 'node:path';
+import { described, measure } from '../fixtures/frames.ts';
+import { openLongLog, scrollLog } from '../fixtures/long-log.ts';
+import { expect, test } from '../fixtures/window-test.ts';
+
+const frameCount = 600;
+/** Pixels per frame. Dragging the scroll bar crosses the whole log, so every frame shows only new lines. */
+const speeds = { wheel: 100, 'scroll bar': 3_300 };
+
+test('a long log', async ({ lab }) => {
+  const saving = lab.page.waitForEvent('download');
+  await lab.page.getByRole('button', { name: 'Save film' }).click();
+  const film = join(lab.home, 'saved.kapfilm');
+  await (await saving).saveAs(film);
+  await openLongLog(lab, film, Date.now());
+  // Let the dock finish growing.
+  await measure(lab.page, 1_000);
+  for (const [how, stepPx] of Object.entries(speeds)) {
+    const { rows, frames } = await scrollLog(lab.page, stepPx, frameCount);
+    console.log(`100,000 log lines by ${how}, ${rows} rows: ${described(frames)}`);
+    expect(rows).toBeGreaterThan(0);
+  }
+});
