@@ -62,17 +62,17 @@ export function withDifference(before: Json, difference: Difference): Json {
 
 function listDifference(before: readonly Json[], after: readonly Json[]): Difference | null {
   const places = new Map<Json, number>();
-  before.forEach((item, index) => places.set(item, index).set(identityOf(item) ?? item, index));
+  before.forEach((item, index) => places.set(identityOf(item) ?? item, index));
   // An item that has no key, name or ID (see `identityOf`), such as an entry in an alert's `steps`, is compared with
   // the old item at the same index.
   const placeOf = (item: Json, index: number): number | null => {
     const identity = identityOf(item);
-    return identity === null ? index : (places.get(identity) ?? null);
+    return places.get(identity ?? item) ?? (identity === null ? index : null);
   };
   const items: Item[] = [];
   let isSame = before.length === after.length;
   after.forEach((item, index) => {
-    const place = before[index] === item ? index : (places.get(item) ?? placeOf(item, index));
+    const place = before[index] === item ? index : placeOf(item, index);
     const old = place === null ? undefined : before[place];
     const by = old === undefined ? { value: item } : differenceOf(old, item);
     if (by !== null || place !== index) isSame = false;
@@ -96,7 +96,7 @@ function addCopy(items: Item[], place: number): void {
 function identityOf(item: Json): string | null {
   if (!isObject(item)) return null;
   const name = item['key'] ?? item['name'] ?? item['id'] ?? item['topic'];
-  return typeof name === 'string' ? `is ${name}` : null;
+  return typeof name === 'string' ? name : null;
 }
 
 function isList(value: Json): value is readonly Json[] {

@@ -387,17 +387,10 @@ export class RunningLab {
 
   private async openInbox(): Promise<Result<string, string>> {
     const { dir, inboxPort: port, secret } = this.context.plan;
-    const store = new DeliveryStore(labFiles.inbox(dir));
-    const opened = await Inbox.open({
-      port,
-      secret,
-      store,
-      onDelivery: (delivery) => {
-        const value = { ...this.context.store.state.lab, deliveries: store.count };
-        this.context.store.changeRoutinely({ part: 'lab', value });
-        this.watch.delivered(delivery);
-      },
-    });
+    const store = new DeliveryStore(labFiles.inbox(dir), (deliveries) =>
+      this.context.store.changeRoutinely({ part: 'lab', value: { ...this.context.store.state.lab, deliveries } }),
+    );
+    const opened = await Inbox.open({ port, secret, store, onDelivery: (delivery) => this.watch.delivered(delivery) });
     if (!opened.ok) return opened;
     this.inbox = opened.value;
     this.deliveries = store;

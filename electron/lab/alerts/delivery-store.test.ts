@@ -14,7 +14,7 @@ afterEach(() => {
   rmSync(dir, { recursive: true, force: true });
 });
 
-const open = (): DeliveryStore => new DeliveryStore(join(dir, 'inbox.jsonl'));
+const open = (onCount = vi.fn()): DeliveryStore => new DeliveryStore(join(dir, 'inbox.jsonl'), onCount);
 const delivery = (event: string, body = '{}'): Omit<InboxDelivery, 'seq' | 'isCut'> => ({
   at: 1,
   topic: 'cpu',
@@ -52,6 +52,16 @@ test('deliveries survive a restart, and their numbering continues', () => {
   second.close();
 });
 
+test('half a line, left by a crash, does not cost the next delivery', () => {
+  appendFileSync(join(dir, 'inbox.jsonl'), '{"seq":1,"cut o');
+  const first = open();
+  first.add(delivery('a'));
+  first.close();
+  const second = open();
+  expect(shown(second)).toEqual(['1 a']);
+  second.close();
+});
+
 test('clearing hides earlier deliveries and can be undone, even after a restart', () => {
   const first = open();
   first.add(delivery('a'));
@@ -76,9 +86,10 @@ test('limits the number and size of stored deliveries', () => {
   store.close();
 });
 
-test('a single delivery is saved at once, and those right after it within 200 ms', () => {
+test('a single delivery is saved and counted at once, and those right after it within 200 ms', () => {
   vi.useFakeTimers();
-  const store = open();
+  const onCount = vi.fn();
+  const store = open(onCount);
   const saved = (): readonly string[] => {
     const reopened = open();
     reopened.close();
@@ -88,5 +99,6 @@ test('a single delivery is saved at once, and those right after it within 200 ms
   expect(saved()).toEqual(['1 a']);
   vi.advanceTimersByTime(200);
   expect(saved()).toEqual(['1 a', '2 b', '3 c']);
+  expect(onCount.mock.calls).toEqual([[1], [3]]);
   store.close();
 });

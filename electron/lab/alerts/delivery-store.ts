@@ -24,6 +24,7 @@ interface Emptied {
 
 export class DeliveryStore {
   private readonly file: BoundedFile;
+  private readonly onCount: (count: number) => void;
   private readonly kept: InboxDelivery[] = [];
   private unwritten: (InboxDelivery | Emptied)[] = [];
   private pause: NodeJS.Timeout | null = null;
@@ -35,7 +36,9 @@ export class DeliveryStore {
    */
   private firstBefore = 1;
 
-  constructor(path: string) {
+  /** `onCount` gets the new `count` with each write to the file, so a flood of deliveries causes only a few calls. */
+  constructor(path: string, onCount: (count: number) => void) {
+    this.onCount = onCount;
     for (const line of [...linesOf(`${path}.1`), ...linesOf(path)]) {
       const value = read(line);
       if (value === null) continue;
@@ -86,6 +89,7 @@ export class DeliveryStore {
     this.file.append(this.unwritten.map((line) => `${JSON.stringify(line)}\n`).join(''));
     this.unwritten = [];
     this.pause = setTimeout(() => this.write(), writePauseMs);
+    this.onCount(this.count);
   }
 
   private endPause(): void {

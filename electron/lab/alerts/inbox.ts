@@ -26,7 +26,7 @@ interface Received {
    * One entry per delivery. `handler` is set if the alert was redirected to the inbox: it is the kind of handler that
    * would otherwise have sent it to its real target. It is missing if the post was addressed to the inbox.
    */
-  readonly by: { member: string | null; at: string; path: string; handler?: string }[];
+  readonly by: { member: string | null; at: number; path: string; handler?: string }[];
 }
 
 export interface InboxOptions {
@@ -91,9 +91,7 @@ export class Inbox {
         return answer(response, 403, {
           error: "only the lab's owner may read its alerts; use the address that the lab shows",
         });
-      return answer(response, 200, {
-        deliveries: [...this.received.values()].map((event) => ({ ...event, count: event.by.length })),
-      });
+      return answer(response, 200, { deliveries: Array.from(this.received.values(), listed) });
     }
     // Accept and discard points redirected from httpPost nodes, so that their tasks keep running.
     if (request.method === 'POST' && path === '/posts') {
@@ -124,10 +122,10 @@ export class Inbox {
   }
 
   private keep(delivery: EventDelivery, meant: { readonly handler?: string }): void {
-    const { topic, event, time, level, member, path } = delivery;
+    const { topic, event, time, level, member, at, path } = delivery;
     const key = JSON.stringify([topic, event, time, level]);
     const known = this.received.get(key) ?? { topic, id: event, time, level, by: [] };
-    known.by.push({ member, at: new Date(delivery.at).toISOString(), path, ...meant });
+    known.by.push({ member, at, path, ...meant });
     this.received.set(key, known);
     this.total++;
     if (this.received.size > keptEvents * 1.2) this.forgetOldest();
@@ -144,6 +142,11 @@ export class Inbox {
       this.received.delete(key);
     }
   }
+}
+
+function listed(event: Received): object {
+  const by = event.by.map((delivery) => ({ ...delivery, at: new Date(delivery.at).toISOString() }));
+  return { ...event, by, count: by.length };
 }
 
 function answer(response: ServerResponse, status: number, body: unknown): void {

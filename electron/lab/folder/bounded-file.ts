@@ -4,7 +4,7 @@
  * full disk) is reported once. Anything written during the failure is lost, but the lab keeps running. The next write
  * reopens the file.
  */
-import { closeSync, mkdirSync, openSync, renameSync, statSync, writeSync } from 'node:fs';
+import { closeSync, fstatSync, mkdirSync, openSync, readSync, renameSync, writeSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { errorText } from '../../../member/base/error-text.ts';
 
@@ -44,9 +44,13 @@ export class BoundedFile {
 
   private open(): number {
     mkdirSync(dirname(this.file), { recursive: true, mode: 0o700 });
-    this.size = statSync(this.file, { throwIfNoEntry: false })?.size ?? 0;
-    const descriptor = openSync(this.file, 'a', 0o600);
+    const descriptor = openSync(this.file, 'a+', 0o600);
     this.descriptor = descriptor;
+    this.size = fstatSync(descriptor).size;
+    // A crash or a full disk can leave half a line. Without a line break, the next line would be unreadable too.
+    const last = Buffer.from('\n');
+    if (this.size > 0) readSync(descriptor, last, 0, 1, this.size - 1);
+    if (last.toString() !== '\n') this.size += writeSync(descriptor, '\n');
     return descriptor;
   }
 
