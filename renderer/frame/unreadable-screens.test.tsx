@@ -23,7 +23,7 @@ test.each([
   fireEvent.click(screen.getByText('Try again'));
   expect(lab.asked().length).toBeGreaterThan(before);
   await lab.pass(50);
-  expect(screen.getByText('Tried again at 14:36:04.')).toBeTruthy();
+  expect(screen.getByText('Last tried at 14:36:04.')).toBeTruthy();
 });
 
 test('what has not been read is not counted as none', async () => {

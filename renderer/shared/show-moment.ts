@@ -13,7 +13,7 @@ export function showMoment(replay: Replay, cluster: string, at: number): void {
     if (!replay.isFilm) replay.leave();
     showNote({
       title: `${cluster} has no record of that moment.`,
-      text: 'A lab keeps only the last hour. For anything earlier, open a saved history file.',
+      text: 'A lab keeps only the last hour of history. For anything earlier, open a saved history file.',
       icon: Link2Off,
       tone: 'bad',
     });

@@ -273,9 +273,13 @@ function labActions({ ask }: Tools): LabActions {
       showNote({ title, text: left.hint, icon: LogOut, durationMs: Infinity, actions: [drop] });
     },
     incident: async (name, incident) =>
-      void (await ask('data.incident', { host: name, incident }, `Could not change sample data for ${name}.`)),
+      void (await ask('data.incident', { host: name, incident }, `Could not change the sample data for ${name}.`)),
     shape: async (name, shape, afterSeconds = 0) =>
-      void (await ask('data.shape', { host: name, shape, afterSeconds }, `Could not change sample data for ${name}.`)),
+      void (await ask(
+        'data.shape',
+        { host: name, shape, afterSeconds },
+        `Could not change the sample data for ${name}.`,
+      )),
     pauseData: async (paused) =>
       void (await ask('data.pause', { paused }, `Could not ${paused ? 'pause' : 'resume'} the sample data.`)),
     testAlert: async (topic, member) => {

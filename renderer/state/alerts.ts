@@ -191,7 +191,7 @@ function deliveredSentence(host: HostState, history: History, alert: AlertRecord
 function silentOwners(host: HostState, history: History, alert: AlertRecord): readonly StoryPart[] {
   const first = silentOwnersOf(host, alert)[0];
   if (first === undefined || !(wasTakenOver(alert) || alert.outcome === 'pending')) return [];
-  const rank = first.rank === 0 ? 'The first owner' : 'An earlier owner';
+  const rank = first.rank === 0 ? 'The first owner' : 'An owner earlier in line';
   const start = startOf(alert);
   const fault = processFaultAt(history, first.name, start);
   const why = fault === null ? '' : `: you ${faultVerb[fault.kind]} it ${earlier(start - fault.from)}`;
@@ -323,7 +323,7 @@ export function rankOf(alert: AlertRecord, member: string): number | null {
 
 /** Text such as `waits 2 s for the first owner`: how long an owner with this rank waits, and for whom. */
 export function waitText(verb: 'waits' | 'Waited', rank: number, delayPerMemberMs: number): string {
-  return `${verb} ${duration(rank * delayPerMemberMs)} for ${rank === 1 ? 'the first owner' : 'the earlier owners'}`;
+  return `${verb} ${duration(rank * delayPerMemberMs)} for ${rank === 1 ? 'the first owner' : 'the owners before it'}`;
 }
 
 function afterText(ms: number): string {

@@ -133,7 +133,7 @@ describe('a split', () => {
 
   test('into three sides', () => {
     expect(told({ members: apart([1], [2], [3]) })).toBe(
-      'The cluster has split into three: member 1, member 2 and member 3. All carry on, so alerts may arrive twice.',
+      'The cluster has split into three: member 1, member 2 and member 3. All sides carry on, so alerts may arrive twice.',
     );
   });
 });

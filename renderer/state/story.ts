@@ -201,7 +201,7 @@ function split({ host, topic, isShort }: Scene): Story | null {
           ' on the other. ',
         ]
       : [`The cluster has split into ${inWords(sides.length)}: `, ...sidesInWords(sides), '. '];
-  const carryOn = sides.length === 2 ? 'Both carry on' : 'All carry on';
+  const carryOn = sides.length === 2 ? 'Both carry on' : 'All sides carry on';
   return wrong('split', [
     ...where,
     ...(consequence.follows ? [`${carryOn}, so `] : [`${carryOn}. `]),

@@ -99,7 +99,7 @@ export function ErrorPanel({
         <Icon of={CircleX} size={17} className="mt-px text-dead" />
         <span className="font-[550]">{title}</span>
       </div>
-      <div className="my-2.5 font-mono text-xs leading-[17px] break-words whitespace-pre-wrap text-ink-2 [font-variant-ligatures:none]">
+      <div className="my-2.5 font-mono text-xs leading-[17px] break-words whitespace-pre-wrap text-ink-2">
         {original}
       </div>
       {next !== undefined && <div className="text-xs text-ink-2">{next}</div>}
@@ -127,7 +127,7 @@ function TryAgain({ onRetry }: { readonly onRetry: Retry }): ReactElement {
   return (
     <>
       <Button onClick={retry}>Try again</Button>
-      {time !== null && <span className="num ml-1 text-xs text-ink-3">Tried again at {time.join(':')}.</span>}
+      {time !== null && <span className="num ml-1 text-xs text-ink-3">Last tried at {time.join(':')}.</span>}
     </>
   );
 }

@@ -141,7 +141,7 @@ function MemberConfig({ name, config, configs, choice }: MemberConfigProps): Rea
         facts={
           <>
             <Facts name={name} choice={choice} />
-            {isOutdated && <Chip tone="suspect">changed since you began editing</Chip>}
+            {isOutdated && <Chip tone="suspect">file changed since you began editing</Chip>}
           </>
         }
         actions={

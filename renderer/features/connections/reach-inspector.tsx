@@ -99,7 +99,7 @@ function FromTerminal({
   const { login, ca, certificate, tunnel, skipVerify } = connection.settings;
   const isPlain = login === 'none' && ca === null && certificate === null && tunnel === null;
   return (
-    <Section title="Same from a terminal">
+    <Section title="On the command line">
       <CommandLine
         line={`kapacitorctl member list -url ${shellWord(withoutSecret(url))}${skipVerify ? ' -skipVerify' : ''}`}
       />

@@ -60,7 +60,7 @@ function ImportDialog({ added, skipped, onClose }: Preview & { readonly onClose:
     onClose();
     for (const settings of added) {
       const saved = await link.request('connections.save', { settings, secrets: {}, before: null });
-      if (!saved.ok) return fail(`Could not import ${settings.name} or the connections after it.`, saved.error);
+      if (!saved.ok) return fail(`Could not import ${settings.name} or any connections listed after it.`, saved.error);
     }
     showNote({ title: `${counted(added.length, 'connection')} imported.`, icon: Download });
   };
@@ -104,7 +104,7 @@ function NewConnection({ settings }: { readonly settings: ConnectionSettings }):
       {tunnel !== null && <span>Connects through the SSH host {tunnel.host}.</span>}
       {skipVerify && <span className="text-suspect">Does not verify the cluster's certificates.</span>}
       {(login !== 'none' || certificate !== null) && (
-        <span>The file contains no secrets. Edit the connection to enter them.</span>
+        <span>Secrets are not included in the file. Edit the connection to enter them.</span>
       )}
     </li>
   );

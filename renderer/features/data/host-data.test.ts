@@ -13,7 +13,7 @@ describe('the words under a host', () => {
     [withShape([], 'spike', now - 48), 'hot for another 12 s'],
     [withShape([], 'gap', now + 42), 'goes silent in 42 s'],
     [withShape([], 'flapping', now - 5), 'changes every 6 s'],
-    [withIncident([], 'hot', now - 5), 'hot until you stop it'],
+    [withIncident([], 'hot', now - 5), 'hot until you change it'],
     [withShape([], 'spike', now - 60), 'steady'],
   ])('%j reads %s', (spans, words) => expect(shapeWords(web(spans), now)).toBe(words));
 

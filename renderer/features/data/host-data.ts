@@ -39,7 +39,9 @@ export function shapeWords({ spans }: DataHost, second: number): string {
   if (span === undefined) return 'steady';
   if (span.from > second) return `${coming[span.incident]} in ${span.from - second} s`;
   if (span.until !== null) return `${going[span.incident]} for another ${span.until - second} s`;
-  return span.incident === 'flapping' ? `changes every ${flapSeconds} s` : `${going[span.incident]} until you stop it`;
+  return span.incident === 'flapping'
+    ? `changes every ${flapSeconds} s`
+    : `${going[span.incident]} until you change it`;
 }
 
 export interface HostLine {

@@ -67,7 +67,7 @@ export function HostPlot({ host, writing, second, limit, alerts, onPlan }: HostP
           strokeDasharray="3 3"
         />
         <rect x={now} width={width - now} height={height} fill="var(--kl-hover)" onClick={plan}>
-          <title>{`Click to start the selected data pattern at this time. Shift+1 to Shift+4 start a pattern in ${laterSeconds} s.`}</title>
+          <title>{`Click to start the selected data pattern at this time. Press Shift+1 through Shift+4 to start one in ${laterSeconds} s.`}</title>
         </rect>
       </svg>
       {alerts.map((alert) => (

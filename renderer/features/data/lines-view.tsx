@@ -70,7 +70,7 @@ export default function LinesView(): ReactElement {
               </Button>
             ) : (
               <Button icon={Square} onClick={() => stopSending(lab)}>
-                Stop after {sending.sent} of {sending.total}
+                Stop ({sending.sent} of {sending.total} sent)
               </Button>
             )}
             <OpenSideColumn />

@@ -138,7 +138,7 @@ export function ComparisonTable(props: ComparisonTableProps): ReactElement {
         ))}
       </div>
       <div className="flex h-11 shrink-0 items-center border-t border-line-1 pr-2 pl-5 text-xs text-ink-3">
-        = means the same, – means most members don’t have it
+        “=” is the same as on most members. “–” is not expected on that member.
         <span className="ml-auto">
           <SwitchButton label="Only differences" on={isShort} onChange={setShort}>
             Only differences

@@ -40,7 +40,7 @@ export function differenceText({ kind, texts }: ComparedItem, odd: string, like:
   const have = alike.length === 1 ? 'has' : 'have';
   const effect = kind === 'task' ? ' The same data may raise different alerts.' : '';
   return texts[odd] === null
-    ? `This ${kind} is missing on ${odd}. ${others} ${have} it as shown below.`
+    ? `This ${kind} is missing on ${odd}. ${others} ${have} the version shown below.`
     : `${odd} has the lines marked −, and ${others} ${have} the lines marked +.${effect}`;
 }
 

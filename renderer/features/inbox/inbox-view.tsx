@@ -86,7 +86,7 @@ function InboxActions({ isEmpty }: { readonly isEmpty: boolean }): ReactElement 
   const why = !isBundled
     ? 'This lab runs a custom kapacitord, which always sends to the real targets.'
     : keepsAlerts
-      ? 'This lab runs imported tasks, so its alerts must not reach the real targets.'
+      ? 'Always on, so that this lab’s imported tasks don’t alert the real targets.'
       : 'Applies only to alerts sent to other computers. Local programs still get their alerts.';
   return (
     <>

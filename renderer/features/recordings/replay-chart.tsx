@@ -35,7 +35,7 @@ export function ReplayChart({ replayed, range, playedMs, chosen, onChoose }: Rep
   const isReached = ({ timeNs }: PreviewAlert): boolean => msOf(timeNs) - from <= playedMs;
   return (
     <LineChart
-      label={edited === null ? 'The recording and its alerts' : 'The recording and the alerts of both versions'}
+      label={edited === null ? 'The recording and its alerts' : 'The recording and the alerts from both scripts'}
       from={0}
       to={Math.max(1_000, to - from)}
       series={series}

@@ -84,7 +84,7 @@ export function LastHour({ versions }: { readonly versions: NonNullable<RolloutC
 function Outcome({ played: { before, after } }: { readonly played: Played }): ReactElement | null {
   if (typeof before === 'string' || typeof after === 'string') return null;
   const isSame = before.isWhole && after.isWhole && before.times.length === after.times.length;
-  const strong = `${countText(after)}${isSame ? ', as many as before' : ` instead of ${countText(before)}`}.`;
+  const strong = `${countText(after)}${isSame ? ', the same as before' : ` instead of ${countText(before)}`}.`;
   return (
     <p role="status" className="mt-2">
       <Sentence parts={[`With this change, the task would have raised `, { strong }]} />

@@ -13,7 +13,7 @@ export function NextSteps({ oldFiles }: Pick<RolloutState, 'oldFiles'>): ReactEl
       <h2 className="text-ink-3">What to do next</h2>
       <p>
         Save the old versions now, because the app does not keep them. Then fix the error below and restore them. In
-        these files, each secret is replaced by “removed”. Put the secrets back first.
+        these files, each secret is replaced by “removed”, so put the secrets back before you restore.
       </p>
       {places.map((place) => (
         <div key={place} className="w-full">

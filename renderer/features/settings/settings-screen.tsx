@@ -279,7 +279,7 @@ function Clusters(): ReactElement | null {
             </span>
           </Line>
         ))}
-        <Line title="New connection" text="Watch a cluster on other computers.">
+        <Line title="New connection" text="Monitor a cluster that runs on other computers.">
           <Button icon={Plug} onClick={() => connectTo('new')}>
             Connect to a cluster
           </Button>

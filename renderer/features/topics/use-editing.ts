@@ -160,7 +160,7 @@ function useValid(key: string, read: Result<HandlerSpec, TextProblem>): HandlerS
 /** Finds mistakes that would keep the handler from working, but that the members would not reject. */
 function problemOf(handler: HandlerSpec, choice: Choice, { handlers }: TopicData): string | null {
   if (handler.topic !== choice.topic)
-    return `A handler can't move to another topic. Create a new one for ${handler.topic} and delete this one.`;
+    return `A handler can't be moved to another topic. Create a new one for ${handler.topic} and delete this one.`;
   const others = (handlers.get(handler.topic) ?? []).filter(({ id }) => id !== choice.id);
   const loop = publishLoop(handler, new Map(handlers).set(handler.topic, others));
   return loop === null

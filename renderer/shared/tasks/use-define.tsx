@@ -172,7 +172,7 @@ function sentence(outcomes: Outcomes): string {
   const failed = [...outcomes.values()].filter(({ isOk }) => !isOk).length;
   const accepted = outcomes.size - failed;
   if (accepted === 0)
-    return `${local} ${outcomes.size === 1 ? 'This member did not accept' : 'None of them accepted'} the script.`;
+    return `${local} ${outcomes.size === 1 ? 'This member did not accept' : 'None of the selected members accepted'} the script.`;
   const others = failed === 1 ? 'The other one was not changed.' : 'The others were not changed.';
   return `${local} ${capital(inWords(accepted))} of ${inWords(outcomes.size)} accepted the script. ${others}`;
 }

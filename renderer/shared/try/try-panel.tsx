@@ -169,7 +169,7 @@ function Result({
   if (chart === null)
     return (
       <Note>
-        Nothing to plot: no numeric value reached an alert's condition. Open Points to see what each node passes on.
+        Nothing to plot: no alert node had a numeric value to check. Open Points to see what each node passes on.
       </Note>
     );
   return (

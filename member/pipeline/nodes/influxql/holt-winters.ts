@@ -27,7 +27,7 @@ const tolerance = 1e-4;
  */
 const guesses: readonly number[] = [0.3, 0.3 + 0.4];
 
-/** Damped Holt-Winters with multiplicative seasons, fitted by least squares, as in InfluxDB 1.1. */
+/** Damped Holt-Winters with multiplicative seasonality, fitted by least squares, as in InfluxDB 1.1. */
 export function holtWinters(options: HoltWintersOptions): Aggregate {
   return {
     resultType: (type) => (type === 'float' || type === 'int' ? 'float' : undefined),

@@ -61,7 +61,7 @@ export function CrashChart({
             suspected
           </Bar>
           <Mark at={at(deadAfterMs)} sign={<Icon of={X} size={14} className="ml-4 text-dead" />}>
-            declared dead, {duration(deadAfterMs)}
+            declared dead after {duration(deadAfterMs)}
           </Mark>
         </Lane>
         {later.map(({ rank, waitMs }) => (
@@ -75,14 +75,14 @@ export function CrashChart({
                 />
               }
             >
-              {rank === 1 ? 'delivers, ' : `if ${rank} crash, within `}
+              {rank === 1 ? 'delivers after ' : `if ${rank} crash, within `}
               {duration(waitMs)}
             </Mark>
           </Lane>
         ))}
         {owners < 2 && (
           <Lane name="The alert">
-            <Mark at="0%">waits for its only owner to return</Mark>
+            <Mark at="0%">waits for the topic’s only owner to return</Mark>
           </Lane>
         )}
         {measured !== null && (

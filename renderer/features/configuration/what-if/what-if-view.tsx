@@ -89,7 +89,7 @@ function WhatIf({ running, members, onPut }: WhatIfProps): ReactElement {
             </Fact>
             {now !== null && (
               <Fact>
-                measured in this lab at {hourMinute(now.at)}, {now.crashes.length} crashes
+                measured in this lab at {hourMinute(now.at)}, based on {now.crashes.length} crashes
               </Fact>
             )}
           </>
