@@ -1,8 +1,9 @@
+import { once } from 'node:events';
 import { mkdtempSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { request } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { callAsOtherUser, canBeOtherUser } from '../../member/shell/testing/other-user.ts';
 import { until } from '../../member/shell/testing/until.ts';
@@ -12,16 +13,20 @@ import type { WireServer } from './wire-server.ts';
 let folder = '';
 let server: BrowserServer;
 const received: string[] = [];
+let sendToPage: (text: string) => void;
 const echo: WireServer = {
-  connect: (send) => ({
-    receive: (text) => {
-      received.push(text);
-      if (text === 'bad') return false;
-      send(`echo ${text}`);
-      return true;
-    },
-    close: () => received.push('closed'),
-  }),
+  connect: (send) => {
+    sendToPage = send;
+    return {
+      receive: (text) => {
+        received.push(text);
+        if (text === 'bad') return false;
+        send(`echo ${text}`);
+        return true;
+      },
+      close: () => received.push('closed'),
+    };
+  },
 };
 beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), 'browser-test-'));
@@ -148,5 +153,36 @@ describe('browser host', () => {
     });
     await until(() => received.includes('closed'));
     expect([heard, code, received]).toEqual([['echo one'], 1008, ['one', 'bad', 'closed']]);
+  });
+});
+
+describe('a page with a backlog', () => {
+  const megabytes = 64;
+  afterEach(() => void vi.useRealTimers());
+
+  /** Sends a lot at once, as the host does with a busy lab's history. */
+  async function floodedPage(): Promise<WebSocket> {
+    const url = `${server.origin.replace('http', 'ws')}/wire?${await session()}`;
+    const socket = new WebSocket(url, { headers: { Origin: server.origin } });
+    await once(socket, 'open');
+    for (let sent = 0; sent < megabytes; sent++) sendToPage('x'.repeat(1024 * 1024));
+    return socket;
+  }
+
+  test('gets everything if it catches up', async () => {
+    const socket = await floodedPage();
+    let count = 0;
+    socket.on('message', () => ++count === megabytes && socket.close());
+    await once(socket, 'close');
+    expect(count).toBe(megabytes);
+  });
+
+  test('is disconnected if it is still behind after a minute', async () => {
+    vi.useFakeTimers({ toFake: ['performance'] });
+    const socket = await floodedPage();
+    vi.advanceTimersByTime(60_001);
+    sendToPage('more');
+    const [code] = await once(socket, 'close');
+    expect(code).toBe(1006);
   });
 });

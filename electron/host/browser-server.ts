@@ -63,10 +63,11 @@ export function fileInside(folder: string, path: string): string | null {
 const firstPort = 19_070;
 const portsTried = 10;
 /**
- * A page is disconnected if more than this many bytes are waiting to be sent to it. It gets a new snapshot when it
- * reconnects.
+ * A page is disconnected if more than `bytes` have been waiting for it for `forMs`, or at once if more than `atOnce`
+ * are waiting. It gets a new snapshot when it reconnects. A short backlog must be allowed, because a busy lab's history
+ * is much larger than `bytes`, and is read from disk faster than a page can take it.
  */
-const unsentLimit = 16 * 1024 * 1024;
+const backlogLimit = { bytes: 16 * 1024 * 1024, forMs: 60_000, atOnce: 512 * 1024 * 1024 };
 
 /** How many browser sessions are saved, so that their pages can reconnect after the host restarts. */
 const keptSessions = 10;
@@ -202,8 +203,11 @@ export class BrowserServer {
   }
 
   private connected(socket: WebSocket): void {
+    let behindSince: number | null = null;
     const send = (text: string): void => {
-      if (socket.bufferedAmount > unsentLimit) socket.terminate();
+      const [now, unsent] = [performance.now(), socket.bufferedAmount];
+      behindSince = unsent > backlogLimit.bytes ? (behindSince ?? now) : null;
+      if (unsent > backlogLimit.atOnce || now - (behindSince ?? now) > backlogLimit.forMs) socket.terminate();
       else socket.send(text);
     };
     const connection = this.wire.connect(send, () => socket.close(1001, 'the lab has ended'));
