@@ -39,6 +39,12 @@ const delivery = (event: string, body = '{}'): Omit<InboxDelivery, 'seq' | 'isCu
 const shown = (store: DeliveryStore, after = 0): readonly string[] =>
   store.after(after).deliveries.map(({ seq, event }) => `${seq} ${event}`);
 
+function saved(): readonly string[] {
+  const reopened = open();
+  reopened.close();
+  return shown(reopened);
+}
+
 test('deliveries survive a restart, and their numbering continues', () => {
   const first = open();
   first.add(delivery('a'));
@@ -90,15 +96,30 @@ test('a single delivery is saved and counted at once, and those right after it w
   vi.useFakeTimers();
   const onCount = vi.fn();
   const store = open(onCount);
-  const saved = (): readonly string[] => {
-    const reopened = open();
-    reopened.close();
-    return shown(reopened);
-  };
   for (const event of ['a', 'b', 'c']) store.add(delivery(event));
   expect(saved()).toEqual(['1 a']);
   vi.advanceTimersByTime(200);
   expect(saved()).toEqual(['1 a', '2 b', '3 c']);
   expect(onCount.mock.calls).toEqual([[1], [3]]);
+  store.close();
+});
+
+test('a flood is counted as it arrives, but saved only every 30 s and when it ends', () => {
+  vi.useFakeTimers();
+  const onCount = vi.fn();
+  const store = open(onCount);
+  const floodFor = (ms: number): void => {
+    for (let passed = 0; passed < ms; passed += 5) {
+      store.add(delivery('e'));
+      vi.advanceTimersByTime(5);
+    }
+  };
+  floodFor(29_000);
+  expect(saved()).toEqual(['1 e']);
+  expect(onCount).toHaveBeenLastCalledWith(5_800);
+  floodFor(2_000);
+  expect(saved().at(-1)).toBe('6000 e');
+  vi.advanceTimersByTime(200);
+  expect(saved()).toEqual(shown(store));
   store.close();
 });

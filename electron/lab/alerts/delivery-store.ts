@@ -13,6 +13,11 @@ const fileBytes = 16 * 1024 * 1024;
 const bodyLimit = 64 * 1024;
 /** After a write to the file, further deliveries are collected for this long. Writing each on its own is slow. */
 const writePauseMs = 200;
+/**
+ * A flood is at least `flood.deliveries` in one pause. While it lasts, the file is written only every `flood.everyMs`,
+ * because most deliveries are dropped from the inbox within seconds. Those are never written.
+ */
+const flood = { deliveries: 20, everyMs: 30_000 };
 
 /**
  * A line that is appended to the file each time the inbox is emptied or restored. It contains the sequence number of
@@ -26,7 +31,8 @@ export class DeliveryStore {
   private readonly file: BoundedFile;
   private readonly onCount: (count: number) => void;
   private readonly kept: InboxDelivery[] = [];
-  private unwritten: (InboxDelivery | Emptied)[] = [];
+  /** The newest delivery in the file, and when it was written. */
+  private written = { seq: 0, at: 0 };
   private pause: NodeJS.Timeout | null = null;
   private bytes = 0;
   private last = 0;
@@ -36,7 +42,7 @@ export class DeliveryStore {
    */
   private firstBefore = 1;
 
-  /** `onCount` gets the new `count` with each write to the file, so a flood of deliveries causes only a few calls. */
+  /** `onCount` gets the new `count` after deliveries have arrived, at most five times a second. */
   constructor(path: string, onCount: (count: number) => void) {
     this.onCount = onCount;
     for (const line of [...linesOf(`${path}.1`), ...linesOf(path)]) {
@@ -46,6 +52,7 @@ export class DeliveryStore {
       else this.first = value.first;
     }
     this.firstBefore = this.first;
+    this.written.seq = this.last;
     // Write errors are ignored. Deliveries that could not be written stay in memory, and are lost only on a restart.
     this.file = new BoundedFile(path, fileBytes, () => undefined);
   }
@@ -58,10 +65,8 @@ export class DeliveryStore {
   add(delivery: Omit<InboxDelivery, 'seq' | 'isCut'>): void {
     const isCut = delivery.body.length > bodyLimit;
     const body = isCut ? delivery.body.slice(0, bodyLimit) : delivery.body;
-    const whole: InboxDelivery = { ...delivery, body, isCut, seq: this.last + 1 };
-    this.keep(whole);
-    this.unwritten.push(whole);
-    if (this.pause === null) this.write();
+    this.keep({ ...delivery, body, isCut, seq: this.last + 1 });
+    if (this.pause === null) this.afterPause(1);
   }
 
   after(seq: number): InboxPage {
@@ -73,28 +78,29 @@ export class DeliveryStore {
   empty(isEmpty: boolean): void {
     if (isEmpty) this.firstBefore = this.first;
     this.first = isEmpty ? this.last + 1 : this.firstBefore;
-    this.unwritten.push({ first: this.first });
-    this.write();
+    this.write({ first: this.first });
   }
 
   close(): void {
     this.write();
-    this.endPause();
+    if (this.pause !== null) clearTimeout(this.pause);
     this.file.close();
   }
 
-  private write(): void {
-    this.endPause();
-    if (this.unwritten.length === 0) return;
-    this.file.append(this.unwritten.map((line) => `${JSON.stringify(line)}\n`).join(''));
-    this.unwritten = [];
-    this.pause = setTimeout(() => this.write(), writePauseMs);
-    this.onCount(this.count);
+  /** `arrived` is the number of deliveries during the pause. If there were any, the next pause begins. */
+  private afterPause(arrived: number): void {
+    if (arrived < flood.deliveries || Date.now() - this.written.at >= flood.everyMs) this.write();
+    const { last } = this;
+    this.pause = arrived === 0 ? null : setTimeout(() => this.afterPause(this.last - last), writePauseMs);
+    if (arrived > 0) this.onCount(this.count);
   }
 
-  private endPause(): void {
-    if (this.pause !== null) clearTimeout(this.pause);
-    this.pause = null;
+  /** Appends the deliveries that are not in the file yet, then `emptied`. */
+  private write(...emptied: readonly Emptied[]): void {
+    const lines = [...this.kept.filter(({ seq }) => seq > this.written.seq), ...emptied];
+    if (lines.length === 0) return;
+    this.file.append(lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
+    this.written = { seq: this.last, at: Date.now() };
   }
 
   private keep(delivery: InboxDelivery): void {
