@@ -5,6 +5,7 @@ import { useHost, useIsLab, useLacks, useWorld } from '../../shared/lab-context.
 import { useTopicScene } from '../../shared/map/use-topic-scene.ts';
 import { select, useSession } from '../../shared/session.ts';
 import { startOf } from '../../../electron/contract/alert-times.ts';
+import { keptAlerts } from '../../../electron/contract/apply-change.ts';
 import { countAlerts } from '../../state/alerts.ts';
 import type { Owner } from '../../state/deliveries.ts';
 import { allLinks, linksSummary } from '../../state/links.ts';
@@ -176,8 +177,10 @@ function CountsSection(): ReactElement {
   const alerts = useHost((host) => host.alerts);
   const now = useNow(1000);
   const counts = countAlerts(alerts.filter((alert) => startOf(alert) >= now - windowMs));
+  // The host keeps only the newest alerts. If all of them are recent, there may have been many more.
+  const title = counts.events < keptAlerts ? 'Last 15 minutes' : `Last ${figure(keptAlerts)} events`;
   return (
-    <Section title="Last 15 minutes">
+    <Section title={title}>
       <dl className="grid grid-cols-4 gap-1">
         <Count value={counts.events} word="events" />
         <Count value={counts.deliveries} word="deliveries" />

@@ -1,6 +1,8 @@
-import { screen, within } from '@testing-library/react';
+import { act, screen, within } from '@testing-library/react';
 import { describe, expect, test } from 'vitest';
+import { keptAlerts } from '../../../electron/contract/apply-change.ts';
 import { healthyLink } from '../../../member/api/link-settings.ts';
+import { present } from '../../../member/base/assert.ts';
 import { renderLab } from '../../testing/render-lab.tsx';
 
 const map = () => screen.getByRole('application', { name: 'Cluster map' });
@@ -174,4 +176,15 @@ test('the timeline is not live while no member of a remote cluster responds', as
 test('the matrix numbers its columns in a large cluster', async () => {
   await renderLab('many-12');
   expect(screen.getByRole('columnheader', { name: 'kapacitor-12' }).textContent).toBe('kapacitor-1212');
+});
+
+test('during a flood, the counts do not claim to cover 15 minutes', async () => {
+  const { feed, host } = await renderLab('topology');
+  expect(within(inspector()).getByRole('heading', { name: 'Last 15 minutes' })).toBeTruthy();
+  const world = feed.live.getState();
+  const { state } = host.cluster;
+  const newest = present(state.alerts[0], 'the scene has no alert');
+  const alerts = Array.from({ length: keptAlerts }, (_, index) => ({ ...newest, key: String(index) }));
+  act(() => feed.live.setState({ ...world, host: { ...state, alerts } }));
+  expect(within(inspector()).getByRole('heading', { name: /^Last 1\s000 events$/ })).toBeTruthy();
 });
