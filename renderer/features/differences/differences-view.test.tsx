@@ -84,5 +84,5 @@ test('says who has which lines, and colours the script in both views', async () 
 test('counts the items in each group, and explains the dash without calling it missing', async () => {
   await differences();
   expect(screen.getByRole('row', { name: /^Templates/ }).querySelector('.num')?.textContent).toBe('2');
-  expect(screen.getByText(/– means most members don’t have it/)).toBeTruthy();
+  expect(screen.getByText(/“–” is not expected on that member/)).toBeTruthy();
 });

@@ -286,7 +286,7 @@ const Line = memo(function Line({ line, isLater }: LineProps): ReactElement {
         onClick={() => replay.goTo(line.at)}
         className="flex items-center gap-2.5 rounded-xs hover:bg-hover"
       >
-        <span className="sr-only">Show </span>
+        <span className="sr-only">Show</span>{' '}
         <Time at={line.at} format={withMs} className="min-w-[74px] text-start text-2xs text-ink-3" />
         <span className="font-sans">
           <RoundFigure>{numberOf(line.member)}</RoundFigure>

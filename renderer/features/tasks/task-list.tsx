@@ -1,5 +1,6 @@
-import { useRef, type KeyboardEvent, type ReactElement } from 'react';
+import { useMemo, useRef, type KeyboardEvent, type ReactElement } from 'react';
 import { numberOf } from '../../state/words.ts';
+import { useHost } from '../../shared/lab-context.tsx';
 import { templateKey } from '../../shared/session.ts';
 import { RoundFigure } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';
@@ -10,8 +11,6 @@ interface TaskListProps {
   readonly tasks: readonly TaskRow[];
   readonly templates: readonly TemplateRow[];
   readonly members: readonly string[];
-  /** How many alert events each task has published, by task ID. */
-  readonly events: ReadonlyMap<string, number>;
   /** The selected task's ID, or the selected template's key (see `templateKey`). */
   readonly chosen: string | null;
   readonly onChoose: (key: string) => void;
@@ -29,8 +28,19 @@ interface Item {
   readonly state: { readonly text: string; readonly ink: string };
 }
 
-export function TaskList({ tasks, templates, members, events, chosen, onChoose }: TaskListProps): ReactElement {
+/** How many of the listed alert events each task has published, by task ID. */
+function useEventCounts(): ReadonlyMap<string, number> {
+  const alerts = useHost((host) => host.alerts);
+  return useMemo(() => {
+    const counts = new Map<string, number>();
+    for (const { task } of alerts) counts.set(task, (counts.get(task) ?? 0) + 1);
+    return counts;
+  }, [alerts]);
+}
+
+export function TaskList({ tasks, templates, members, chosen, onChoose }: TaskListProps): ReactElement {
   const list = useRef<HTMLDivElement>(null);
+  const events = useEventCounts();
   const isGrouped = tasks.length >= groupsFrom;
   const items: readonly Item[] = [
     ...tasks.map((row, index) => {

@@ -1,5 +1,5 @@
 import { Ellipsis, Form, Pause, Play, RotateCw, Trash2 } from 'lucide-react';
-import type { ReactElement } from 'react';
+import { useMemo, type ReactElement } from 'react';
 import { useAddress } from '../../shared/lab-context.tsx';
 import { isRule, openAsForm, openVariables } from '../../shared/rules/new-task.ts';
 import { kapacitorCommand } from '../../state/commands.ts';
@@ -28,6 +28,7 @@ export function TaskMenu({ row, templateId }: TaskMenuProps): ReactElement {
   const command = useCommand(row.holders);
   const { id, model } = row;
   const isEnabled = model.status === 'enabled';
+  const fitsForm = useMemo(() => isRule(model.script), [model.script]);
   const groups: readonly (readonly MenuItem[])[] = [
     [
       isEnabled
@@ -41,7 +42,7 @@ export function TaskMenu({ row, templateId }: TaskMenuProps): ReactElement {
         run: () => void actions.reload(row),
       },
       templateId === ''
-        ? { name: 'Open as form', icon: Form, isOff: !isRule(model.script), run: () => openAsForm(model) }
+        ? { name: 'Open as form', icon: Form, isOff: !fitsForm, run: () => openAsForm(model) }
         : { name: 'Change variables', icon: Form, run: () => openVariables(model, templateId) },
     ],
     [{ name: 'Delete', icon: Trash2, command: command('delete', 'tasks', id), run: () => void actions.remove(row) }],

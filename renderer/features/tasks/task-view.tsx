@@ -14,6 +14,7 @@ import { TaskMenu } from './task-menu.tsx';
 import type { TaskRow } from './task-rows.ts';
 import { usePipeline } from './use-pipeline.ts';
 import { Chip } from '../../ui/chip.tsx';
+import { useStable } from '../../ui/use-stable.ts';
 
 /** One task: its script, and its pipeline with live statistics. */
 export function TaskView({ row }: { readonly row: TaskRow }): ReactElement {
@@ -21,7 +22,9 @@ export function TaskView({ row }: { readonly row: TaskRow }): ReactElement {
   const { isNarrow } = useFrame();
   const isPipelineOpen = useInspectorOpen();
   const { text: script, ...draft } = useDraft(id, model.script);
-  const dbrps = useMemo(() => (hasOwnDbrps(script) ? [] : model.dbrps), [script, model.dbrps]);
+  const declaresDbrps = useMemo(() => hasOwnDbrps(script), [script]);
+  const dbrps = useStable(declaresDbrps ? [] : model.dbrps);
+  const vars = useStable(model.vars ?? {});
   const [shownMember, setShownMember] = useState<string | null>(null);
   const member = holders.find((name) => name === shownMember) ?? (shownMember === '' ? null : holders[0]);
   const read = useMemo(() => (member === null || member === undefined ? holders : [member]), [member, holders]);
@@ -31,8 +34,7 @@ export function TaskView({ row }: { readonly row: TaskRow }): ReactElement {
     [...(live?.details.values() ?? [])].find(({ value }) => value !== null)?.value?.['template-id'] ?? '';
   const [node, setNode] = useState<string | null>(null);
   const quiet = useDeferredValue(script);
-  const varsText = JSON.stringify(model.vars ?? {});
-  const nodes = useMemo(() => new ScriptNodes(quiet, varsOf(JSON.parse(varsText))), [quiet, varsText]);
+  const nodes = useMemo(() => new ScriptNodes(quiet, varsOf(vars)), [quiet, vars]);
   const notes = useMemo(
     () => (live === null || !live.isRunning ? undefined : lineFigures(live.pipeline, nodes, quiet)),
     [nodes, live, quiet],
@@ -53,7 +55,7 @@ export function TaskView({ row }: { readonly row: TaskRow }): ReactElement {
         {...(notes === undefined ? {} : { notes })}
         {...(marked === undefined ? {} : { marked })}
       >
-        <TryPanel script={script} type={model.type} task={id} dbrps={dbrps} vars={model.vars} node={node} />
+        <TryPanel script={script} type={model.type} task={id} dbrps={dbrps} vars={vars} node={node} />
       </ScriptEditor>
       {isPipelineOpen && (
         <PipelinePane

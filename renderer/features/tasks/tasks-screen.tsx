@@ -187,12 +187,6 @@ interface TaskBodyProps {
 function TaskBody({ rows, templates, members, filter, onClearFilter }: TaskBodyProps): ReactElement {
   const { isStacked } = useFrame();
   const wanted = useSession((state) => state.task);
-  const alerts = useHost((host) => host.alerts);
-  const events = useMemo(() => {
-    const counts = new Map<string, number>();
-    for (const { task } of alerts) counts.set(task, (counts.get(task) ?? 0) + 1);
-    return counts;
-  }, [alerts]);
   const isShown = ({ id }: { readonly id: string }): boolean => id.toLowerCase().includes(filter.trim().toLowerCase());
   const shown = rows.filter(isShown);
   const shownTemplates = templates.filter(isShown);
@@ -218,7 +212,6 @@ function TaskBody({ rows, templates, members, filter, onClearFilter }: TaskBodyP
             tasks={shown}
             templates={shownTemplates}
             members={members}
-            events={events}
             chosen={template === undefined ? (task?.id ?? null) : templateKey(template.id)}
             onChoose={(key) => session.setState({ task: key })}
           />

@@ -2,14 +2,13 @@
  * The map of the cluster. Data arrives from the left, members gossip in the middle, and alerts leave to the right. The
  * layout is computed for the available space instead of being scaled.
  */
-import { useCallback, useLayoutEffect, useMemo, useRef, useState, type PointerEvent, type ReactElement } from 'react';
+import { useCallback, useLayoutEffect, useRef, useState, type PointerEvent, type ReactElement } from 'react';
 import { useFrame } from '../../shared/frame-context.tsx';
 import { DeliveryLines } from '../../shared/map/delivery-lines.tsx';
 import { glideFromPlaces } from '../../shared/map/glide.ts';
 import { PulseLayer } from '../../shared/map/pulse-layer.tsx';
 import { select, useSession } from '../../shared/session.ts';
 import type { LinkFacts } from '../../state/links.ts';
-import type { Point } from '../../state/map-geometry.ts';
 import { PictureDefs } from '../../ui/glyphs.tsx';
 import type { Size } from '../../ui/use-size.ts';
 import { DragHint, DragMarks } from './drag-marks.tsx';
@@ -23,6 +22,7 @@ import { useMapFocus } from './use-map-focus.ts';
 import { useMapMenu } from './map-menu.tsx';
 import { useMapModel, type MapModel } from './use-map-model.ts';
 import { useMapView } from './use-map-view.ts';
+import { useStable } from '../../ui/use-stable.ts';
 
 export function ClusterMap({ size }: { readonly size: Size }): ReactElement {
   const stage = useRef<HTMLDivElement>(null);
@@ -133,8 +133,7 @@ interface PulsesProps {
  */
 function Pulses({ model: { places, spots, middleOf }, links, size }: PulsesProps): ReactElement {
   const signed = links.filter((link) => link.sign !== null || (link.label !== null && places.kind === 'triangle'));
-  const key = JSON.stringify([...signed.map(middleOf), ...(places.kind === 'circle' ? [places.center] : [])]);
-  const holes = useMemo((): readonly Point[] => JSON.parse(key), [key]);
+  const holes = useStable([...signed.map(middleOf), ...(places.kind === 'circle' ? [places.center] : [])]);
   return <PulseLayer spots={spots} radius={places.radius} width={size.width} height={size.height} holes={holes} />;
 }
 

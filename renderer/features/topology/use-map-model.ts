@@ -12,6 +12,7 @@ import { mapGroups, type Group } from '../../state/split-places.ts';
 import { ranksOf, shownTopic, type Ranks } from '../../state/topics.ts';
 import type { Size } from '../../ui/use-size.ts';
 import { useTopicScene } from '../../shared/map/use-topic-scene.ts';
+import { useStable } from '../../ui/use-stable.ts';
 
 /** Everything the map draws, recomputed once each time the lab's state changes. */
 export interface MapModel {
@@ -112,9 +113,6 @@ function usePlaces(
   groups: readonly Group[],
   { width, height, leftInset }: Size & { readonly leftInset: number },
 ): MapPlaces {
-  const key = JSON.stringify(groups);
-  return useMemo(() => {
-    const same: readonly Group[] = JSON.parse(key);
-    return placeMap(same, { width, height, leftInset });
-  }, [key, width, height, leftInset]);
+  const same = useStable(groups);
+  return useMemo(() => placeMap(same, { width, height, leftInset }), [same, width, height, leftInset]);
 }

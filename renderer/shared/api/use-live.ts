@@ -10,6 +10,7 @@ import { wallNow } from '../../ui/clock.ts';
 import { useHost, useLab } from '../lab-context.tsx';
 import { checkedAnswer } from './member-api.ts';
 import { onChange } from './read-again.ts';
+import { useStable } from '../../ui/use-stable.ts';
 
 export interface Live<T> {
   /** The latest value. Null until the first response. The same object is reused until the response changes. */
@@ -79,12 +80,11 @@ function useSources<T>(
   everyMs: number,
 ): readonly (readonly [Source, Live<T>])[] {
   const { bridge } = useLab();
-  const wanted = JSON.stringify(sources);
+  const wanted = useStable(sources);
   const [lives, setLives] = useState<ReadonlyMap<string, Live<T>>>(new Map());
   useEffect(() => {
-    const read = JSON.parse(wanted) as readonly Source[];
-    const keys = new Set(read.map((source) => source.join('\n')));
-    const stops = read.map(([name, path]) => {
+    const keys = new Set(wanted.map((source) => source.join('\n')));
+    const stops = wanted.map(([name, path]) => {
       const key = `${name}\n${path}`;
       const show = (next: (before: Live<T>) => Live<T>): void =>
         setLives((known) => {
@@ -97,7 +97,7 @@ function useSources<T>(
   }, [bridge, wanted, schema, everyMs]);
   return useMemo(
     () =>
-      (JSON.parse(wanted) as readonly Source[]).flatMap((source) => {
+      wanted.flatMap((source) => {
         const live = lives.get(source.join('\n'));
         return live === undefined ? [] : [[source, live] as const];
       }),

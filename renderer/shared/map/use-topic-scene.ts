@@ -4,6 +4,7 @@ import { shownTopic } from '../../state/topics.ts';
 import { useNow } from '../../ui/use-now.ts';
 import { useWorld } from '../lab-context.tsx';
 import { useSession } from '../session.ts';
+import { useStable } from '../../ui/use-stable.ts';
 
 const noScene: TopicScene = { owners: [], arrival: null, mayDouble: false, doubled: null };
 
@@ -19,6 +20,5 @@ export function useTopicScene(): TopicScene {
   );
   // The scene is recomputed as time passes, but rarely changes. Return the same object while it is unchanged, to avoid
   // redrawing the map.
-  const key = JSON.stringify(scene);
-  return useMemo((): TopicScene => JSON.parse(key), [key]);
+  return useStable(scene);
 }

@@ -6,6 +6,7 @@ import { useCursorWords } from '../editing.ts';
 import { useDataNames } from './data-names.ts';
 import { varsOf } from './script-vars.ts';
 import { tickscript } from './tickscript.ts';
+import { useStable } from '../../ui/use-stable.ts';
 
 interface TickEditorProps extends Omit<ComponentProps<typeof CodeEditor>, 'extensions'> {
   /** The values of the script's variables. */
@@ -21,11 +22,10 @@ export function TickEditor({ vars, isTemplate = false, ...props }: TickEditorPro
   const names = useDataNames();
   const onCursor = useCursorWords('TICKscript');
   const [found, setFound] = useState<readonly Problem[]>([]);
-  // The API returns a new object each time, so compare by value.
-  const varsText = JSON.stringify(vars ?? {});
+  const sameVars = useStable(vars ?? {});
   const extensions = useMemo(
-    () => tickscript({ names, isTemplate, vars: varsOf(JSON.parse(varsText)), onProblems: setFound }),
-    [names, isTemplate, varsText],
+    () => tickscript({ names, isTemplate, vars: varsOf(sameVars), onProblems: setFound }),
+    [names, isTemplate, sameVars],
   );
   return (
     <>

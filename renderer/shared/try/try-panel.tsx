@@ -2,7 +2,7 @@
  * *Try*: runs the script as the user types. The data comes from the lab's last few minutes, pasted lines or a
  * recording. Nothing is sent, and no member is affected.
  */
-import { useMemo, type ReactElement } from 'react';
+import { memo, useMemo, type ReactElement } from 'react';
 import { create } from 'zustand';
 import type { TaskType } from '../../../member/pipeline/definition.ts';
 import { firedEvents } from '../../../member/pipeline/preview/fired-events.ts';
@@ -63,7 +63,7 @@ function sourceOf({ kind, text, recording }: TryChoice): TrySource | null {
   return recording === null ? null : { kind, ...recording };
 }
 
-export function TryPanel(props: TryPanelProps): ReactElement {
+export const TryPanel = memo(function TryPanel(props: TryPanelProps): ReactElement {
   const { script, type, task, dbrps, vars, node = null } = props;
   const { kind: wanted, ...rest } = useTryChoice();
   // Recent data is offered only for a lab, because a remote cluster does not record what its members receive.
@@ -137,7 +137,7 @@ export function TryPanel(props: TryPanelProps): ReactElement {
       </div>
     </section>
   );
-}
+});
 
 function Outcome({ tried, isOld }: { readonly tried: Tried; readonly isOld: boolean }): ReactElement {
   const { isSlim } = useFrame();

@@ -15,6 +15,7 @@ import { classes } from '../class-names.ts';
 import { editorTheme } from './editor-theme.ts';
 import { lineMarks, setMarkedLines } from './line-marks.ts';
 import { lineNotes, setLineNotes, type LineNote } from './line-notes.ts';
+import { useStable } from '../use-stable.ts';
 
 export interface CursorPlace {
   readonly line: number;
@@ -50,6 +51,7 @@ export function CodeEditor(props: CodeEditorProps): ReactElement {
   const editor = useRef<EditorView | null>(null);
   const language = useRef(new Compartment());
   const access = useRef(new Compartment());
+  const sameNotes = useStable([...(notes ?? [])]);
   useEffect(() => {
     latest.current = props;
   });
@@ -91,7 +93,8 @@ export function CodeEditor(props: CodeEditorProps): ReactElement {
     () => editor.current?.dispatch({ effects: access.current.reconfigure(accessOf({ label, isReadOnly })) }),
     [label, isReadOnly],
   );
-  useEffect(() => editor.current?.dispatch({ effects: setLineNotes.of(notes ?? new Map()) }), [notes]);
+  // An edit moves the notes along with the text, so they are placed again whenever `value` changes.
+  useEffect(() => editor.current?.dispatch({ effects: setLineNotes.of(new Map(sameNotes)) }), [sameNotes, value]);
   useEffect(() => editor.current?.dispatch({ effects: setMarkedLines.of(marked ?? []) }), [marked]);
   return <div ref={place} className={classes('min-h-0 min-w-0 overflow-hidden', className)} />;
 }
