@@ -47,7 +47,7 @@ import { backlogLimit, TaskRunner } from '../tasks/task-runner.ts';
 import type { Member } from './compose/member.ts';
 import type { AlertRedirect } from '../api/private-channel.ts';
 import { startMember } from './compose/start-member.ts';
-import { createAlertHandlers } from '../shell/outgoing/alert-handlers.ts';
+import { createAlertHandlers } from '../shell/handlers/alert-handlers.ts';
 import { ClusterLog } from '../shell/log/cluster-log.ts';
 import { createDataNotices, type DataNotices } from '../shell/intake/data-notices.ts';
 import { createAlertPort } from './alert-port.ts';

@@ -8,7 +8,7 @@ import type { ScalingSystem } from '../../pipeline/node-ports.ts';
 import type { TestDefaults } from './routes/service-test-options.ts';
 import type { ServiceTestApi } from './routes/service-tests.ts';
 import { plainObject } from '../../base/wire-value.ts';
-import type { AlertHandlers } from '../outgoing/alert-handlers.ts';
+import type { AlertHandlers } from '../handlers/alert-handlers.ts';
 import type { InfluxClusters } from '../outgoing/outgoing-ports.ts';
 import type { ScalingClusters } from '../autoscale/scaling-clusters.ts';
 

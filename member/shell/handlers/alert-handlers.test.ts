@@ -3,7 +3,7 @@ import type { AlertEvent } from '../../alerts/event.ts';
 import { loadConfig } from '../../config/config.ts';
 import { createLog } from '../log/log.ts';
 import { createAlertHandlers } from './alert-handlers.ts';
-import type { HttpSender, OutgoingRequest } from './http-sender.ts';
+import type { HttpSender, OutgoingRequest } from '../outgoing/http-sender.ts';
 
 const event: AlertEvent = {
   topic: 't',

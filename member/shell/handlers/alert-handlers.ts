@@ -8,9 +8,9 @@ import type { AlertService, TestOptions } from '../../handlers/handler-kind.ts';
 import { HandlerRunner, prepareForCore } from '../../handlers/handlers.ts';
 import { compileMatch } from '../../pipeline/match-lambda.ts';
 import type { Logger } from '../log/log.ts';
-import { createHandlerPorts } from './handler-ports.ts';
-import type { HttpSender } from './http-sender.ts';
-import { endpointOf, inboxOf, texts } from './outgoing-ports.ts';
+import { createHandlerPorts } from '../outgoing/handler-ports.ts';
+import type { HttpSender } from '../outgoing/http-sender.ts';
+import { endpointOf, inboxOf, texts } from '../outgoing/outgoing-ports.ts';
 import { systemClock } from '../time/system-clock.ts';
 
 export interface AlertHandlersOptions {
