@@ -1,6 +1,6 @@
 /**
- * Syntax highlighting for TICKscript. It follows the lexer (`member/tick/syntax/lexer.ts`), but also works on
- * unfinished scripts.
+ * Syntax highlighting and indentation for TICKscript. It follows the lexer (`member/tick/syntax/lexer.ts`), but also
+ * works on unfinished scripts.
  */
 import { StreamLanguage, type StreamParser, type StringStream } from '@codemirror/language';
 
@@ -43,8 +43,20 @@ const parser: StreamParser<State> = {
     if (character === '|' || character === '.' || character === '@') state.sign = character;
     return 'operator';
   },
-  languageData: { commentTokens: { line: '//' }, closeBrackets: { brackets: ['(', '[', "'", '"'] } },
+  indent: (state, text, { unit }) => (state.openString === null ? indentOf(text, unit) : null),
+  languageData: {
+    commentTokens: { line: '//' },
+    closeBrackets: { brackets: ['(', '[', "'", '"'] },
+    indentOnInput: /^\s*(?:[|@.]|var |dbrp )$/,
+  },
 };
+
+/** Indents a line as the formatter would. Null for any other line, which then keeps the indentation of the one above. */
+function indentOf(text: string, unit: number): number | null {
+  if (/^[|@]/.test(text)) return unit;
+  if (text.startsWith('.')) return 2 * unit;
+  return /^(?:var|dbrp) /.test(text) ? 0 : null;
+}
 
 function nameStyle(name: string, sign: string, stream: StringStream): string | null {
   if (sign === '|') return 'keyword';
