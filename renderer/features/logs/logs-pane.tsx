@@ -1,6 +1,6 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { ArrowDown, ChevronDown, ScrollText, SearchX } from 'lucide-react';
-import { memo, useEffect, useLayoutEffect, useRef, useState, type KeyboardEvent, type ReactElement } from 'react';
+import { memo, useEffect, useRef, useState, type KeyboardEvent, type ReactElement } from 'react';
 import { createStore } from 'zustand/vanilla';
 import { useStore } from 'zustand';
 import type { LogLine } from '../../../electron/contract/notices.ts';
@@ -243,12 +243,10 @@ function Lines({ lines }: { readonly lines: readonly LogLine[] }): ReactElement 
  * ones. React then only changes their text, which takes half as long as creating new rows.
  */
 function useKeyOffset(first: number, count: number): number {
-  const last = useRef({ first, offset: 0 });
-  const moved = first - last.current.first;
-  const offset = last.current.offset - (Math.abs(moved) > count ? moved : 0);
-  useLayoutEffect(() => {
-    last.current = { first, offset };
-  });
+  const [last, setLast] = useState({ first, offset: 0 });
+  const moved = first - last.first;
+  const offset = last.offset - (Math.abs(moved) > count ? moved : 0);
+  if (moved !== 0) setLast({ first, offset });
   return offset;
 }
 
