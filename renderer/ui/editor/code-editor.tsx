@@ -51,7 +51,8 @@ export function CodeEditor(props: CodeEditorProps): ReactElement {
   const editor = useRef<EditorView | null>(null);
   const language = useRef(new Compartment());
   const access = useRef(new Compartment());
-  const sameNotes = useStable([...(notes ?? [])]);
+  // An edit moves the notes along with the text, so they are also placed again when only `value` has changed.
+  const noted = useStable({ value, notes: [...(notes ?? [])] });
   useEffect(() => {
     latest.current = props;
   });
@@ -93,8 +94,7 @@ export function CodeEditor(props: CodeEditorProps): ReactElement {
     () => editor.current?.dispatch({ effects: access.current.reconfigure(accessOf({ label, isReadOnly })) }),
     [label, isReadOnly],
   );
-  // An edit moves the notes along with the text, so they are placed again whenever `value` changes.
-  useEffect(() => editor.current?.dispatch({ effects: setLineNotes.of(new Map(sameNotes)) }), [sameNotes, value]);
+  useEffect(() => editor.current?.dispatch({ effects: setLineNotes.of(new Map(noted.notes)) }), [noted]);
   useEffect(() => editor.current?.dispatch({ effects: setMarkedLines.of(marked ?? []) }), [marked]);
   return <div ref={place} className={classes('min-h-0 min-w-0 overflow-hidden', className)} />;
 }
