@@ -178,7 +178,7 @@ export class Ledger implements Witness {
   }
 
   #eventOf(eventTime: string): LoggedEvent | undefined {
-    // The timestamp identifies the event, because the simulation gives every event a different number of nanoseconds.
+    // The timestamp identifies the event, because each simulated event has a unique nanosecond part.
     const match = /^(\d{4})-(\d{2})-(\d{2})T(\d{2}):(\d{2}):(\d{2})(?:\.(\d+))?Z$/.exec(eventTime);
     if (match === null) return undefined;
     return this.events.get(timeOf(match));

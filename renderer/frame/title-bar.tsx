@@ -50,7 +50,7 @@ function openPalette(): void {
   session.setState({ isPaletteOpen: true });
 }
 
-/** The tabs are hidden on first start, until the one and only lab is running, because there is nothing to switch to. */
+/** On first start there is nothing to switch to, so the tabs stay hidden until the first lab is running. */
 function Tabs(): ReactElement {
   const tabs = useTabs();
   const open = useTabsState((state) => state.tabs);

@@ -4,7 +4,10 @@
  * it. If the allowance runs out, the body is rejected.
  */
 
-/** The limit on estimated memory use for parsing one body, in bytes. A typical body needs about its own size. */
+/**
+ * The limit on estimated memory use for parsing one body, in bytes. Parsing usually takes about as much memory as the
+ * body itself.
+ */
 const bodyAllowance = 256 * 1024 * 1024;
 /**
  * Maximum number of fields in one line, or in one measurement within a body. Even Telegraf's largest plugins have only

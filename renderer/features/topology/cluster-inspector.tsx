@@ -69,8 +69,10 @@ function UnknownSection({ lacksMembers }: { readonly lacksMembers: boolean }): R
   return (
     <Section title="Not available" className="flex-1">
       <ul className="flex list-disc flex-col gap-1.5 pl-4 text-xs text-ink-2">
-        {lacksMembers && <li>Links between members, because InfluxData’s Kapacitor has no member list.</li>}
-        <li>Who sent each alert, and how often, because topics report only their current level.</li>
+        {lacksMembers && (
+          <li>Links between members can’t be shown, because InfluxData’s Kapacitor has no member list.</li>
+        )}
+        <li>Senders and delivery counts are unknown, because topics report only their current level.</li>
       </ul>
     </Section>
   );

@@ -255,7 +255,9 @@ function StoryStage({ isSmall }: StageProps): ReactElement {
       </div>
       <div className="flex items-center gap-3 rounded-[14px] bg-raised px-[22px] py-3.5 shadow-line">
         <Icon of={Presentation} size={18} className="text-ink-3" />
-        <span className="text-ink-2">Presenter mode. Press Ctrl K for faults and screens, Esc to leave.</span>
+        <span className="text-ink-2">
+          Presenter mode. Press Ctrl K to inject a fault or switch screens, Esc to leave.
+        </span>
         <span className="ml-auto flex gap-2">
           <RunScenario isLarge />
           <Button large look="ghost" bare icon={X} iconSize={19} aria-label="Leave presenter mode" onClick={leave} />

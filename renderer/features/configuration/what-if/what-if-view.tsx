@@ -176,7 +176,7 @@ function useMeasurements(): {
       setRunning(false);
       readAgain();
       if (answer.ok) return setPast((known) => [...known, answer.value]);
-      const title = 'These settings could not be measured.';
+      const title = 'Could not measure the effect of these settings.';
       showNote({
         title,
         original: answer.error.message,
