@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { HostState, LabMember } from '../../electron/contract/state.ts';
 import {
+  aConnection,
   agreeingMembers,
   aHandledAlert,
   aHost,
@@ -269,6 +270,18 @@ describe('rule 7: just happened', () => {
     expect(told({ members })).toBe(
       `All three members agree. ${three} joined 12 s ago; all member lists matched after 200 ms.`,
     );
+  });
+
+  test('does not say that a member joined after a freeze that nobody noticed', () => {
+    const members = agreeingMembers(3, now - 600_000).map((member) =>
+      member.name === three ? { ...member, processSince: now - 1_000, seenAt: now } : member,
+    );
+    expect(told({ members })).toMatch(/^All three members agree\.(?!.*joined)/);
+  });
+
+  test('does not say that a remote member joined when the app has only just reached it', () => {
+    const connection = { settings: aConnection(), reach: [], lacks: [], rollout: null, tunnel: null };
+    expect(told({ members: agreeingMembers(3, now - 1_000), connection })).not.toContain('joined');
   });
 });
 

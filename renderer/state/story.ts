@@ -469,6 +469,8 @@ function nobodySuspected(link: LinkFacts, members: readonly MemberFacts[]): stri
 }
 
 function justJoined({ host, now }: Scene): Story | null {
+  // For a remote member, `processSince` is only the time at which the app reached it.
+  if (host.connection !== null) return null;
   const newest = host.members
     .filter((member) => member.process === 'running')
     .toSorted((a, b) => b.processSince - a.processSince)[0];
@@ -477,6 +479,8 @@ function justJoined({ host, now }: Scene): Story | null {
     return null;
   if (now - newest.processSince > joinedMs || newest.clusterState !== 'initialized') return null;
   const equal = matrix.since - newest.processSince;
+  // If the lists already matched, the member was never missed, for example during a short freeze.
+  if (equal < 0) return null;
   return {
     tone: 'calm',
     glyph: 'alive',

@@ -11,7 +11,7 @@ const keptBytes = 16 * 1024 * 1024;
 const fileBytes = 16 * 1024 * 1024;
 /** Longer bodies are truncated. */
 const bodyLimit = 64 * 1024;
-/** After a write to the file, further deliveries are collected for this long. Writing each on its own is slow. */
+/** After a delivery, further ones are collected for this long. Writing and counting each on its own is slow. */
 const writePauseMs = 200;
 /**
  * A flood is at least `flood.deliveries` in one pause. While it lasts, the file is written only every `flood.everyMs`,
