@@ -159,8 +159,11 @@ async function crashFirstOwner(running: RunningLab): Promise<Result<Measurement[
   const { store } = context;
   const topic = store.state.topics.find(({ handlers, owners }) => handlers > 0 && owners.length > 0);
   const ownerNames = topic?.owners.map((id) => store.state.members.find((member) => member.id === id)?.name);
-  const [owner] = ownerNames ?? [];
-  const sender = runningMembers(context).find(({ name }) => name !== owner);
+  const [owner, second] = ownerNames ?? [];
+  // Real alerts are published by every member, so the second owner already knows that its calls to the first one fail.
+  // If another member sent the test alert, the second owner would need a quarter of the delay longer to find that out.
+  const others = runningMembers(context).filter(({ name }) => name !== owner);
+  const sender = others.find(({ name }) => name === second) ?? others[0];
   if (topic === undefined || owner === undefined || sender === undefined)
     return failure('wrong-state', 'no topic with a handler has an owner; define a handler, then measure');
   const suspectedAt = new Map<string, number>();
