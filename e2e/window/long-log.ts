@@ -11,16 +11,20 @@ const frameCount = 600;
 /** Pixels per frame. Dragging the scroll bar crosses the whole log, so every frame shows only new lines. */
 const speeds = { wheel: 100, 'scroll bar': 3_300 };
 
-test('a long log', async ({ lab }) => {
+test('a long log', async ({ lab, fresh }) => {
   const saving = lab.page.waitForEvent('download');
   await lab.page.getByRole('button', { name: 'Save film' }).click();
+  const savedAt = Date.now();
   const film = join(lab.home, 'saved.kapfilm');
   await (await saving).saveAs(film);
-  await openLongLog(lab, film, Date.now());
+  // The lab's window is shared with other measurements, so the film is opened in another one.
+  const viewer = await fresh(undefined, [film]);
+  await expect(viewer.page.getByRole('main', { name: 'Topology, past' })).toBeVisible();
+  await openLongLog(viewer, film, savedAt);
   // Let the dock finish growing.
-  await measure(lab.page, 1_000);
+  await measure(viewer.page, 1_000);
   for (const [how, stepPx] of Object.entries(speeds)) {
-    const { rows, frames } = await scrollLog(lab.page, stepPx, frameCount);
+    const { rows, frames } = await scrollLog(viewer.page, stepPx, frameCount);
     console.log(`100,000 log lines by ${how}, ${rows} rows: ${described(frames)}`);
     expect(rows).toBeGreaterThan(0);
   }
