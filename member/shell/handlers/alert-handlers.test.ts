@@ -1,27 +1,9 @@
 import { expect, test } from 'vitest';
-import type { AlertEvent } from '../../alerts/event.ts';
+import { criticalEvent as event } from '../testing/critical-event.ts';
 import { loadConfig } from '../../config/config.ts';
 import { createLog } from '../log/log.ts';
 import { createAlertHandlers } from './alert-handlers.ts';
 import type { HttpSender, OutgoingRequest } from '../outgoing/http-sender.ts';
-
-const event: AlertEvent = {
-  topic: 't',
-  id: 'cpu:web-1',
-  level: 'CRITICAL',
-  previousLevel: 'OK',
-  timeNs: 1n,
-  durationNs: 0n,
-  message: 'cpu is high',
-  details: '',
-  series: [],
-  name: 'cpu',
-  task: 'task',
-  group: '',
-  tags: {},
-  fields: {},
-  recoverable: true,
-};
 
 test("a stored event that is handled while the member starts is sent with the member's ID, and so are later ones", async () => {
   const loaded = loadConfig({ file: '', dataDirWithoutFile: '/data', environment: {}, flags: {} });

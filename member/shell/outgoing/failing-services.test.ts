@@ -4,32 +4,15 @@
 import { createServer, type RequestListener } from 'node:http';
 import { createServer as createTcpServer, type AddressInfo, type Server, type Socket } from 'node:net';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import type { AlertEvent, HandlerSpec } from '../../alerts/event.ts';
+import type { HandlerSpec } from '../../alerts/event.ts';
 import { utc } from '../../base/time-zone.ts';
+import { criticalEvent as event } from '../testing/critical-event.ts';
 import { loadConfig } from '../../config/config.ts';
 import { HandlerRunner } from '../../handlers/handlers.ts';
 import { alertServices } from '../../handlers/registry.ts';
 import { freePorts } from '../testing/free-ports.ts';
 import { createHandlerPorts, type OpenHandlerPorts } from './handler-ports.ts';
 import { createHttpSender, type HttpSender } from './http-sender.ts';
-
-const event: AlertEvent = {
-  topic: 't',
-  id: 'cpu.web-1',
-  level: 'CRITICAL',
-  previousLevel: 'OK',
-  timeNs: 1n,
-  durationNs: 0n,
-  message: 'cpu is high',
-  details: '',
-  series: [],
-  name: 'cpu',
-  task: 'task',
-  group: '',
-  tags: {},
-  fields: {},
-  recoverable: true,
-};
 
 const services = [...alertServices.values()].filter(({ name }) => name !== 'httppost');
 /** The required options for each kind of handler. */
