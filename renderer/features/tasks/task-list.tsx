@@ -1,4 +1,5 @@
 import { useMemo, useRef, type KeyboardEvent, type ReactElement } from 'react';
+import { keptAlerts } from '../../../electron/contract/apply-change.ts';
 import { numberOf } from '../../state/words.ts';
 import { useHost } from '../../shared/lab-context.tsx';
 import { templateKey } from '../../shared/session.ts';
@@ -41,12 +42,13 @@ function useEventCounts(): ReadonlyMap<string, number> {
 export function TaskList({ tasks, templates, members, chosen, onChoose }: TaskListProps): ReactElement {
   const list = useRef<HTMLDivElement>(null);
   const events = useEventCounts();
+  const isPartial = useHost((host) => host.alerts.length >= keptAlerts);
   const isGrouped = tasks.length >= groupsFrom;
   const items: readonly Item[] = [
     ...tasks.map((row, index) => {
       const isFirst = prefixOf(row.id) !== prefixOf(tasks[index - 1]?.id ?? '');
       const group = isGrouped && isFirst ? prefixOf(row.id) : null;
-      return { key: row.id, row, kind: row.model.type, group, state: stateOf(row, events.get(row.id) ?? 0) };
+      return { key: row.id, row, kind: row.model.type, group, state: stateOf(row, events.get(row.id) ?? 0, isPartial) };
     }),
     ...templates.map((row, index) => ({
       key: templateKey(row.id),
@@ -141,10 +143,12 @@ function ItemRow({ id, item, members, isChosen, onChoose }: ItemRowProps): React
   );
 }
 
-function stateOf(row: TaskRow, events: number): Item['state'] {
+/** `isPartial` is true if the host has dropped older alerts, so the task may have had more events. */
+function stateOf(row: TaskRow, events: number, isPartial: boolean): Item['state'] {
   const { error, status } = row.model;
   if (error !== '') return { text: 'stopped by an error', ink: 'text-dead' };
-  const text = status === 'disabled' ? status : events === 1 ? '1 event' : `${events} events`;
+  const count = isPartial ? `${events}+ events` : events === 1 ? '1 event' : `${events} events`;
+  const text = status === 'disabled' ? status : count;
   return driftOf(row) ?? { text, ink: 'text-ink-2' };
 }
 
