@@ -63,11 +63,11 @@ export function fileInside(folder: string, path: string): string | null {
 const firstPort = 19_070;
 const portsTried = 10;
 /**
- * A page is disconnected if more than `bytes` have been waiting for it for `forMs`, or at once if more than `atOnce`
- * are waiting. It gets a new snapshot when it reconnects. A short backlog must be allowed, because a busy lab's history
- * is much larger than `bytes`, and is read from disk faster than a page can take it.
+ * A page is disconnected if its backlog stays above `bytes` for `forMs`, or ever exceeds `maxBytes`. It gets a new
+ * snapshot when it reconnects. A large backlog is allowed for a while, because the host reads a busy lab's history from
+ * disk faster than a page can process it.
  */
-const backlogLimit = { bytes: 16 * 1024 * 1024, forMs: 60_000, atOnce: 512 * 1024 * 1024 };
+const backlogLimit = { bytes: 16 * 1024 * 1024, forMs: 60_000, maxBytes: 512 * 1024 * 1024 };
 
 /** How many browser sessions are saved, so that their pages can reconnect after the host restarts. */
 const keptSessions = 10;
@@ -207,7 +207,7 @@ export class BrowserServer {
     const send = (text: string): void => {
       const [now, unsent] = [performance.now(), socket.bufferedAmount];
       behindSince = unsent > backlogLimit.bytes ? (behindSince ?? now) : null;
-      if (unsent > backlogLimit.atOnce || now - (behindSince ?? now) > backlogLimit.forMs) socket.terminate();
+      if (unsent > backlogLimit.maxBytes || now - (behindSince ?? now) > backlogLimit.forMs) socket.terminate();
       else socket.send(text);
     };
     const connection = this.wire.connect(send, () => socket.close(1001, 'the lab has ended'));

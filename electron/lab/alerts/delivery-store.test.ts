@@ -58,7 +58,7 @@ test('deliveries survive a restart, and their numbering continues', () => {
   second.close();
 });
 
-test('half a line, left by a crash, does not cost the next delivery', () => {
+test('keeps the next delivery after a crash has left half a line in the file', () => {
   appendFileSync(join(dir, 'inbox.jsonl'), '{"seq":1,"cut o');
   const first = open();
   first.add(delivery('a'));

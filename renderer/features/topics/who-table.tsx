@@ -83,7 +83,7 @@ export function WhoTable({ rows, events, chosen, onNew, ...rest }: WhoTableProps
       {rows.length > 1 && (
         <p className="px-5 py-2.5 text-xs text-ink-3">
           Handlers run in parallel. Saved handlers are listed by name.
-          {onNew !== undefined && ' To reorder them, rename them (id in the YAML).'}
+          {onNew !== undefined && ' To reorder them, change their IDs in the YAML.'}
         </p>
       )}
     </>
