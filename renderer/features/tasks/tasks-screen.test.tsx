@@ -1,5 +1,7 @@
 import { cleanup, fireEvent, renderHook, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
+import { keptAlerts } from '../../../electron/contract/apply-change.ts';
+import { anAlert } from '../../../electron/contract/testing/states.ts';
 import { present } from '../../../member/base/assert.ts';
 import { discardNewTask, useNewTask } from '../../shared/rules/new-task.ts';
 import { renderLab, type RenderedLab } from '../../testing/render-lab.tsx';
@@ -185,4 +187,12 @@ test('in a small window, the list stays beside the script, and the outcome of Tr
   await lab.pass(1_000);
   expect(document.querySelector('[data-region=canvas]')?.classList).not.toContain('flex-col');
   expect(screen.getByLabelText('Trial run result').textContent).toMatch(/^\d+ events would fire\.$/);
+});
+
+test('does not claim an exact event count once older alerts have been dropped', async () => {
+  const { feed, host, pass } = await tasks();
+  const alerts = Array.from({ length: keptAlerts }, (_, index) => anAlert({ key: String(index), task: 'cpu_high' }));
+  feed.live.setState({ host: { ...host.cluster.state, alerts } });
+  await pass(1);
+  expect(option(/^cpu_high/).textContent).toMatch(/, 1000\+ events$/);
 });

@@ -178,8 +178,8 @@ test('the matrix numbers its columns in a large cluster', async () => {
   expect(screen.getByRole('columnheader', { name: 'kapacitor-12' }).textContent).toBe('kapacitor-1212');
 });
 
-test('during a flood, the counts of the cluster and of its tasks do not claim to be complete', async () => {
-  const { feed, host, user } = await renderLab('topology');
+test('during a flood, the counts do not claim to cover 15 minutes', async () => {
+  const { feed, host } = await renderLab('topology');
   expect(within(inspector()).getByRole('heading', { name: 'Last 15 minutes' })).toBeTruthy();
   const world = feed.live.getState();
   const { state } = host.cluster;
@@ -187,6 +187,4 @@ test('during a flood, the counts of the cluster and of its tasks do not claim to
   const alerts = Array.from({ length: keptAlerts }, (_, index) => ({ ...newest, key: String(index) }));
   act(() => feed.live.setState({ ...world, host: { ...state, alerts } }));
   expect(within(inspector()).getByRole('heading', { name: /^Last 1\s000 events$/ })).toBeTruthy();
-  await user.click(screen.getByRole('link', { name: 'Tasks' }));
-  expect(await screen.findByRole('option', { name: /1000\+ events$/ })).toBeTruthy();
 });
