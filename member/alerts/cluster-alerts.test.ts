@@ -110,6 +110,16 @@ describe('the first owner', () => {
     expect(restarted.state.completed.size).toBe(20);
   });
 
+  test('D15 forgets the oldest ordinals when memory runs short, and still tells recent repeats apart', () => {
+    const bench = new Bench(A, {}, { statesBytesLimit: 100_000 });
+    bench.join();
+    const publish = (i: number): readonly AlertsOutput[] =>
+      bench.step({ kind: 'publish', publication: publication({ topic: mine, timeNs: at(i) }) });
+    for (let i = 0; i < 2_000; i++) publish(i);
+    expect(bench.state.ordinals.size).toBeLessThanOrEqual(400);
+    expect(observed(publish(1_999))).toContain('handled first-owner');
+  });
+
   test('an attempt may take up to 80% of the delay', () => {
     const bench = joined(mine);
     const outputs = bench.step({ kind: 'publish', publication: publication({ topic: mine }) });

@@ -112,7 +112,21 @@ function nextOrdinal(state: AlertsState, publication: Publication): string {
   const count = state.ordinals.get(base)?.count ?? 0;
   state.ordinals.delete(base);
   state.ordinals.set(base, { count: count + 1, atMs: state.nowMs });
+  boundOrdinals(state);
   return String(count);
+}
+
+/** Approximate memory used by one entry of `state.ordinals`. */
+const ordinalBytes = 250;
+
+/** Limits memory use during a flood of alerts. When the table is full, its oldest tenth is evicted. */
+function boundOrdinals({ ordinals, options }: AlertsState): void {
+  const limit = options.statesBytesLimit / ordinalBytes;
+  if (ordinals.size <= limit) return;
+  for (const base of ordinals.keys()) {
+    if (ordinals.size <= 0.9 * limit) return;
+    ordinals.delete(base);
+  }
 }
 
 export function outboxRowKey(sequence: number): string {

@@ -8,7 +8,7 @@ const tableShare = 0.1;
 
 /**
  * The memory limit for one in-memory table. It applies separately to event states, the outbox, events held by owners,
- * completed events, and known series.
+ * completed events, the ordinals of published events, and known series.
  */
 export function tableBytesLimit(): number {
   return tableShare * Math.max(programBytes, getHeapStatistics().heap_size_limit - programBytes);
