@@ -81,7 +81,7 @@ const parts = {
       'electron/contract',
       'member/api',
       'member/base',
-      // These folders are sources of the UI too, because it runs TICKscripts with the same code as a member.
+      // The UI also depends on these folders, because it runs TICKscripts with the same code as a member.
       ...['alerts', 'handlers', 'influx', 'pipeline', 'tasks', 'tick'].map((core) => `member/${core}`),
       'vite.config.ts',
       'package-lock.json',

@@ -5,7 +5,8 @@ import { writeFileSync } from 'node:fs';
 import v8 from 'node:v8';
 import vm from 'node:vm';
 
-// Bytecode is valid only under the flags that were set when it was saved. A member loads it before it changes any.
+// V8 accepts bytecode only if its flags are the same as when the bytecode was saved. A member loads its bytecode before
+// it changes any flags, so ignore all flag changes while recording.
 v8.setFlagsFromString = () => undefined;
 
 let program;

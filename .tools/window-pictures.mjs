@@ -140,7 +140,7 @@ const shots = {
   'recordings-full': ['scene=recordings-full&still&screen=tasks', openTab(/^Recordings/)],
   'recordings-delete-old': [
     'scene=recordings-full&still&screen=tasks',
-    openTab(/^Recordings/, (page) => page.getByRole('button', { name: 'Delete any over a week old' }).click()),
+    openTab(/^Recordings/, (page) => page.getByRole('button', { name: 'Delete old recordings' }).click()),
   ],
   'recordings-empty': ['scene=bare&still&screen=tasks', openTab(/^Recordings/)],
   'tasks-empty': ['scene=bare&still&screen=tasks'],
@@ -393,7 +393,7 @@ async function moveSliders(page) {
 
 async function compareWithLab(page) {
   await page.getByRole('tab', { name: 'Roll out' }).click();
-  await page.getByRole('combobox', { name: 'Lab with the changes' }).selectOption('triangle-mon');
+  await page.getByRole('combobox', { name: 'Lab to roll out from' }).selectOption('triangle-mon');
 }
 
 function openPalette(text) {

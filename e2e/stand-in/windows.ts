@@ -44,8 +44,8 @@ export function browserWindowClass(surroundings: WindowSurroundings): unknown {
   class BrowserWindow extends StandInWindow {
     constructor(options: WindowOptions) {
       super(options, surroundings);
-      // An object returned from a constructor replaces `this`. Here it wraps the same window, but throws if the app
-      // uses a function that the stand-in doesn't implement.
+      // Returning an object from a constructor replaces `this`. The `strict` wrapper behaves like this window, but
+      // throws if the app uses a function that the stand-in doesn't implement.
       return strict('BrowserWindow', this);
     }
 

@@ -165,7 +165,7 @@ test('changes made in a copy reach the cluster member by member, and are taken b
   await page.getByRole('button', { name: 'Open prod-eu' }).click();
   await page.getByRole('link', { name: 'Tasks' }).click();
   await page.getByRole('tab', { name: 'Roll out' }).click();
-  await page.getByRole('combobox', { name: 'Lab with the changes' }).selectOption(copy);
+  await page.getByRole('combobox', { name: 'Lab to roll out from' }).selectOption(copy);
   await expect(page.getByRole('list', { name: 'Changes' }).getByRole('listitem')).toHaveCount(1);
   await page.getByRole('button', { name: 'Roll out 1 change' }).click();
   const order = page.getByRole('list', { name: 'Order' }).getByRole('listitem');

@@ -47,7 +47,7 @@ test('own lines are checked while typing, tried without sending, and then reach 
   await page.getByRole('button', { name: 'Convert to tag' }).click();
   await expect(editor).toContainText('cpu,host=web-77,cpu=cpu-total usage_idle=3');
 
-  // The sample task averages over two seconds, so one point is not enough for it.
+  // The sample task averages over two seconds, so a single point would not trigger an alert.
   const line = 'cpu,host=web-77,cpu=cpu-total usage_idle=3';
   // Don't use `fill` here. It selects the old text in the DOM, and the editor may reset that selection before the new
   // text arrives.

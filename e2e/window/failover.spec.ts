@@ -1,5 +1,5 @@
 /**
- * The failover lesson, played step by step on real processes as a trainer would, with exactly one delivery at the end.
+ * Steps through the failover lesson on real processes, as a trainer would. The alert must be delivered exactly once.
  */
 import { expect, test } from '../fixtures/window-test.ts';
 import { inboxOf } from '../fixtures/running-lab.ts';

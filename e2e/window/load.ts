@@ -85,7 +85,10 @@ function lowerPriority(pid: number): void {
 
 interface HeapSnapshot {
   readonly snapshot: { readonly meta: { readonly node_fields: string[]; readonly node_types: [string[]] } };
-  /** For each object, one number per entry of `node_fields`. The first is an index into `node_types[0]`. */
+  /**
+   * A flat list with one number per entry of `node_fields` for each heap object. An object's first number is its type,
+   * as an index into `node_types[0]`.
+   */
   readonly nodes: number[];
 }
 

@@ -8,7 +8,9 @@ import { openLongLog, scrollLog } from '../fixtures/long-log.ts';
 import { expect, test } from '../fixtures/window-test.ts';
 
 const frameCount = 600;
-/** Pixels per frame. Dragging the scroll bar crosses the whole log, so every frame shows only new lines. */
+/**
+ * Scroll speeds in pixels per frame. The scroll bar speed covers the whole log, so no line is visible in two frames.
+ */
 const speeds = { wheel: 100, 'scroll bar': 3_300 };
 
 test('a long log', async ({ lab, fresh }) => {
@@ -17,11 +19,11 @@ test('a long log', async ({ lab, fresh }) => {
   const savedAt = Date.now();
   const film = join(lab.home, 'saved.kapfilm');
   await (await saving).saveAs(film);
-  // The lab's window is shared with other measurements, so the film is opened in another one.
+  // Other measurements share the lab's window, so open the saved history file in a separate instance of the app.
   const viewer = await fresh(undefined, [film]);
   await expect(viewer.page.getByRole('main', { name: 'Topology, past' })).toBeVisible();
   await openLongLog(viewer, film, savedAt);
-  // Let the dock finish growing.
+  // Wait until the dock has finished resizing.
   await measure(viewer.page, 1_000);
   for (const [how, stepPx] of Object.entries(speeds)) {
     const { rows, frames } = await scrollLog(viewer.page, stepPx, frameCount);

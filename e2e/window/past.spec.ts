@@ -110,8 +110,8 @@ test('the last hour is saved as one small film without secrets, which opens with
   expect(await past.beliefs()).toEqual(beliefs);
   await expect(past.returnToLive).toHaveCount(0);
 
-  // A history file (`.kapfilm`) that was saved to share a specific moment restores the screen, time and selection of
-  // that moment when it is opened (D12 in acceptance.md).
+  // This history file was saved to share a specific moment. Opening it must restore the screen, time and selection (D12
+  // in acceptance.md).
   await elsewhere.page.getByRole('tab', { name: 'All labs and connections' }).click();
   await elsewhere.page.getByLabel('Film to open').setInputFiles(shared);
   await expect(elsewhere.page.getByRole('main', { name: 'Alerts, past' })).toBeVisible();
@@ -125,7 +125,7 @@ test('the last hour is saved as one small film without secrets, which opens with
   await elsewhere.page.getByRole('searchbox', { name: 'Filter lines' }).fill('line 99999 ');
   const log = elsewhere.page.getByRole('log', { name: 'Log lines' });
   await expect(log).toContainText('line 99999 of many');
-  // The font would otherwise draw `!=` as a single sign.
+  // Ligatures must be off. Otherwise the font would draw `!=` as a single symbol.
   await expect(log).toHaveCSS('font-feature-settings', /"calt" 0/);
 });
 

@@ -55,7 +55,7 @@ test('notes follow the lesson, Space continues, and what was broken by hand does
   await player.expectFulfilled('Exactly one delivery', 60_000);
   await notes.close();
   await player.card.getByRole('button', { name: 'Leave scenario' }).click();
-  await page.getByRole('button', { name: 'Leave and heal all' }).click();
+  await page.getByRole('button', { name: 'Heal all and leave' }).click();
   await expect(player.card).toBeHidden();
   await lab.goTo('Scenarios');
   await expect(page.getByRole('main', { name: 'Scenarios' })).toContainText(/Left \d+ s ago at step 4 of 5/);

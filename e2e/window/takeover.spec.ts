@@ -35,8 +35,8 @@ test(`${rounds} takeovers in a row: each is announced within ${limitMs} ms, and 
       ({ kind, rank }) => kind === 'owner-took-over' || (kind === 'handled' && rank === 1),
       40_000,
     );
-    // Only a change of level raises an alert, so the test rounds alternate between giving the sample host web-03 a
-    // `hot` incident and returning it to normal.
+    // An alert is raised only when the level changes. So the rounds alternate between high and normal CPU usage on the
+    // sample host web-03.
     await labCommand(lab.home, 'fault', 'incident', 'web-03', round % 2 === 0 ? 'hot' : 'none');
     const { at } = await takeover;
     delays.push((await lab.saidAt(new RegExp(`^${second.name} has taken over\\.`), at, 30_000)) - at);

@@ -30,7 +30,7 @@ async function everywhere(lab: LabWindow, id: string, options: object | null): P
 }
 
 /**
- * The member list is cached, because fetching it through the CLI takes longer than the changes that these tests time.
+ * Caches the member list. Fetching it through the CLI is slow and would distort the timings that these tests measure.
  */
 const known = new Map<string, ReturnType<typeof runningMembers>>();
 function membersOfLab({ home }: LabWindow): ReturnType<typeof runningMembers> {

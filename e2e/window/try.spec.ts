@@ -85,7 +85,7 @@ test('stops a script that never ends, and then tries the next one', async ({ lab
 test('runs all tests that are saved in the lab, and shows the command that does the same', async ({ lab }) => {
   await lab.goTo('Tasks');
   await lab.page.getByRole('button', { name: 'Run tests' }).click();
-  const dialog = lab.page.getByRole('dialog', { name: 'Tests of scripts' });
+  const dialog = lab.page.getByRole('dialog', { name: 'Script tests' });
   await expect(dialog.getByRole('status')).toHaveText(/^All \d+ tests passed\.$/);
   await expect(dialog).toContainText('samples/cpu_high');
   await expect(dialog).toContainText('kapacitor-lab test /');

@@ -107,7 +107,7 @@ test('readNow waits for the request in progress, so that a member does not seem 
   const read = watch.readNow().then(() => {
     isRead = true;
   });
-  // These requests only let time pass. If `readNow` did not wait for the member list, it would finish meanwhile.
+  // These requests are only a delay. If `readNow` did not wait for the member list, it would finish during this loop.
   for (let i = 0; i < 5; i++) await fetch(url.replace('reader:secret@', ''));
   expect(isRead).toBe(false);
   held = null;

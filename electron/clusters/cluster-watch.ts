@@ -29,7 +29,8 @@ const alertsEveryMs = 200;
  */
 const flood = { alerts: 30, everyMs: 500, youngMs: 400 };
 /**
- * How often `onAlerts` is called during a flood. Most alerts have left the list by then, and are never passed to it.
+ * How often `onAlerts` is called during a flood of alerts. Within this time, newer alerts push most of the older ones
+ * out of the state's alert list, so `onAlerts` never sees those.
  */
 const floodedTellMs = 30_000;
 
@@ -61,7 +62,7 @@ export interface ClusterWatchOptions {
   readonly causeOf: (record: AlertRecord) => string | null;
   /** Called with each batch of observations. */
   readonly onObservations: (noticed: readonly Noticed[]) => void;
-  /** Called with the listed alerts that have changed, oldest first, at most every two seconds. */
+  /** Called with the alerts in the state that have changed, oldest first, at most every two seconds. */
   readonly onAlerts: (alerts: readonly AlertRecord[]) => void;
   /** Called with the member list that a member returned, or with the reason the request failed. */
   readonly onView?: (name: string, view: Result<ClusterView, string>) => void;

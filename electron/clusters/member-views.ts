@@ -57,9 +57,9 @@ export function withObservation(member: LabMember, observation: StampedObservati
       );
     }
     case 'forgotten':
-      // Gossip forgets a dead member after 30 s, but the cluster still lists it, so its entry in `views` must stay.
-      // This filter drops only members that the app doesn't know: `observation.member` is an ID, and only unknown
-      // members have their ID as their name. Known members stay until they disappear from the member list.
+      // Gossip forgets a dead member after 30 s, but the cluster still lists it. So a member that the app knows by name
+      // stays in `views` until it disappears from the member list. The filter compares by ID, and therefore removes
+      // only members that have no name in the app.
       return { ...member, views: member.views.filter((view) => view.member !== observation.member) };
     case 'cluster-state':
       return { ...member, clusterState: observation.state, clusterId: observation.clusterId };

@@ -148,8 +148,8 @@ function merged(changes: readonly Change[]): Change[] {
 }
 
 /**
- * Called when a change replaces the whole alert list. It stops `merged` from moving later changes to individual alerts
- * ahead of that replacement, which would overwrite them.
+ * Called when a change replaces the whole alert list. Without this, `merged` could move a later change to one alert
+ * ahead of the new list, and the list would overwrite that change.
  */
 function forgetAlerts(places: Map<string, number>): void {
   for (const key of places.keys()) if (key.startsWith('alert')) places.delete(key);

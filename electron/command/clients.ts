@@ -131,8 +131,8 @@ async function logs(
   if (command.isFollowing) {
     await Promise.race([interrupted, client.closed]);
   } else {
-    // `snapshot` is called only to wait for a round trip to the host. When it returns, the host has started sending the
-    // recent log lines. The short delay after it lets the rest arrive.
+    // Call `snapshot` only to wait for a round trip to the host. By then, the host has started sending the recent log
+    // lines. Wait a little longer for the remaining lines.
     await snapshot(client.bridge);
     await new Promise((resolve) => setTimeout(resolve, 200));
   }

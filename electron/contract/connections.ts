@@ -222,7 +222,7 @@ export type ProbeStep = z.infer<typeof probeStep>;
 export type ProbeStepName = ProbeStep['id'];
 export type ProbeReport = z.infer<typeof probeReport>;
 
-/** The name under which the user is offered one of `oldFiles`. */
+/** The file name to show the user for an entry in `oldFiles`. */
 export function oldFileName({ member, kind, id, topic }: RolloutState['oldFiles'][number]): string {
   return `${[member, topic, id].filter((part) => part !== null).join('-')}.${kind === 'template' ? 'tick' : 'json'}`;
 }

@@ -88,8 +88,8 @@ export const observationNotice = z.object({
  */
 export const streams = {
   /**
-   * Sends the whole cluster list after each change. This stream is app-wide. The others each belong to a single
-   * cluster, with one exception (see `film`).
+   * Sends the whole cluster list after each change. This stream is app-wide. All other streams belong to a single
+   * cluster, although `film` can also be used app-wide.
    */
   clusters: { parameter: z.null(), notice: clusterList },
   state: { parameter: z.null(), notice: stateNotice },

@@ -235,7 +235,7 @@ function listen(server: Server, port: number): Promise<Result<number, string>> {
   });
 }
 
-/** Reads at most as much of the body as a secret needs. A longer body can't be a valid secret. */
+/** Reads the request body. Returns an empty string if the body is too long to be a secret. */
 async function readShort(request: IncomingMessage): Promise<string> {
   let text = '';
   for await (const chunk of request) {

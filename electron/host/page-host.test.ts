@@ -10,7 +10,7 @@ import type { Programs } from '../lab/processes/programs.ts';
 import { ControlServer } from './control-server.ts';
 import { PageHost } from './page-host.ts';
 
-// Nothing is started here: the lab is already running.
+// The paths can be empty, because the lab is already running and these tests start no programs.
 const programs: Programs = {
   kapacitord: '',
   kapacitor: '',

@@ -281,8 +281,8 @@ export class RunningLab {
   }
 
   /**
-   * Changes which alerts go to the inbox. The change is saved for later restarts, and also sent straight to the running
-   * members. That way it is already in effect when definitions are then copied into the lab.
+   * Changes which alerts go to the inbox. The change is saved for later restarts. It is also sent to the running
+   * members right away, so that it takes effect before any definitions are copied into the lab.
    */
   async redirectAlerts(part: Partial<Pick<Plan, 'keepsAlerts' | 'catchesAlerts'>>): Promise<Result<void, LabError>> {
     const plan: Plan = { ...this.context.plan, ...part };

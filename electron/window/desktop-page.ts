@@ -9,8 +9,8 @@ import { isOurPage } from './wire-ipc.ts';
 
 export class DesktopPage {
   /**
-   * The page that last sent its menu actions or reported that it is ready. It can be told to navigate somewhere only
-   * after it has received the full list of labs; `canOpen` tracks this.
+   * The page that last sent its menu actions or reported that it is ready. The page can't navigate until it has the
+   * full list of labs. `canOpen` is true from then on.
    */
   private page: WebContents | null = null;
   private canOpen = false;

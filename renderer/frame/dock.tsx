@@ -18,7 +18,9 @@ import { dockTabsFor } from './places.tsx';
  */
 const pastPx = 300;
 
-/** The height that the dock leaves free: enough for the header, a two-line story and one row of labelled members. */
+/**
+ * The height reserved above the dock: enough for the header, two lines of status text and one row of labelled members.
+ */
 const screenPx = 244;
 
 export function Dock(): ReactElement {

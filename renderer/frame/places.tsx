@@ -137,7 +137,7 @@ const isIn =
   ({ only = kind }: { readonly only?: ClusterKind }): boolean =>
     only === kind;
 
-/** Each screen list is built only once, because React compares them by identity. */
+/** Each screen list is built only once, because React compares arrays by identity. */
 const placesOf = (kind: ClusterKind): readonly ScreenPlace[] =>
   screens
     .filter(isIn(kind))

@@ -144,7 +144,7 @@ function LabHead(): ReactElement {
 }
 
 const link = 'flex h-7 w-full shrink-0 items-center gap-[9px] rounded-sm px-2 text-ink-2 hover:bg-hover';
-/** In a low window, these links shrink before the sidebar starts to scroll. */
+/** In a short window, these links shrink before the sidebar starts to scroll. */
 const railLink =
   'relative flex h-[34px] min-h-7 w-9 items-center justify-center gap-1 rounded-sm text-ink-2 hover:bg-hover';
 
@@ -184,7 +184,7 @@ function MembersTitle(): ReactElement {
   const sides = useHost((host) => clusterSides(host).sides.length);
   return (
     <h3 className="px-2 pt-3.5 pb-[5px] text-2xs font-medium text-ink-3">
-      {sides > 1 ? `Members, on ${inWords(sides)} sides` : 'Members'}
+      {sides > 1 ? `Members (split in ${inWords(sides)})` : 'Members'}
     </h3>
   );
 }

@@ -70,7 +70,7 @@ function PastFacts(): ReactElement {
     <>
       <span className="flex items-center gap-[5px] text-focus">
         <Icon of={History} size={12} />{' '}
-        {replay.isFilm ? `Saved history, ${behind} from the end` : `History, ${behind} behind live`}
+        {replay.isFilm ? `Saved history, ${behind} before it ends` : `History from ${behind} ago`}
       </span>
       {!replay.isFilm && (
         <>
@@ -203,10 +203,10 @@ function clusterFact(host: HostState | null, isShort: boolean): readonly [string
     members.find((member) => member.status !== 'alive');
   const state = host.members.find((member) => member.clusterState !== null)?.clusterState;
   const well = members.filter((member) => carriesOn(member) && member.badge === null).length;
-  // If every running member is suspect (for example, two that suspect each other), none counts as alive. Show that they
-  // still respond.
+  // If every running member is suspect (for example, two members suspect each other), the count would be zero alive.
+  // Show how many are responding instead.
   if (members.every((member) => member.process !== 'running' || member.status === 'suspect'))
-    return [`${sides.flat().length} of ${members.length} respond, all suspect`, 'suspect'];
+    return [`${sides.flat().length} of ${members.length} responding, all suspected`, 'suspect'];
   const isUnlisted = host.connection?.lacks.includes('members') === true;
   const alive = `${well} of ${members.length} ${isUnlisted ? 'responding' : 'alive'}`;
   return [

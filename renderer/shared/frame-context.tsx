@@ -8,8 +8,8 @@ export interface Frame {
   /** Whether panes are stacked instead of side by side. */
   readonly isSlim: boolean;
   /**
-   * Whether the app is so narrow that even a list and its detail pane are stacked. Stacking takes up height, so these
-   * two stay side by side down to a smaller width than other panes do (see `isSlim`).
+   * Whether the app is so narrow that even a list and its detail pane are stacked. This breakpoint is narrower than the
+   * one for `isSlim`, because stacking these two panes uses a lot of height.
    */
   readonly isStacked: boolean;
   readonly isLow: boolean;

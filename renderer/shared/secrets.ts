@@ -40,7 +40,7 @@ export function optionSecrets(path: string, value: string): readonly Span[] {
   return optionAt(path)?.field.secret === true ? inOrder([valueSpan(value, 0, value.length)]) : secretsIn(value);
 }
 
-/** The span of a value without its quotation marks, so that an empty value is not masked. */
+/** The span of a value without its quotation marks. Leaving them out means that `""` has nothing to mask. */
 function valueSpan(text: string, from: number, to: number): Span {
   const [, quote = ''] = quoted.exec(text.slice(from, to)) ?? [];
   return { from: from + quote.length, to: to - quote.length };

@@ -191,7 +191,7 @@ function deliveredSentence(host: HostState, history: History, alert: AlertRecord
 function silentOwners(host: HostState, history: History, alert: AlertRecord): readonly StoryPart[] {
   const first = silentOwnersOf(host, alert)[0];
   if (first === undefined || !(wasTakenOver(alert) || alert.outcome === 'pending')) return [];
-  const rank = first.rank === 0 ? 'The first owner' : 'An owner earlier in line';
+  const rank = first.rank === 0 ? 'The first owner' : 'An earlier owner';
   const start = startOf(alert);
   const fault = processFaultAt(history, first.name, start);
   const why = fault === null ? '' : `: you ${faultVerb[fault.kind]} it ${earlier(start - fault.from)}`;
@@ -212,8 +212,8 @@ function earlier(ms: number): string {
 }
 
 /**
- * The owners that did nothing, even though they rank ahead of the owner that took over the event or is waiting to do
- * so.
+ * The owners that did not respond, so that an owner ranked after them has taken over the event or is waiting to take it
+ * over.
  */
 export function silentOwnersOf(
   host: HostState,
@@ -255,8 +255,8 @@ export function alertRows(host: HostState, history: History, alert: AlertRecord)
     at: step.at,
     row: stepRow(host, alert, step, waits, index),
   }));
-  // Several members publish the same event within a few milliseconds. An unresponsive owner replied to none of those
-  // members, so its table row comes after the last of their `published` steps.
+  // Several members publish the same event within a few milliseconds. Put an unresponsive owner's row after the last of
+  // those `published` steps, because it failed to reply to any of them.
   const first = alert.steps.find((step) => step.did === 'published')?.at ?? alert.at;
   const askedAt = alert.steps
     .filter((step) => step.did === 'published' && step.at - first < 500)

@@ -19,7 +19,7 @@ export interface DeliveryRoute {
   readonly hasHead: boolean;
   /**
    * Whether this delivery line crosses links between members. If so, it is drawn with a blank margin on both sides, so
-   * that it stands out from them.
+   * that it stands out against those links.
    */
   readonly clearsWay: boolean;
   readonly word: { readonly text: string; readonly at: Point } | null;

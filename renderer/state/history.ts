@@ -64,9 +64,9 @@ function recordStatuses(history: History, host: HostState, at: number): History[
 function withStatus(spans: readonly StatusSpan[], status: MapStatus, since: number, at: number): readonly StatusSpan[] {
   const last = spans.at(-1);
   if (last !== undefined && last.to === null && last.status === status) return spans;
-  // A status normally starts at `since`, when members first saw it, which is shortly before the page hears of it
-  // (`at`). But `since` can be earlier than the start of the previous status: some members saw the new status long ago,
-  // and it has only now become the prevailing view. In that case it starts at `at`.
+  // `since` is when the members first saw the new status, and `at` is when the page learned of it. The new span
+  // normally starts at `since`. But a few members may have seen the status long before the majority did, even before
+  // the previous span began. In that case the new span starts at `at`.
   const from = last !== undefined && since <= last.from ? at : Math.min(at, Math.max(since, last?.to ?? 0));
   return [...closed(spans, from), { status, from, to: null }].slice(-spanLimit);
 }

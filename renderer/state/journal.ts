@@ -93,7 +93,7 @@ const tellers: Readonly<Record<string, Teller>> = {
       ? { text: `Handler ${text('handler')} ran, ${duration(number('durationMs'))}` }
       : { text: `Handler ${text('handler')} failed: ${text('error')}`, isStrong: true },
   'completion-received': ({ event, name }) => ({
-    text: `Hears from ${numberOf(name('by'))} that ${event} is handled`,
+    text: `Hears from ${numberOf(name('by'))} that ${event} has been handled`,
     isRoutine: true,
   }),
   'duplicate-dropped': ({ event }) => ({ text: `Drops a duplicate of ${event}`, isRoutine: true }),

@@ -1,4 +1,7 @@
-/** The lines between members. Each has two lanes, one per direction, with their faults and measurements. */
+/**
+ * The links between members. Each link has two lanes, one per direction, and each lane has its own faults and
+ * measurements.
+ */
 import type { HostState, LabMember, LinkFaultState } from '../../electron/contract/state.ts';
 import { linkFaultKind, type LinkFaultKind } from '../../electron/contract/link-faults.ts';
 import { faultWord, linkFaultWords } from './link-faults.ts';

@@ -151,7 +151,8 @@ export interface Matrix {
   /** Rows and columns are in the same order, grouped by the sides of a split. */
   readonly rows: readonly MatrixRow[];
   /**
-   * `agreed` means that every member was queried and all have the same view. Null means that some are not responding.
+   * `agreed` means that every member has responded and all have the same view. Null means that no disagreement is
+   * known, but some members have not responded.
    */
   readonly verdict: 'agreed' | 'differs' | 'split' | null;
   /** When the members began to agree or disagree, or when the cluster split. Null if there are no views. */

@@ -32,8 +32,8 @@ export function mapGroups(
     .map((side) => {
       const down = rest.filter((name) => homeOf(name) === side);
       if (names.length > 3) return { side, members: [...side, ...down] };
-      // With three members, draw the responding owner that is first in line to deliver at the bottom of its side.
-      // There, nothing blocks its line to the inbox.
+      // With three members, each side's first-ranked owner is drawn at the bottom, where nothing blocks its line to the
+      // inbox.
       return { side, members: [...down, ...side.toSorted((a, b) => rankOf(a) - rankOf(b))] };
     })
     .toSorted((a, b) => b.members.length - a.members.length);

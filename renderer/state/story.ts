@@ -220,8 +220,8 @@ function sidesInWords(sides: readonly (readonly string[])[]): readonly StoryPart
 
 interface Consequence {
   /**
-   * True if `parts` continue the sentence about a network split, whose last clause is "Both carry on, so …". False if
-   * they form a separate sentence.
+   * True if `parts` complete the sentence "Both carry on, so …", which describes a network split. False if they form a
+   * separate sentence.
    */
   readonly follows: boolean;
   readonly parts: readonly StoryPart[];
@@ -469,7 +469,7 @@ function nobodySuspected(link: LinkFacts, members: readonly MemberFacts[]): stri
 }
 
 function justJoined({ host, now }: Scene): Story | null {
-  // For a remote member, `processSince` is only the time at which the app reached it.
+  // Skip remote clusters. There, `processSince` is when the app first reached the member, not when the member started.
   if (host.connection !== null) return null;
   const newest = host.members
     .filter((member) => member.process === 'running')
@@ -479,7 +479,8 @@ function justJoined({ host, now }: Scene): Story | null {
     return null;
   if (now - newest.processSince > joinedMs || newest.clusterState !== 'initialized') return null;
   const equal = matrix.since - newest.processSince;
-  // If the lists already matched, the member was never missed, for example during a short freeze.
+  // If the member lists already matched, the other members never noticed that this one was gone, as after a short
+  // freeze.
   if (equal < 0) return null;
   return {
     tone: 'calm',

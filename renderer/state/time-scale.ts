@@ -20,8 +20,8 @@ export interface TimeScale {
 /** The minimum lifetime to draw. Shorter-lived alerts are drawn as if they had lasted this long. */
 const shortestMs = 12;
 /**
- * An alert's lifetime runs from its event to its last delivery. Anything that happens more than this many lifetimes
- * after that delivery is drawn beyond a break in the axis.
+ * How late a step must be to be drawn after a break in the axis. It is measured from the alert's last delivery, in
+ * multiples of the alert's lifetime (the time from the event to that delivery).
  */
 const lateLives = 1.5;
 const breakPx = 34;

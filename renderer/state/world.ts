@@ -18,16 +18,16 @@ export interface World {
   readonly connectionSince: number;
   readonly host: HostState | null;
   /**
-   * The latest state reported by the host process. Normally the same as `host`. They differ if the host process exited,
-   * which stops the lab, and a new one took its place. `host` then keeps the old state on screen, and `latest` holds
-   * the new process's state (see `hasEnded`).
+   * The latest state reported by the host process, normally the same as `host`. The two differ after the host process
+   * has exited (which stops the lab) and a new one has replaced it. `host` then keeps the old state on screen, and
+   * `latest` holds the new process's state (see `hasEnded`).
    */
   readonly latest: HostState | null;
   /** Sequence number of the last notice applied. */
   readonly seq: number;
   /**
-   * The time since which the page has received every change to this lab. It is reset when a snapshot arrives or another
-   * lab is opened.
+   * The page has received every change to this lab since this time. It is reset when a snapshot arrives or another lab
+   * is opened.
    */
   readonly seenSince: number;
   readonly facts: GossipFacts;

@@ -1,4 +1,4 @@
-/** Cluster states that need special drawing on the map: splits, takeovers, many members, no running members. */
+/** Cluster states that the map draws in a special way: splits, takeovers, many members, no running members. */
 import type { AlertRecord, HostState, LabMember } from '../../electron/contract/state.ts';
 import {
   agreeingMembers,

@@ -62,8 +62,8 @@ const inStatusGap = {
 
 /**
  * Shows toasts at the given edge of the surrounding element. At the bottom, they appear in the gap in the middle of the
- * status bar, so they cover neither status text nor buttons. They are right-aligned in that gap, so that Undo doesn't
- * move when the status text changes.
+ * status bar, so they normally cover no status text or buttons. They are right-aligned in that gap, so that Undo
+ * doesn't move when the status text changes.
  */
 export function Notes({ edge }: { readonly edge: 'top' | 'bottom' }): ReactElement {
   return (

@@ -11,11 +11,12 @@ const keptBytes = 16 * 1024 * 1024;
 const fileBytes = 16 * 1024 * 1024;
 /** Longer bodies are truncated. */
 const bodyLimit = 64 * 1024;
-/** After a delivery, further ones are collected for this long. Writing and counting each on its own is slow. */
+/** The batch interval. Deliveries are written and counted in batches, because handling them one by one is slow. */
 const writePauseMs = 200;
 /**
- * A flood is at least `flood.deliveries` in one pause. While it lasts, the file is written only every `flood.everyMs`,
- * because most deliveries are dropped from the inbox within seconds. Those are never written.
+ * A batch with at least `flood.deliveries` deliveries counts as a flood. During a flood, the file is written only every
+ * `flood.everyMs`. This saves work, because newer deliveries push most older ones out of the inbox within seconds, and
+ * those are never written.
  */
 const flood = { deliveries: 20, everyMs: 30_000 };
 
@@ -31,18 +32,16 @@ export class DeliveryStore {
   private readonly file: BoundedFile;
   private readonly onCount: (count: number) => void;
   private readonly kept: InboxDelivery[] = [];
-  /** The newest delivery in the file, and when it was written. */
+  /** The sequence number of the newest delivery in the file, and the time of the last write. */
   private written = { seq: 0, at: 0 };
   private pause: NodeJS.Timeout | null = null;
   private bytes = 0;
   private last = 0;
   private first = 1;
-  /**
-   * The value of `first` (the first delivery to show) before the inbox was last emptied, so that this can be undone.
-   */
+  /** The value of `first` (the first delivery to show) before the inbox was last emptied. Used to undo the emptying. */
   private firstBefore = 1;
 
-  /** `onCount` gets the new `count` after deliveries have arrived, at most five times a second. */
+  /** `onCount` is called with the new `count` when deliveries arrive, at most five times a second. */
   constructor(path: string, onCount: (count: number) => void) {
     this.onCount = onCount;
     for (const line of [...linesOf(`${path}.1`), ...linesOf(path)]) {
@@ -87,7 +86,9 @@ export class DeliveryStore {
     this.file.close();
   }
 
-  /** `arrived` is the number of deliveries during the pause. If there were any, the next pause begins. */
+  /**
+   * Handles a batch. `arrived` is its number of deliveries. Starts the next batch interval unless this batch is empty.
+   */
   private afterPause(arrived: number): void {
     if (arrived < flood.deliveries || Date.now() - this.written.at >= flood.everyMs) this.write();
     const { last } = this;
@@ -95,7 +96,7 @@ export class DeliveryStore {
     if (arrived > 0) this.onCount(this.count);
   }
 
-  /** Appends the deliveries that are not in the file yet, then `emptied`. */
+  /** Appends the deliveries that are not in the file yet, followed by any `Emptied` markers passed in. */
   private write(...emptied: readonly Emptied[]): void {
     const lines = [...this.kept.filter(({ seq }) => seq > this.written.seq), ...emptied];
     if (lines.length === 0) return;

@@ -23,8 +23,8 @@ interface Received {
   readonly time: string;
   readonly level: string;
   /**
-   * One entry per delivery. `handler` is set if the alert was redirected to the inbox: it is the kind of handler that
-   * would otherwise have sent it to its real target. It is missing if the post was addressed to the inbox.
+   * One entry per delivery. If the alert was redirected to the inbox, `handler` is the kind of handler that would have
+   * sent it. If the alert was posted directly to the inbox, `handler` is missing.
    */
   readonly by: { member: string | null; at: number; path: string; handler?: string }[];
 }
@@ -150,8 +150,8 @@ function listed(event: Received): object {
 }
 
 function answer(response: ServerResponse, status: number, body: unknown): void {
-  // Don't call `writeHead`. Node then sends a Content-Length header instead of using chunked encoding, which is cheaper
-  // for both sides.
+  // Without a call to `writeHead`, Node sends a Content-Length header. That is cheaper for both sides than chunked
+  // encoding.
   response.statusCode = status;
   response.setHeader('Content-Type', 'application/json; charset=utf-8').end(`${JSON.stringify(body)}\n`);
 }

@@ -136,7 +136,8 @@ export class Generator {
     this.timer = setTimeout(
       () => {
         const second = Math.floor(Date.now() / 1_000);
-        // The timer may fire slightly too early, when the current second has already been written.
+        // If the timer fires slightly early, the clock still shows the second that was just written. Don't write it
+        // twice.
         if (second > this.lastSecond) this.write((this.lastSecond = second));
         this.schedule();
       },

@@ -3,7 +3,7 @@ import { linkSettings, type LinkSettings } from '../../../member/api/link-settin
 import { linkCommand, linkFaultKind } from '../../contract/link-faults.ts';
 import type { ActiveFault, AlertRecord, HostState, LabMember, LinkFaultState } from '../../contract/state.ts';
 
-/** One direction of a link, by member names. */
+/** One direction of a link. `from` and `to` are member names. */
 export type Direction = Pick<LinkFaultState, 'from' | 'to'>;
 export type ProcessFault = 'crash' | 'freeze' | 'stop';
 

@@ -47,7 +47,8 @@ export class BoundedFile {
     const descriptor = openSync(this.file, 'a+', 0o600);
     this.descriptor = descriptor;
     this.size = fstatSync(descriptor).size;
-    // A crash or a full disk can leave half a line. Without a line break, the next line would be unreadable too.
+    // A crash or a full disk can leave a partial last line. End it with a line break, or the next line would be
+    // appended to it and become unreadable too.
     const last = Buffer.from('\n');
     if (this.size > 0) readSync(descriptor, last, 0, 1, this.size - 1);
     if (last.toString() !== '\n') this.size += writeSync(descriptor, '\n');

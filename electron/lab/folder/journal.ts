@@ -51,7 +51,7 @@ export class Journal {
   /** The last state written to the current file, or null if there is none yet. */
   private written: HostState | null = null;
   private timer: NodeJS.Timeout | null = null;
-  /** How many observations about alerts have arrived during this second. */
+  /** The number of alert-related observations received in the current second. */
   private aboutAlerts = { second: 0, count: 0 };
   private unfollow: (() => void) | null = null;
 

@@ -86,7 +86,8 @@ async function busyTopics(api: KapacitorApi): Promise<Result<ReadonlySet<string>
 }
 
 /**
- * Reduces all members' results to the worst one. Names the member that failed, unless they all failed in the same way.
+ * Combines all members' results into one. If any member failed, the result is a failure. Its reason names the first
+ * member that failed, unless all members failed in the same way.
  */
 export function together(copies: readonly CopyAt[]): Copied {
   const failed = copies.filter(({ outcome }) => outcome === 'failed');

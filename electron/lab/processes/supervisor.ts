@@ -20,8 +20,8 @@ export interface ProcessSpec {
   readonly cwd: string;
   readonly environment: Readonly<Record<string, string>>;
   /**
-   * True for members that run the app's bundled kapacitord. They report over a private IPC channel that they have
-   * started listening.
+   * True for members that run the app's bundled kapacitord. They use a private IPC channel to report when they are
+   * ready to serve requests.
    */
   readonly hasChannel: boolean;
   /** Checks whether the process is serving requests yet. Polled every 100 ms if `hasChannel` is false. */

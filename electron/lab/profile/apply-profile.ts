@@ -20,15 +20,15 @@ export async function applyProfile(running: RunningLab): Promise<Result<string, 
   const file = labFiles.pendingProfile(plan.dir);
   const read = readProfile(await readFile(file, 'utf8'));
   if (!read.ok) return err(`${file}: ${read.error}`);
-  // A profile is untrusted, and its handlers could run programs. Only `keepsAlerts` prevents that, because it sends all
-  // alerts to the inbox instead. So refuse to continue unless it is set.
+  // A profile is untrusted, and its handlers could run programs. Continue only if `keepsAlerts` is set, which sends all
+  // alerts to the inbox instead of running the handlers.
   if (!plan.keepsAlerts) return err(`this lab was not opened from a profile; delete ${file}`);
   const profile = withReplaced(read.value, inboxPlaceholder, inboxUrl(plan));
   const refused = await define(plan, profile);
   if (!refused.ok) return refused;
   if (refused.value.length > 0) {
-    // The members have already stored the definitions they accepted, and would refuse the others again. Remove all
-    // definitions from the profile, so that the next start applies only the rest of it.
+    // Remove all definitions from the profile, so that the next start applies only its other parts. The members have
+    // already stored the valid definitions, and would reject the invalid ones again.
     await writeWhole(file, profileText({ ...profile, templates: [], tasks: [], handlers: [] }));
     return err(`the members refused ${refused.value.join('; ')}. Start the lab again to run the rest of the profile.`);
   }

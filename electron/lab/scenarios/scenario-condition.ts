@@ -8,8 +8,8 @@ export interface World {
   readonly state: HostState;
   readonly now: number;
   /**
-   * When the scenario's latest `incident` action began (or the scenario itself, if none has), in wall-clock
-   * milliseconds.
+   * When the scenario's latest `incident` action began, in wall-clock milliseconds. Before the first such action, this
+   * is the time when the scenario began.
    */
   readonly mark: number;
   readonly topic: string;

@@ -19,8 +19,9 @@ const level = z.enum(['OK', 'INFO', 'WARNING', 'CRITICAL']);
 const text = z.string().min(1);
 
 /**
- * The conditions that a scenario can check. Except for `is: level`, those with an `event` refer to the newest alert
- * with the given event ID and level, and ignore alerts raised before the last `incident` (a change in the sample data).
+ * The conditions that a scenario can check. A condition with an `event` refers to the newest alert with that event ID
+ * and level. It ignores alerts raised before the last `incident` (a change in the sample data). `is: level` is the
+ * exception and is described below.
  */
 export const condition = z.discriminatedUnion('is', [
   /** Every member is running and lists all the others as alive. */

@@ -20,8 +20,8 @@ export interface ScenarioMachine {
   readonly scenario: Scenario;
   readonly step: number;
   /**
-   * The actions, waits and expectations to run for this step. If the lab must first be restored to its state at the
-   * start of the step, the items that do so come first.
+   * The actions, waits and expectations to run for this step. If the lab's state has to be restored before the step,
+   * the list begins with the items that restore it.
    */
   readonly items: readonly Item[];
   readonly item: number;

@@ -32,8 +32,9 @@ export function scriptOf({ kind, wanted }: Pick<Change & Step, 'kind' | 'wanted'
 }
 
 /**
- * The `received` argument lists the databases and retention policies that the members have received points from, such
- * as `telegraf.autogen`. It is null if the members don't report them.
+ * Checks whether the cluster already uses the databases that a changed task reads. `received` lists the databases and
+ * retention policies that the members have received points from, such as `telegraf.autogen`. It is null if the members
+ * don't report them.
  */
 export function databaseChecks(
   { wanted }: Pick<Step, 'wanted'>,

@@ -68,9 +68,9 @@ export async function recordCopy(
   for (const one of offered) {
     const has = named(inLab, nameOf(one));
     if (has === null) continue;
-    // Copying doesn't enable or disable a task that is already in the lab. So if the task's status has changed in the
-    // cluster since the last copy, record the lab's status, or the difference would look like a user edit. Otherwise
-    // record the cluster's status, so that a real edit still shows.
+    // Copying doesn't enable or disable a task that is already in the lab, so the two statuses can differ. If the
+    // cluster's status has changed since the last copy, record the lab's status. That keeps the difference from looking
+    // like a user edit. Otherwise record the cluster's status, so that a real edit still shows.
     const isCopy = isSame(has, cleaned(isTask(has) ? { ...one, status: has.status } : one));
     const before = named(old.copied, nameOf(one));
     if (isCopy) copied.push(isTask(before) && isTask(one) && one.status === before.status ? one : has);

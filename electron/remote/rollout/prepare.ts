@@ -74,9 +74,9 @@ async function labDefinitions(
 }
 
 /**
- * Leaves out the lab's own definitions, which must not be rolled out. These are the samples, and any definition that
- * only happens to have the same name as one in the remote cluster. If the user has edited such a definition since the
- * cluster was copied into the lab, it is kept.
+ * Leaves out the lab's own definitions, which must not be rolled out. There are two kinds. Samples are always left out,
+ * unless they were copied from the cluster. A definition that only happens to share its name with one in the cluster is
+ * left out unless the user has edited it since the copy was made.
  */
 export function withoutLabsOwn(lab: Definitions, { copied, unrelated }: CopyRecord, samples: Samples): Definitions {
   const kept = listOf(lab).flatMap((one) => {

@@ -63,8 +63,8 @@ export async function writeSteps(api: KapacitorApi, steps: readonly Step[]): Pro
   const copied = await copyDefinitions(definitions, {
     targets: [{ name: api.shown, api }],
     replaces: true,
-    // The target is a remote cluster, but `isLab` turns off two precautions that a rollout doesn't want: copied tasks
-    // would start disabled, and topics that are in use would get no new handlers.
+    // Set `isLab` even though the target is a remote cluster. Without it, copied tasks would start disabled, and topics
+    // that are in use would get no new handlers.
     isLab: true,
     signal: AbortSignal.timeout(limitMs),
     onItem: ({ id, reason }) => void (reason !== null && refusals.push(`${id}: ${reason}`)),

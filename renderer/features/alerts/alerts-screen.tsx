@@ -52,8 +52,7 @@ const shownAtZero: ReadonlySet<string> = new Set(['delivered once', 'duplicates'
 function AlertFacts({ counts }: { readonly counts: AlertCounts }): ReactElement | null {
   const { isNarrow } = useFrame();
   if (counts.events === 0) return null;
-  // These counts add up to the number of events in the list. The exception is `takenOver`, which is a subset of the
-  // `once` count.
+  // Apart from `takenOver`, these counts add up to the number of events in the list. `takenOver` is a subset of `once`.
   const all: readonly (readonly [number, string])[] = [
     [counts.once, 'delivered once'],
     [counts.takenOver, 'of them after a takeover'],
@@ -298,7 +297,7 @@ function NoAlerts(): ReactElement {
         }
       >
         {isLab
-          ? 'Raise the load on one host and watch what the cluster does.'
+          ? 'Increase the load on one host and watch what the cluster does.'
           : 'Alerts appear here as soon as the cluster raises them.'}
       </EmptyPanel>
     </div>

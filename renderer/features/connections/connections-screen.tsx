@@ -180,7 +180,10 @@ function StateChip({ status }: { readonly status: ClusterSummary['status'] }): R
   return <Chip>{status === 'planned' ? 'new' : status}</Chip>;
 }
 
-/** Shows how many members respond. It needs an open tab, because the list itself never contacts a cluster. */
+/**
+ * Shows how many members respond. Only available for clusters with an open tab, because the list never contacts a
+ * cluster itself.
+ */
 function HealthChip({ tab }: { readonly tab: ClusterTab }): ReactElement | null {
   const members = useStore(tab.handle.feed.live, ({ connection, host }) =>
     connection === 'lost' ? undefined : host?.members,

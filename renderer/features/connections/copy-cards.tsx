@@ -1,4 +1,4 @@
-/** The two cards at the top of the copy dialog: the cluster that is read, and the lab that gets the copy. */
+/** The two cards at the top of the copy dialog: the source cluster and the destination lab. */
 import { ArrowRight, ChevronsUpDown } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
 import { useTabsState } from '../../shared/cluster-tabs.ts';

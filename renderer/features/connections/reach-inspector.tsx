@@ -67,7 +67,7 @@ export function ReachInspector({ host, reach, now, onClose }: ReachInspectorProp
         </Section>
       )}
       <Section
-        title={isUp ? 'Details' : 'Last known details'}
+        title={isUp ? 'Details' : 'Last known state'}
         note={isUp || seenAt === null ? undefined : <span className="text-suspect">{age(now - seenAt)} old</span>}
       >
         <dl className="grid grid-cols-[92px_1fr] gap-y-[5px] [&_dt]:text-ink-3">

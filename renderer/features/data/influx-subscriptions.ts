@@ -41,7 +41,7 @@ export function keyOf({ database, retentionPolicy, name }: ShownSubscription): s
   return JSON.stringify([database, retentionPolicy, name]);
 }
 
-/** After a failure, the previous list is kept if it came from the same address. */
+/** Fetches the subscriptions. If that fails, the previous list is kept, provided that it came from the same URL. */
 export async function readInflux(lab: LabHandle, url: string | null): Promise<void> {
   const store = influxOf(lab);
   const isSame = store.getState().url === url;

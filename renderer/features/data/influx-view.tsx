@@ -229,8 +229,8 @@ function AddressBar(): ReactElement {
 const columns = 'grid grid-cols-[24px_1.4fr_1fr_1fr_116px_84px] items-center gap-3 border-b border-line-1 pr-3.5 pl-5';
 
 /**
- * The subscriptions for one database and retention policy. If they all work, they are collapsed to one line until the
- * user expands it.
+ * The subscriptions for one database and retention policy. If they all work, the group starts out collapsed to one
+ * line.
  */
 function PlaceRows({ place }: { readonly place: Place }): ReactElement {
   const [isOpen, setOpen] = useState(!place.isFine);

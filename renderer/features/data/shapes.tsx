@@ -56,7 +56,7 @@ export function ShapeChoice({
   );
 }
 
-/** If the user holds Shift while choosing a pattern for the sample data, it takes effect after this many seconds. */
+/** The delay before a sample data pattern takes effect if the user holds Shift while choosing it. */
 export const laterSeconds = 30;
 
 /**

@@ -12,7 +12,7 @@ import { SideSection } from './side-section.tsx';
 
 const effects: Readonly<Record<SubscriptionState, string>> = {
   receives: 'Each point written to this database is forwarded immediately.',
-  duplicate: 'Counts and sums on this member are higher than on the others, so its alerts can differ.',
+  duplicate: 'This member’s counts and sums are higher than the other members’, so its alerts can differ.',
   stale: 'InfluxDB tries to send each point, fails, and writes an error to its log.',
   unreachable: 'InfluxDB tries to send each point and keeps unsent points in memory.',
 };

@@ -238,9 +238,9 @@ function Lines({ lines }: { readonly lines: readonly LogLine[] }): ReactElement 
 }
 
 /**
- * Returns the number to add to a line's index to get its React key. A line keeps its key while it is visible, and with
- * it the focus and the selection. After a jump, such as a drag of the scroll bar, the new lines get the keys of the old
- * ones. React then only changes their text, which takes half as long as creating new rows.
+ * Returns the number to add to a line's index to get its React key. A line keeps its key while it is visible, so it
+ * doesn't lose the focus or the text selection. After a jump, such as dragging the scroll bar, the new lines reuse the
+ * old keys. React then only updates the text, which is twice as fast as creating new rows.
  */
 function useKeyOffset(first: number, count: number): number {
   const [last, setLast] = useState({ first, offset: 0 });

@@ -53,6 +53,7 @@ test('is defined on all members, with a name that is free', async () => {
     }),
   );
   expect(screen.queryByRole('button', { name: 'Discard' })).toBeNull();
+  expect(screen.getByText('idle is defined and enabled on three members.')).toBeTruthy();
 });
 
 test('a script that the user has emptied stays empty', async () => {

@@ -71,7 +71,7 @@ interface HandleProps {
 }
 
 function Handle({ name, colour, value, unit, step, scale, onChange }: HandleProps): ReactElement {
-  /** The scale may change while the threshold moves, so a drag keeps the scale that it began with. */
+  /** Moving the threshold may rescale the chart, so a drag keeps using the scale that it started with. */
   const drag = useRef<{ readonly scale: ChartScale; readonly offset: number } | null>(null);
   const begin = (event: PointerEvent<SVGGElement>): void => {
     event.currentTarget.setPointerCapture(event.pointerId);

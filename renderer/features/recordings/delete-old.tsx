@@ -41,7 +41,7 @@ export function DeleteOld({ recordings }: { readonly recordings: readonly Record
         className={classes('mt-1 px-2!', isNarrow && 'text-xs')}
         onClick={() => setShown(old)}
       >
-        Delete any over a week old
+        Delete old recordings
       </Button>
       {shown !== null && <DeleteDialog recordings={shown} onClose={() => setShown(null)} />}
     </div>

@@ -89,14 +89,14 @@ test('Left and Right go from difference to difference', async () => {
 test('deletes old recordings together once they take much space', async () => {
   const lab = await renderLab('recordings-full', { screen: 'tasks', views: { tasks: 'recordings' } });
   await lab.pass(600);
-  await lab.user.click(screen.getByRole('button', { name: 'Delete any over a week old' }));
+  await lab.user.click(screen.getByRole('button', { name: 'Delete old recordings' }));
   const dialog = screen.getByRole('dialog', { name: 'Delete 2 recordings?' });
   expect(within(dialog).getAllByRole('listitem')).toHaveLength(2);
   await lab.user.click(within(dialog).getByRole('button', { name: 'Delete 2 recordings' }));
   await lab.pass(2_000);
   const left = within(screen.getByRole('listbox', { name: 'Recordings' })).getAllByRole('option');
   expect(left.map((row) => row.textContent)).toEqual([expect.stringContaining('web-03 runs hot')]);
-  expect(screen.queryByRole('button', { name: 'Delete any over a week old' })).toBeNull();
+  expect(screen.queryByRole('button', { name: 'Delete old recordings' })).toBeNull();
 });
 
 test('says which tasks a recording needs, if the member has none', async () => {

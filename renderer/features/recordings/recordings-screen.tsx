@@ -77,7 +77,7 @@ export default function RecordingsScreen(): ReactElement {
                 <Button onClick={() => setKind('stream')}>Record a minute</Button>
                 {isLab && (
                   <Button look="primary" onClick={useLastMinutes}>
-                    Use last 5 minutes
+                    Use the last 5 minutes
                   </Button>
                 )}
               </span>
@@ -147,8 +147,8 @@ interface Write {
 }
 
 /**
- * Merges consecutive writes to the same database and retention policy. There are many, because the lab writes every
- * second.
+ * Merges consecutive writes to the same database and retention policy. The lab writes every second, so there are many
+ * small writes.
  */
 function joined(writes: readonly Write[]): readonly Write[] {
   const all: Write[] = [];

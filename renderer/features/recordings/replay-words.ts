@@ -49,7 +49,7 @@ export function whyText(row: Compared): string {
 
 /** Says in one sentence what the edited script does differently. */
 export function outcomeSentence(rows: readonly Compared[]): readonly StoryPart[] {
-  if (rows.length === 0) return ['Neither version raises an alert on this recording.'];
+  if (rows.length === 0) return ['Neither version raises an alert for this recording.'];
   const alerts = rows.filter((row) => (row.before ?? row.after).level !== 'OK');
   const names = (change: Compared['change']): readonly string[] => [
     ...new Set(alerts.filter((row) => row.change === change).map((row) => shortEvent((row.before ?? row.after).id))),
@@ -86,7 +86,7 @@ function few(names: readonly string[]): string {
 /** Summarises a replay when there is no second script version to compare with. */
 export function singleSentence(alerts: readonly PreviewAlert[], task: string): readonly StoryPart[] {
   const raised = alerts.filter(({ level }) => level !== 'OK');
-  if (raised.length === 0) return [{ strong: task }, ' raises no alerts on this recording.'];
+  if (raised.length === 0) return [{ strong: task }, ' raises no alerts for this recording.'];
   const names = [...new Set(raised.map(({ id }) => shortEvent(id)))];
   return [{ strong: task }, ` raises ${counted(alerts.length, 'event')} for `, { strong: few(names) }, '.'];
 }

@@ -91,7 +91,7 @@ export interface Playhead {
 interface Play {
   readonly rate: number;
   /**
-   * The wall-clock time at which playback started. Resuming after a pause moves it later by the length of the pause.
+   * The wall-clock time at which playback started. On resume, this time is shifted forward by the length of the pause.
    */
   readonly since: number;
   readonly pausedAtMs: number | null;

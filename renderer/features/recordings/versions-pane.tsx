@@ -63,7 +63,7 @@ export function VersionsPane({ recorded, task, draft, rows }: VersionsPaneProps)
       </div>
       {draft === null ? (
         <p className="px-4 py-3 text-ink-2">
-          Edit the script for <b className="font-[550] text-ink-1">{task.id}</b> to see how the alerts on this recording
+          Edit the script for <b className="font-[550] text-ink-1">{task.id}</b> to see how the alerts for this recording
           would change. Editing does not affect the running task.
         </p>
       ) : (
@@ -91,7 +91,7 @@ function Counts({ rows }: { readonly rows: readonly Compared[] }): ReactElement 
   return (
     <section className="border-b border-line-1 px-4 py-3">
       <h3 className="mb-2 flex text-xs font-medium text-ink-3">
-        Alerts on this recording
+        Alerts for this recording
         <span className="num ml-auto text-ink-2">
           {before} before, {after} after
         </span>

@@ -31,7 +31,7 @@ interface Played {
   readonly after: Alerts | string;
 }
 
-/** The time limit for a replay. It is below 5 s, because the worker aborts a script after that long. */
+/** The time limit for a replay. It must be under 5 s, because the page terminates the worker after 5 s. */
 const longestMs = 4_000;
 
 export function LastHour({ versions }: { readonly versions: NonNullable<RolloutChange['versions']> }): ReactElement {

@@ -99,7 +99,7 @@ export function Progress({
           className={classes(
             'shrink-0 border-line-1 bg-raised text-xs [&>section]:border-b [&>section]:border-line-1',
             '[&>section]:px-4 [&>section]:py-3',
-            // The pane leaves 730 px, so that three members fit in one row.
+            // This pane shrinks to leave 730 px beside it, which is enough for three members in one row.
             !isNarrow && 'w-[clamp(240px,100%_-_730px,300px)] overflow-y-auto border-l',
             // After a failed rollback, the advice is urgent and must be visible without scrolling.
             isNarrow && (state.status === 'stuck' ? 'order-first' : 'border-t'),

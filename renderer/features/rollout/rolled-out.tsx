@@ -43,7 +43,7 @@ export function RolledOut({
   // True if the members run the original Kapacitor 1.5.4, which does not replicate handlers. Each member then needs its
   // own cell in a handler's row.
   const areOriginals = useLacks('members');
-  // With more members, the columns would be too narrow.
+  // With more than five members, the columns would be too narrow.
   if (members.length > 5) return null;
   const cell = 'px-2 first:pl-5 last:pr-5';
   return (

@@ -42,7 +42,7 @@ test.each([1_440, 1_024, 800])('shows the checks before a rollout in a window th
   const lab = await renderLab('remote-well', { screen: 'tasks', views: { tasks: 'rollout' } }, { width, height: 700 });
   lab.links.add('triangle-mon', openScene('topology', wallNow()));
   await lab.pass(100);
-  await lab.user.selectOptions(screen.getByLabelText('Lab with the changes'), 'triangle-mon');
+  await lab.user.selectOptions(screen.getByLabelText('Lab to roll out from'), 'triangle-mon');
   await lab.pass(500);
   expect(screen.getByText('The database for queue_depth may not exist')).toBeTruthy();
 });
@@ -51,7 +51,7 @@ test('shows the whole script on request', async () => {
   const lab = await renderLab('remote-well', { screen: 'tasks', views: { tasks: 'rollout' } });
   lab.links.add('triangle-mon', openScene('topology', wallNow()));
   await lab.pass(100);
-  await lab.user.selectOptions(screen.getByLabelText('Lab with the changes'), 'triangle-mon');
+  await lab.user.selectOptions(screen.getByLabelText('Lab to roll out from'), 'triangle-mon');
   await lab.pass(500);
   const text = (): string | null => screen.getByRole('group', { name: 'Definition' }).textContent;
   expect(text()).toContain('3 lines unchanged');

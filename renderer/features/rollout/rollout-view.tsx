@@ -63,7 +63,7 @@ function Compare(): ReactElement {
       <div data-region="canvas" className="flex min-h-0 flex-1 flex-col">
         <div className="flex items-end gap-3 border-b border-line-1 px-5 py-3">
           <SelectField
-            label="Lab with the changes"
+            label="Lab to roll out from"
             className="w-64"
             value={lab ?? ''}
             options={[

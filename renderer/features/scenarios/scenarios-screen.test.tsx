@@ -71,7 +71,7 @@ test('asks whether to heal active faults when the trainer leaves', async () => {
   await user.click(within(player()).getByRole('button', { name: 'Leave scenario' }));
   await user.click(
     within(screen.getByRole('dialog', { name: 'Leave the scenario' })).getByRole('button', {
-      name: 'Leave and heal all',
+      name: 'Heal all and leave',
     }),
   );
   await pass(2_000);

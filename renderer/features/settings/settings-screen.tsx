@@ -211,7 +211,7 @@ function Times(): ReactElement {
           ]}
         />
       </Line>
-      <Line title="Times in lists" text="Hold Alt to swap absolute and relative times.">
+      <Line title="Times in lists" text="Hold Alt to switch between absolute and relative times.">
         <Segmented<TimeStyle>
           label="Times in lists"
           value={timeStyle}

@@ -10,7 +10,10 @@ export interface PipelineNode {
   /** The node's name as written in the script, such as `httpOut`. */
   readonly title: string;
   readonly stats: NodeStats;
-  /** How many points or batches the node has passed on. `stats.emitted` differs: it counts each once per child. */
+  /**
+   * How many points or batches the node has passed on. Unlike `stats.emitted`, this counts each one only once, even if
+   * the node has several children.
+   */
   readonly passed: number;
 }
 
@@ -104,8 +107,8 @@ export function summaryOf({ title, stats, passed }: PipelineNode): string {
 }
 
 /**
- * Explains why a filter passes on fewer points than it gets. Null if it passes all or none, or if errors may be the
- * cause.
+ * Explains why a filter node emits fewer points than it receives. Null if it lets all or none of them through, or if
+ * errors may be the cause.
  */
 export function filterHint({ name, title, stats, passed }: PipelineNode, script: ScriptNodes): string | null {
   const { collected = 0, errors = 0 } = stats;

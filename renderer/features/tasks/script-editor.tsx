@@ -13,7 +13,7 @@ import type { DraftState } from '../../shared/drafts.ts';
 type Figures = Pick<ComponentProps<typeof TickEditor>, 'notes' | 'marked' | 'vars' | 'isTemplate' | 'isReadOnly'>;
 
 interface ScriptEditorProps extends Figures, Omit<DraftState, 'text'> {
-  /** The definition that the editor's button would send to the members. */
+  /** The definition to send to the members when the user saves the script. */
   readonly content: TaskContent;
   /** The task's initial status on members that do not have it yet. */
   readonly status: 'enabled' | 'disabled';

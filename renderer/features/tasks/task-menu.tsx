@@ -9,7 +9,7 @@ import type { TaskRow, TemplateRow } from './task-rows.ts';
 import { useTaskActions } from './use-task-actions.ts';
 
 /**
- * Builds `kapacitor` command lines addressed to the first member that has the task. Those for other members would
+ * Builds `kapacitor` command lines for the first member that has the task. The commands for the other members would
  * differ only in the address.
  */
 function useCommand(holders: readonly string[]): (...words: readonly string[]) => string {

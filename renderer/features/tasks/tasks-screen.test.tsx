@@ -175,7 +175,7 @@ test('explains why a filter drops points', async () => {
 test('a new task can start from a template', async () => {
   await tasks();
   const draft = renderHook(useNewTask).result;
-  fireEvent.keyDown(screen.getByLabelText('From rule or template'), { key: 'Enter' });
+  fireEvent.keyDown(screen.getByLabelText('Other ways to start'), { key: 'Enter' });
   click('From a template');
   expect(draft.current).toMatchObject({ isShown: true, from: 'template' });
   cleanup();

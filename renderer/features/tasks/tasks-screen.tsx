@@ -111,14 +111,14 @@ function NewTaskButton(): ReactElement {
         New task
       </Button>
       <ButtonMenu
-        label="From rule or template"
+        label="Other ways to start"
         groups={[starts.map(([from, name]) => ({ name, run: () => openNewTask({ from }) }))]}
         trigger={
           <Button
             bare
             icon={ChevronDown}
-            aria-label="From rule or template"
-            title="From rule or template"
+            aria-label="Other ways to start"
+            title="Other ways to start"
             className="-ml-px rounded-l-none"
           />
         }

@@ -82,7 +82,7 @@ export function WhoTable({ rows, events, chosen, onNew, ...rest }: WhoTableProps
       </div>
       {rows.length > 1 && (
         <p className="px-5 py-2.5 text-xs text-ink-3">
-          Handlers run in parallel. Saved handlers are listed by name.
+          Handlers run in parallel. Saved handlers are sorted by name.
           {onNew !== undefined && ' To reorder them, change their IDs in the YAML.'}
         </p>
       )}

@@ -37,8 +37,8 @@ function Agreement({ matrix: { verdict, since } }: { readonly matrix: Matrix }):
 }
 
 /**
- * How a cell shows a status: as a word with up to four members, as a symbol with up to nine, and as a small symbol with
- * up to twenty. That way the table never scrolls horizontally.
+ * How a cell shows a status. Clusters of up to four members use words, clusters of up to nine use symbols, and larger
+ * ones use small symbols. This keeps the table from scrolling horizontally.
  */
 type Density = 'words' | 'shapes' | 'small';
 

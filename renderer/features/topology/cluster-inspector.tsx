@@ -72,7 +72,7 @@ function UnknownSection({ lacksMembers }: { readonly lacksMembers: boolean }): R
         {lacksMembers && (
           <li>Links between members can’t be shown, because InfluxData’s Kapacitor has no member list.</li>
         )}
-        <li>Senders and delivery counts are unknown, because topics report only their current level.</li>
+        <li>These servers report only each topic’s current level, not who sent an alert or how often.</li>
       </ul>
     </Section>
   );
@@ -158,8 +158,8 @@ function OwnerLine({ name, rank, children }: OwnerLineProps): ReactElement {
 }
 
 /**
- * Sums up the links of a lab with four or more members, where the map doesn't draw the healthy ones. A remote cluster
- * gets no summary, because a member that the app can't reach may still have healthy links.
+ * Summarises the links in a lab with four or more members, because the map then omits the healthy links. A remote
+ * cluster gets no summary, because a member that the app can't reach may still have healthy links.
  */
 function LinksSection(): ReactElement | null {
   const host = useWorld((world) => (world.connection === 'lost' ? null : world.host));
@@ -179,7 +179,8 @@ function CountsSection(): ReactElement {
   const alerts = useHost((host) => host.alerts);
   const now = useNow(1000);
   const counts = countAlerts(alerts.filter((alert) => startOf(alert) >= now - windowMs));
-  // The host keeps only the newest alerts. If all of them are recent, there may have been many more.
+  // The host keeps only the newest alerts. If they all fall within the last 15 minutes, others from that period may
+  // have been dropped, so the title gives a count instead.
   const title = counts.events < keptAlerts ? 'Last 15 minutes' : `Last ${figure(keptAlerts)} events`;
   return (
     <Section title={title}>

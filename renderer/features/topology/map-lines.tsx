@@ -141,7 +141,8 @@ export function RowFaults({ model: { places, links } }: { readonly model: MapMod
         .filter((link) => link.hasFault)
         .map(({ key, a, b, sign }) => {
           const ends = [a, b].map((name) => (spots.get(name) ?? center).x);
-          // A bracket that spans other members is higher and wider, so that it doesn't merge with theirs.
+          // A bracket that spans other members is taller and wider, so that it doesn't overlap the shorter brackets
+          // below it.
           const isLong = [...spots.values()].some(({ x }) => x > Math.min(...ends) && x < Math.max(...ends));
           const [inset, top] = isLong ? [-8, Math.max(11, foot - 44)] : [8, foot - 13];
           const [left, right] = [Math.min(...ends) + inset, Math.max(...ends) - inset];

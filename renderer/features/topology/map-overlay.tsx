@@ -18,7 +18,7 @@ interface MapOverlayProps {
   readonly height: number;
 }
 
-/** The height of `LonelyNote`. A map that is too short for the note leaves it out. */
+/** The height of `LonelyNote`. The note is hidden if the map is too short to fit it. */
 const noteHeight = 52;
 
 /** The labels and cards that are shown on top of the map. */

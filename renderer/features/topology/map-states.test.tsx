@@ -50,7 +50,7 @@ describe('when kapacitor-2 is cut off from the other two', () => {
   test('the inspector explains why the alert came twice, and heals the cut', async () => {
     const { user, pass, host } = await renderLab('split-3');
     expect(inspector().textContent).toContain(
-      'kapacitor-3 has heard nothing from 2, so it delivers the alert as well.',
+      'kapacitor-3 has heard nothing from 2, so it also delivers the alert.',
     );
     // Also cut a link between two members on the larger side of the split. Healing must restore that link too.
     const inside = { links: [{ from: 'kapacitor-1', to: 'kapacitor-3' }], fault: { ...healthyLink, cut: true } };
@@ -160,7 +160,7 @@ const timeline = () => within(screen.getByRole('img', { name: /^Timeline/ }));
 
 test('the status bar does not say that nobody is alive while the last two members suspect each other', async () => {
   await renderLab('last-two-suspect');
-  expect(screen.getByRole('contentinfo').textContent).toContain('2 of 3 respond, all suspect');
+  expect(screen.getByRole('contentinfo').textContent).toContain('2 of 3 responding, all suspected');
 });
 
 test('the timeline marks both members as alone if neither side is larger', async () => {

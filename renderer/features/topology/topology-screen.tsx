@@ -24,7 +24,7 @@ export function TopologyScreen(): ReactElement {
   const area = useRef<HTMLDivElement>(null);
   const map = useRef<HTMLDivElement>(null);
   const size = useSize(area);
-  // The map is lower than its area while the scenario card is a strip below it.
+  // Measure the map separately. It is shorter than its container when the scenario card is shown as a strip below it.
   const mapSize = useSize(map);
   const { isNarrow } = useFrame();
   const isInspectorOpen = useInspectorOpen();

@@ -13,8 +13,8 @@ export type Drag =
   | { readonly kind: 'member'; readonly name: string; readonly at: Point; readonly isFar: boolean };
 
 /**
- * Minimum drag distances: along a link to cut it in one direction, away from the centre to cut all of a member's links,
- * and for a movement to count as a drag at all.
+ * Minimum drag distances. Dragging `alongPx` along a link cuts it in one direction. Dragging a member `outwardPx` away
+ * from the centre cuts all its links. A movement shorter than `strokePx` does not count as a drag.
  */
 const alongPx = 24;
 const outwardPx = 60;

@@ -16,7 +16,7 @@ test('shows the topology at the moment of an event, or says that the moment was 
   await showNewest();
   expect(screen.getByText('triangle-mon has no record of that moment.')).toBeTruthy();
 
-  // The fake host's newest event is always 164 s old, so record for longer than that.
+  // The fake host's newest event is always 164 s old. Let more time than that pass, so that the history includes it.
   act(() => goTo('settings'));
   await pass(170_000);
   act(() => goTo('troubleshooting'));

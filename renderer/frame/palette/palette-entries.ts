@@ -526,7 +526,7 @@ function playerEntries({ title, paused }: ScenarioRun, actions: Actions): readon
     entry('repeat', 'Repeat step', () => void actions.scenarioStep('scenario.repeat')),
     entry('pause', paused ? 'Resume scenario' : 'Pause scenario', () => void actions.pauseScenario(!paused)),
     entry('notes', "Open speaker's notes", showNotes),
-    entry('leave', 'Leave scenario and heal all', () => void actions.leaveScenario(true)),
+    entry('leave', 'Heal all faults and leave scenario', () => void actions.leaveScenario(true)),
   ];
 }
 

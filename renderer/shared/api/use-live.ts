@@ -133,7 +133,7 @@ function poll<T>({ bridge, name, path, schema, everyMs, show }: Poll<T>): () => 
   };
   const read = async (): Promise<void> => {
     clearTimeout(timer);
-    // A request is already in flight, but its response may be too old for this caller. Read again once it has finished.
+    // A request is already in flight, but its response may predate the latest change. Read again once it has finished.
     if (isReading) return void (isStale = true);
     if (!document.hidden) {
       isReading = true;

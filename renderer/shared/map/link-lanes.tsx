@@ -76,8 +76,8 @@ export function LinkLanes(props: LinkLanesProps): ReactElement {
 }
 
 /**
- * Whether to hide `lane`, one direction of a link. It is hidden if its sender sends nothing (for example, after a
- * crash) while the probes on the opposite lane, `other`, get no reply.
+ * Whether to hide `lane`, one direction of a link. It is hidden if it carries no traffic (for example, because its
+ * sender has crashed) and the probes in the opposite direction (`other`) get no reply.
  */
 function isMute(lane: Lane, other: Lane): boolean {
   return lane.state === 'down' && other.state === 'unanswered';

@@ -133,7 +133,7 @@ function aroundRing(radius: number): Around {
   return radius > 50 ? { radius: radius + 11, strokeWidth: 4 } : { radius: radius + 8, strokeWidth: 3 };
 }
 
-/** Each entry is a minimum ring radius, then the font sizes for the member's number and its rank. */
+/** Each entry is [minimum ring radius, font size for the member's number, font size for its rank]. */
 const figureSizes: readonly (readonly [number, number, number])[] = [
   [61, 46, 18],
   [51, 36, 16],

@@ -33,7 +33,7 @@ export function LeaveDialog({
           <span className="ml-auto flex gap-2">
             {faults > 0 && <Button onClick={() => leave(false)}>Leave without healing</Button>}
             <Button look="primary" onClick={() => leave(true)}>
-              {faults > 0 ? 'Leave and heal all' : 'Leave'}
+              {faults > 0 ? 'Heal all and leave' : 'Leave'}
             </Button>
           </span>
         </>

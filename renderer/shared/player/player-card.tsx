@@ -1,6 +1,6 @@
 /**
  * The scenario card at the lower left of the map: the current step, what it is waiting for, and the keyboard shortcuts
- * for playing the scenario. In a slim window the card would cover members, so it becomes a strip below the map.
+ * for playing the scenario. In a narrow window the card would cover members, so it becomes a strip below the map.
  */
 import { Check, Pause, Play, Presentation, RotateCcw, StepForward, X } from 'lucide-react';
 import { useEffect, useState, type ReactElement } from 'react';

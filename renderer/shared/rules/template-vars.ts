@@ -54,8 +54,8 @@ function rowOf(name: string, variable: ScriptVar, typed: string | undefined, lin
   const preset = variable.value === null && type !== 'star' ? null : textOf(variable);
   const text = typed ?? preset ?? '';
   const isChanged = typed !== undefined && typed !== preset;
-  // An empty field counts as missing, except for a string variable that has a default or that the user has deliberately
-  // cleared.
+  // An empty field counts as missing. A string may be empty, though, so it is missing only if it has no default and the
+  // user has not edited the field.
   const isMissing = text === '' && (type !== 'string' || (preset === null && typed === undefined));
   const read = isMissing ? null : readText(type, text);
   return {

@@ -113,6 +113,9 @@ function statusChange(id: string, status: Status, command: Command): ApiChange {
   return patch(id, { status }, command(status === 'enabled' ? 'enable' : 'disable', id));
 }
 
+/** The outcome for a member on which a new task has started. */
+export const definedAndEnabled = 'Defined and enabled';
+
 async function planTask(
   api: MemberApi,
   member: string,
@@ -127,7 +130,7 @@ async function planTask(
   if (!known.ok) {
     const both = status === 'enabled' ? `${line} && ${command('enable', id)}` : line;
     const create: ApiChange = { method: 'POST', path: '/tasks', json: { id, ...json, status }, command: both };
-    return ok({ changes: [create], outcome: status === 'enabled' ? 'Defined and enabled' : 'Defined' });
+    return ok({ changes: [create], outcome: status === 'enabled' ? definedAndEnabled : 'Defined' });
   }
   if (known.value.status === 'disabled') return ok({ changes: [patch(id, json, line)], outcome: 'Defined' });
   // A running task keeps its old script until it is restarted.

@@ -20,7 +20,7 @@ import { isCancelled } from '../api/member-api.ts';
 import type { ListedTask } from '../api/tasks.ts';
 import { useHost, useIsLab } from '../lab-context.tsx';
 import { useActions } from '../use-actions.tsx';
-import { defineWords, useTaskChanges, type TaskContent } from './task-changes.ts';
+import { definedAndEnabled, defineWords, useTaskChanges, type TaskContent } from './task-changes.ts';
 
 interface Order {
   readonly content: TaskContent;
@@ -77,7 +77,8 @@ export function useDefine(): Define {
     if (failed.length > 0) return setShown({ order, chosen: new Set(failed), outcomes });
     setShown(null);
     const place = outcomes.size === 1 ? members[0] : `${inWords(outcomes.size)} members`;
-    showNote({ title: `${content.id} is defined on ${place}.`, icon: Check, durationMs: 4_000 });
+    const isEnabled = [...outcomes.values()].every(({ text }) => text === definedAndEnabled);
+    showNote({ title: `${content.id} is defined${isEnabled ? ' and enabled' : ''} on ${place}.`, icon: Check, durationMs: 4_000 });
   };
   return {
     run,

@@ -51,7 +51,10 @@ const parser: StreamParser<State> = {
   },
 };
 
-/** Indents a line as the formatter would. Null for any other line, which then keeps the indentation of the one above. */
+/**
+ * The indentation that the formatter would use for a line starting with `|`, `@`, `.`, `var` or `dbrp`. Null for any
+ * other line, which then keeps the previous line's indentation.
+ */
 function indentOf(text: string, unit: number): number | null {
   if (/^[|@]/.test(text)) return unit;
   if (text.startsWith('.')) return 2 * unit;

@@ -25,8 +25,7 @@ export interface Words {
   readonly from: number;
   readonly words: readonly Word[];
   /**
-   * True if the text before the cursor should not open the completion list automatically, as after a complete call. The
-   * list then opens only if the user asks for it.
+   * True if the completion list should open only when the user asks for it, for example right after a complete call.
    */
   readonly isUnasked?: boolean;
 }

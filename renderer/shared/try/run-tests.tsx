@@ -31,7 +31,7 @@ export function RunTests(): ReactElement | null {
       <Button icon={ListChecks} bare={isNarrow} aria-label="Run tests" onClick={run}>
         {isNarrow ? null : 'Run tests'}
       </Button>
-      <Dialog label="Tests of scripts" isOpen={answer !== null} onClose={() => setAnswer(null)} width={640}>
+      <Dialog label="Script tests" isOpen={answer !== null} onClose={() => setAnswer(null)} width={640}>
         <div className="min-h-0 overflow-y-auto px-[22px] pb-4">
           {answer?.ok === false && (
             <ErrorPanel title="The tests could not run." original={answer.error.message} onRetry={run} />

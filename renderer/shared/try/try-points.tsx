@@ -20,8 +20,8 @@ export function TryPoints({
   readonly nodes: readonly PreviewNode[];
   readonly node: string | null;
 }): ReactElement {
-  // The node picked here applies only until the `node` prop changes. `after` is that prop's value at the time of the
-  // pick.
+  // The user's selection applies only until the `node` prop changes. `after` holds the prop's value at the time of the
+  // selection.
   const [picked, setPicked] = useState<{ readonly name: string; readonly after: string | null } | null>(null);
   const find = (name: string | null): PreviewNode | undefined => nodes.find((each) => each.name === name);
   const chosen =

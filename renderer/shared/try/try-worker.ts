@@ -1,5 +1,5 @@
 /**
- * The page's worker that runs scripts. The page stays usable while a script runs, and can terminate the worker if the
+ * The web worker that runs scripts. The page stays responsive while a script runs, and can terminate the worker if the
  * script never finishes.
  */
 import { runTry, type TryInput } from './run-try.ts';

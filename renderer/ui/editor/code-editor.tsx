@@ -51,7 +51,7 @@ export function CodeEditor(props: CodeEditorProps): ReactElement {
   const editor = useRef<EditorView | null>(null);
   const language = useRef(new Compartment());
   const access = useRef(new Compartment());
-  // An edit moves the notes along with the text, so they are also placed again when only `value` has changed.
+  // An edit can move a note to another line. Include `value`, so that the notes are repositioned after every edit.
   const noted = useStable({ value, notes: [...(notes ?? [])] });
   useEffect(() => {
     latest.current = props;

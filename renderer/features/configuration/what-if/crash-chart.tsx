@@ -136,7 +136,7 @@ function Bar({
   );
 }
 
-/** Draws the `sign` element at the given position, with a label to its right. */
+/** Draws an icon (`sign`) at the given position, with a label to its right. */
 function Mark({
   at,
   sign,

@@ -79,10 +79,9 @@ export function ownersOf({ redundancy }: ClusterSettings, members: number): numb
 }
 
 /**
- * The latest time at which the owner with this rank delivers, if all owners ahead of it crash. The second owner waits
- * for `delayMs`, or until the first is declared dead. Later owners are assumed to wait the full `delayMs` for each
- * owner ahead. This is because, after several crashes at once, the few remaining members may take even longer to
- * confirm the deaths.
+ * The worst-case delay before the owner with this rank delivers, if all owners ahead of it crash. The second owner
+ * waits for `delayMs` or until the first is declared dead, whichever comes first. Later owners are assumed to wait the
+ * full `delayMs` for each owner ahead of them, because confirming several deaths at once may take longer than that.
  */
 export function turnAfterMs(rank: number, delayMs: number, deadAfterMs: number): number {
   return rank === 1 ? Math.min(delayMs, deadAfterMs) : rank * delayMs;

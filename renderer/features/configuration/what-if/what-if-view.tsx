@@ -105,11 +105,11 @@ function WhatIf({ running, members, onPut }: WhatIfProps): ReactElement {
             <Button
               {...(isNarrow ? { icon: FilePen } : {})}
               bare={isNarrow}
-              aria-label="Use in Configuration"
+              aria-label="Copy to editor"
               isOff={changes.length === 0}
               onClick={() => onPut(changes)}
             >
-              {isNarrow ? null : 'Use in Configuration'}
+              {isNarrow ? null : 'Copy to editor'}
             </Button>
             <Button
               look="primary"
