@@ -310,6 +310,14 @@ describe('the second owner', () => {
     expect(observed(outputs)).toContain('owner-took-over');
   });
 
+  test('counts an event as collected once when the first owner has handled it', () => {
+    const bench = joined(second);
+    const given = publication({ topic: second });
+    bench.step(copyOf(bench, given, [B, A]));
+    for (const token of [2, 3]) bench.step({ kind: 'request', from: B, token, message: completionOf(given, B) });
+    expect(bench.state.topics.get(second)?.collected).toBe(1);
+  });
+
   test('leaves the event to the first owner while it is still working on it, and asks again after each delay', () => {
     const bench = joined(second);
     const key = eventKey(publication({ topic: second }), '0');

@@ -230,14 +230,11 @@ export function receiveCompletion(
   const { key, topic } = completion;
   const pending = state.pending.get(key);
   const known = state.completed.get(key);
-  if (
-    register !== null &&
-    mergeRegister(state, out, topic, register.event, fromWireRegister(register)) &&
-    pending === undefined &&
-    known === undefined
-  ) {
-    ensureTopic(state, topic).collected++;
-  }
+  const isNewer = register !== null && mergeRegister(state, out, topic, register.event, fromWireRegister(register));
+  // If this member has begun to handle the event, it has already counted it.
+  const isNew = pending === undefined ? isNewer && known === undefined : pending.phase !== 'handling';
+  const counted = state.topics.get(topic);
+  if (isNew && completion.outcome === 'handled' && counted !== undefined) counted.collected++;
   if (known !== undefined) {
     noteSecondDelivery(context, known, completion);
     out.write('alert-completed', key, known);
