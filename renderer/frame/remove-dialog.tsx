@@ -32,7 +32,8 @@ export function RemoveDialog(): ReactElement | null {
       }
     >
       <p className="px-[22px] pb-[18px] text-ink-2">
-        Its process stops, and the other members become the owners of its topics. This can't be undone: if you add a member later, it starts with no data.
+        Its process stops, and the other members become the owners of its topics. This can't be undone: if you add a
+        member later, it starts with no data.
       </p>
     </Dialog>
   );

@@ -39,7 +39,9 @@ export function remoteStory(host: HostState, now: number): RemoteStory {
     up.some(({ views }) => views.some((view) => view.member === member.name && view.status === 'alive')),
   );
   const verb = away.length === 1 ? 'has' : 'have';
-  const gossip = isAlive ? ` The others still see ${away.length === 1 ? 'it' : 'them'} as alive, so alerts are still delivered.` : '';
+  const gossip = isAlive
+    ? ` The others still see ${away.length === 1 ? 'it' : 'them'} as alive, so alerts are still delivered.`
+    : '';
   return { text: `The API on ${names} ${verb} not responded since ${since}.${gossip}`, isWrong: true };
 }
 

@@ -63,8 +63,8 @@ export function VersionsPane({ recorded, task, draft, rows }: VersionsPaneProps)
       </div>
       {draft === null ? (
         <p className="px-4 py-3 text-ink-2">
-          Edit the script for <b className="font-[550] text-ink-1">{task.id}</b> to see how the alerts for this recording
-          would change. Editing does not affect the running task.
+          Edit the script for <b className="font-[550] text-ink-1">{task.id}</b> to see how the alerts for this
+          recording would change. Editing does not affect the running task.
         </p>
       ) : (
         <>

@@ -149,7 +149,10 @@ function Figures({ name, before, now, isBack }: FiguresProps): ReactElement {
       <thead className="text-2xs text-ink-3">
         <tr>
           <td />
-          <th className="w-13 pb-1 text-right" title="Measured between your first comparison and the start of the rollout">
+          <th
+            className="w-13 pb-1 text-right"
+            title="Measured between your first comparison and the start of the rollout"
+          >
             before
           </th>
           <th className="w-14 pb-1 text-right" title="Measured after this member was updated">

@@ -60,7 +60,8 @@ interface NodeCost {
 /** The warnings for a node. Each completes a sentence that starts with the node's name. */
 export function costWarnings({ node: { title, stats }, growth, held }: NodeCost): readonly string[] {
   const { working_cardinality: series = 0, avg_exec_time_ns: ns = 0 } = stats;
-  const perPoint = title === 'window' ? 'The latest points of each series are kept in memory' : 'Each series uses memory';
+  const perPoint =
+    title === 'window' ? 'The latest points of each series are kept in memory' : 'Each series uses memory';
   const remedy = 'Group by fewer tags, or drop old series with |barrier().idle(10m).delete(TRUE).';
   return [
     ...(growth === null

@@ -78,7 +78,11 @@ export function useDefine(): Define {
     setShown(null);
     const place = outcomes.size === 1 ? members[0] : `${inWords(outcomes.size)} members`;
     const isEnabled = [...outcomes.values()].every(({ text }) => text === definedAndEnabled);
-    showNote({ title: `${content.id} is defined${isEnabled ? ' and enabled' : ''} on ${place}.`, icon: Check, durationMs: 4_000 });
+    showNote({
+      title: `${content.id} is defined${isEnabled ? ' and enabled' : ''} on ${place}.`,
+      icon: Check,
+      durationMs: 4_000,
+    });
   };
   return {
     run,
