@@ -6,13 +6,12 @@
 import { earliest, never, type Millis } from '../base/deadline.ts';
 import { randomBelow } from '../base/random.ts';
 import type { MemberId } from '../base/ids.ts';
-import type { Result } from '../base/result.ts';
 import type { ClusterContext } from './cluster-context.ts';
-import type { ClusterError } from './cluster-io.ts';
+import type { CallResult, ClusterError } from './cluster-io.ts';
 import { isHostPort } from './host-port.ts';
 import type { MembershipKeeper } from './membership-keeper.ts';
 import type { MemberRecord } from './member-record.ts';
-import type { ClusterResponse, HelloReply, InviteReply, InviteRefusal } from './messages.ts';
+import type { HelloReply, InviteRefusal, InviteReply } from './messages.ts';
 import type { RpcFailure } from './rpc-port.ts';
 import { describeVersionMismatch, findVersionMismatch } from './versions.ts';
 
@@ -93,7 +92,7 @@ export class Adder {
     this.#hello(adding);
   }
 
-  ended(adding: Adding, result: Result<ClusterResponse, RpcFailure>): void {
+  ended(adding: Adding, result: CallResult): void {
     if (!this.#addings.has(adding)) return this.#endedLate(adding, result);
     if (!result.ok) return this.#failed(adding, result.error);
     const response = result.value;
@@ -351,7 +350,7 @@ export class Adder {
   /**
    * Handles an invitation response that arrived after the user's request timed out. The response still takes effect.
    */
-  #endedLate(adding: Adding, result: Result<ClusterResponse, RpcFailure>): void {
+  #endedLate(adding: Adding, result: CallResult): void {
     if (!result.ok || result.value.kind !== 'invite' || adding.member === null) return;
     if (result.value.outcome.kind === 'joined') this.#keeper.complete(result.value.outcome.record);
     else this.#withdraw(adding);

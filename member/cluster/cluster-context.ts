@@ -16,6 +16,7 @@ import { Membership } from './membership.ts';
 import type { MemberProfile, MemberRecord, RemovedRecord } from './member-record.ts';
 import type { ClusterRequest, ClusterResponse, HelloRequest } from './messages.ts';
 import { encodeMetadata } from './metadata.ts';
+import type { RpcCall } from './rpc-port.ts';
 import { StatusBoard } from './status-board.ts';
 import {
   departedWrite,
@@ -300,7 +301,7 @@ export class ClusterContext {
     return outputs;
   }
 
-  #call(purpose: CallPurpose, call: Omit<Extract<ClusterOutput, { kind: 'call' }>, 'kind' | 'call'>): void {
+  #call(purpose: CallPurpose, call: RpcCall<ClusterRequest>): void {
     const number = this.#nextCall++;
     this.#calls.set(number, purpose);
     this.emit({ kind: 'call', call: number, ...call });

@@ -9,10 +9,10 @@ import type { Result } from '../base/result.ts';
 import type { JsonValue, StoreBatch, StoreRows } from '../base/store.ts';
 import type { Random } from '../base/random.ts';
 import type { GossipEvent } from '../gossip/output.ts';
-import type { Credentials, Refusal } from './credentials.ts';
+import type { Refusal } from './credentials.ts';
 import type { HandlerDefinition } from './handler-definition.ts';
 import type { ClusterRequest, ClusterResponse } from './messages.ts';
-import type { RpcFailure } from './rpc-port.ts';
+import type { IncomingCall, RpcCall, RpcFailure } from './rpc-port.ts';
 import type { VersionRanges } from './versions.ts';
 
 export interface ClusterOptions {
@@ -95,20 +95,16 @@ export interface ClusterError {
   readonly message: string;
 }
 
+/** How a call to another member ended. */
+export type CallResult = Result<ClusterResponse, RpcFailure>;
+
 export type ClusterEvent =
   | { readonly kind: 'start' }
   | { readonly kind: 'wake' }
   | { readonly kind: 'command'; readonly request: number; readonly command: ClusterCommand }
   /** Another member has called this one. The core responds with an `answer-call` output that has the same `token`. */
-  | {
-      readonly kind: 'call';
-      readonly token: number;
-      readonly credentials: Credentials | null;
-      /** True if the caller has proved that it knows this member's join secret. */
-      readonly isAdder: boolean;
-      readonly request: ClusterRequest;
-    }
-  | { readonly kind: 'called'; readonly call: number; readonly result: Result<ClusterResponse, RpcFailure> }
+  | ({ readonly kind: 'call'; readonly token: number } & IncomingCall<ClusterRequest>)
+  | { readonly kind: 'called'; readonly call: number; readonly result: CallResult }
   /** Another member refused a call made by a different part of this member, such as the alerts core. */
   | { readonly kind: 'refused'; readonly member: MemberId; readonly refusal: Refusal }
   | { readonly kind: 'gossip-event'; readonly event: GossipEvent }
@@ -128,21 +124,7 @@ export type ClusterOutput =
    * Call another member. The shell must report the result within the timeout, with exactly one `called` input that has
    * the same call number.
    */
-  | {
-      readonly kind: 'call';
-      readonly call: number;
-      readonly address: string;
-      readonly request: ClusterRequest;
-      readonly credentials: Credentials | null;
-      /**
-       * Only for calls without credentials: the called member must prove that it knows this join secret. If undefined,
-       * it need not prove anything.
-       */
-      readonly joinSecret?: string | undefined;
-      /** If true, the call uses a new connection, because the host name may now resolve to a different IP address. */
-      readonly reconnects?: boolean;
-      readonly timeoutMs: Millis;
-    }
+  | ({ readonly kind: 'call'; readonly call: number } & RpcCall<ClusterRequest>)
   | { readonly kind: 'answer-call'; readonly token: number; readonly answer: Result<ClusterResponse, Refusal> }
   | { readonly kind: 'reply'; readonly request: number; readonly result: Result<ClusterReply, ClusterError> }
   /** Join gossip through this address, then report the result with `gossip-joined`. */

@@ -31,7 +31,7 @@ import { Adder } from './adding.ts';
 import { unreachable } from '../base/assert.ts';
 import type { CallPurpose } from './call-purpose.ts';
 import { ClusterContext } from './cluster-context.ts';
-import type { ClusterEvent, ClusterOptions, ClusterOutput } from './cluster-io.ts';
+import type { CallResult, ClusterEvent, ClusterOptions, ClusterOutput } from './cluster-io.ts';
 import { Contacts } from './contacts.ts';
 import { Drainer } from './draining.ts';
 import type { Credentials, Refusal } from './credentials.ts';
@@ -41,19 +41,12 @@ import { HandlerReplication } from './handler-replication.ts';
 import { KeyRotation } from './key-rotation.ts';
 import { MembershipKeeper } from './membership-keeper.ts';
 import type { MemberRecord } from './member-record.ts';
-import {
-  isOpenToStrangers,
-  type ClusterRequest,
-  type ClusterResponse,
-  type ClusterState,
-  type SyncMembersRequest,
-} from './messages.ts';
+import { isOpenToStrangers, type ClusterRequest, type ClusterState, type SyncMembersRequest } from './messages.ts';
 import { decodeMetadata } from './metadata.ts';
 import { Namesake } from './namesake.ts';
 import { Newcomer } from './newcomer.ts';
 import { PeerHealth } from './peer-health.ts';
 import { Remover } from './removing.ts';
-import type { RpcFailure } from './rpc-port.ts';
 import { agreeOnSettings, settingsWarnings, type AgreedSettings } from './settings-agreement.ts';
 import type { StatusSeen } from './status-board.ts';
 import { readStoredState, type Identity, type StoredState } from './stored-state.ts';
@@ -354,7 +347,7 @@ export class Cluster implements Core<ClusterEvent, ClusterOutput> {
     this.#keys.heard(member, { heldKeys: keys.map(({ id }) => id), sendingKey });
   }
 
-  #ended(purpose: CallPurpose, result: Result<ClusterResponse, RpcFailure>): void {
+  #ended(purpose: CallPurpose, result: CallResult): void {
     switch (purpose.kind) {
       case 'adding':
         return this.#adder.ended(purpose.adding, result);

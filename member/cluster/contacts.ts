@@ -6,14 +6,12 @@
 import { earliest, never, type Millis } from '../base/deadline.ts';
 import type { MemberId } from '../base/ids.ts';
 import { randomFloat } from '../base/random.ts';
-import type { Result } from '../base/result.ts';
 import type { ClusterContext } from './cluster-context.ts';
+import type { CallResult } from './cluster-io.ts';
 import type { HandlerReplication } from './handler-replication.ts';
 import type { KeyRotation } from './key-rotation.ts';
 import type { MembershipKeeper } from './membership-keeper.ts';
-import type { ClusterResponse } from './messages.ts';
 import type { Remover } from './removing.ts';
-import type { RpcFailure } from './rpc-port.ts';
 import type { Invitation } from './stored-state.ts';
 
 /** When to retry. The delay grows with each failure. */
@@ -117,7 +115,7 @@ export class Contacts {
     for (const invitation of this.#context.invitations.values()) this.#settleWhenDue(invitation);
   }
 
-  synced(member: MemberId, generation: number, result: Result<ClusterResponse, RpcFailure>): void {
+  synced(member: MemberId, generation: number, result: CallResult): void {
     const contact = this.#contacts.get(member);
     if (result.ok && result.value.kind === 'sync-members') {
       const { membership, handlersDigest } = result.value;
@@ -145,7 +143,7 @@ export class Contacts {
     if (!isReached && this.#context.statuses.unreachable(member, this.#context.wallMs)) this.#context.membersChanged();
   }
 
-  settled(member: MemberId, result: Result<ClusterResponse, RpcFailure>): void {
+  settled(member: MemberId, result: CallResult): void {
     const settling = this.#settlings.get(member);
     if (settling !== undefined) failed(settling, this.#context.nowMs);
     const invitation = this.#context.invitations.get(member);

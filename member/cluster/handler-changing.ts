@@ -5,16 +5,13 @@
  */
 import { earliest, type Millis } from '../base/deadline.ts';
 import type { MemberId } from '../base/ids.ts';
-import type { Result } from '../base/result.ts';
 import { describeClockFault, findClockFault, type ClockSeen } from './clock-check.ts';
 import type { ClusterContext } from './cluster-context.ts';
-import type { HandlerChange } from './cluster-io.ts';
+import type { CallResult, HandlerChange } from './cluster-io.ts';
 import { handlerKey, type HandlerEntry } from './handler-entry.ts';
 import type { HandlerDefinition } from './handler-definition.ts';
 import type { HandlerReplication } from './handler-replication.ts';
 import { handlerNames } from './membership-keeper.ts';
-import type { ClusterResponse } from './messages.ts';
-import type { RpcFailure } from './rpc-port.ts';
 
 /** A handler change that is in progress. */
 export interface HandlerChanging {
@@ -69,7 +66,7 @@ export class HandlerChanger {
     if (changing.waiting.size === 0) this.#probed(changing);
   }
 
-  probeEnded(changing: HandlerChanging, member: MemberId, result: Result<ClusterResponse, RpcFailure>): void {
+  probeEnded(changing: HandlerChanging, member: MemberId, result: CallResult): void {
     if (!this.#changings.has(changing) || !changing.waiting.delete(member)) return;
     if (!result.ok && changing.owners.has(member)) changing.silent.push(member);
     if (result.ok && result.value.kind === 'probe' && result.value.wallMs !== null)

@@ -3,14 +3,13 @@
  * handlers) differ, they compare all entries.
  */
 import type { MemberId } from '../base/ids.ts';
-import type { Result } from '../base/result.ts';
 import type { ClusterContext } from './cluster-context.ts';
+import type { CallResult } from './cluster-io.ts';
 import type { HandlerChanging } from './handler-changing.ts';
 import { membershipKey, type HandlerEntry } from './handler-entry.ts';
 import { takeChunk } from './handler-table.ts';
 import { handlerNames, type MembershipKeeper } from './membership-keeper.ts';
-import type { ClusterResponse, PushHandlersRequest, SyncHandlersReply, SyncHandlersRequest } from './messages.ts';
-import type { RpcFailure } from './rpc-port.ts';
+import type { PushHandlersRequest, SyncHandlersReply, SyncHandlersRequest } from './messages.ts';
 import { deletion, handlerRowKey, handlerWrite } from './stored-state.ts';
 
 const pushTimeoutMs = 5_000;
@@ -92,7 +91,7 @@ export class HandlerReplication {
   }
 
   /** Handles the result of `sync-handlers`. Returns false if the two members must compare again. */
-  compared(member: MemberId, result: Result<ClusterResponse, RpcFailure>): boolean {
+  compared(member: MemberId, result: CallResult): boolean {
     const record = this.#context.membership.get(member);
     if (record === undefined) return true;
     if (!result.ok || result.value.kind !== 'sync-handlers') return false;
@@ -114,7 +113,7 @@ export class HandlerReplication {
     member: MemberId,
     entries: readonly HandlerEntry[],
     rest: readonly HandlerEntry[],
-    result: Result<ClusterResponse, RpcFailure>,
+    result: CallResult,
   ): boolean {
     const record = this.#context.membership.get(member);
     if (record === undefined || !result.ok || result.value.kind !== 'push-handlers') return false;

@@ -1,13 +1,11 @@
 /** Updates the stored list of cluster members and handles all side effects of a change. */
 import { clusterId, randomUuid, type MemberId } from '../base/ids.ts';
-import type { Result } from '../base/result.ts';
 import type { ClusterContext } from './cluster-context.ts';
+import type { CallResult } from './cluster-io.ts';
 import type { Refusal } from './credentials.ts';
 import { membershipKey, splitHandlerKey } from './handler-entry.ts';
 import type { MemberRecord, MembershipState, RemovedRecord } from './member-record.ts';
-import type { ClusterResponse } from './messages.ts';
 import type { Namesake } from './namesake.ts';
-import type { RpcFailure } from './rpc-port.ts';
 import { findSettingsMismatches } from './settings-agreement.ts';
 import { deletion, handlerJson, handlerRowKey, handlerWrite, memberWrite, removedWrite } from './stored-state.ts';
 
@@ -130,7 +128,7 @@ export class MembershipKeeper {
     context.call({ kind: 'asking-whether-over', member }, rpc, context.hello(), askTimeoutMs, null);
   }
 
-  answeredWhetherOver(member: MemberId, result: Result<ClusterResponse, RpcFailure>): void {
+  answeredWhetherOver(member: MemberId, result: CallResult): void {
     const context = this.#context;
     if (!result.ok || result.value.kind !== 'hello') return;
     const { removal, departedEpoch, departedProof, replacedKeys } = result.value;

@@ -5,10 +5,9 @@
  * also learns of the conflict, and it keeps running with a warning.
  */
 import type { Millis } from '../base/deadline.ts';
-import type { Result } from '../base/result.ts';
 import type { ClusterContext } from './cluster-context.ts';
-import type { ClusterResponse, HelloRequest } from './messages.ts';
-import type { RpcFailure } from './rpc-port.ts';
+import type { CallResult } from './cluster-io.ts';
+import type { HelloRequest } from './messages.ts';
 import { memberWrite } from './stored-state.ts';
 
 /** Long enough for a busy member to respond. If the other host is down, startup is delayed by this long. */
@@ -53,7 +52,7 @@ export class Namesake {
     this.#context.call({ kind: 'looking-for-namesake' }, rpc, this.#context.hello(), askTimeoutMs, null);
   }
 
-  answered(result: Result<ClusterResponse, RpcFailure>): void {
+  answered(result: CallResult): void {
     const context = this.#context;
     const rival = result.ok && result.value.kind === 'hello' && this.#isNamesake(result.value) ? result.value : null;
     const isYounger = rival !== null && (rival.upMs === 0 || rival.upMs >= context.upMs);

@@ -5,13 +5,10 @@
 import { formatGoDuration } from '../base/duration.ts';
 import type { Millis } from '../base/deadline.ts';
 import type { MemberId } from '../base/ids.ts';
-import type { Result } from '../base/result.ts';
 import type { CallPurpose } from './call-purpose.ts';
 import type { ClusterContext } from './cluster-context.ts';
-import type { ClusterResponse } from './messages.ts';
-import type { RpcFailure } from './rpc-port.ts';
+import type { CallResult } from './cluster-io.ts';
 
-type Ended = Result<ClusterResponse, RpcFailure>;
 type Trouble = 'calls' | 'address' | 'clock';
 
 const checkTimeoutMs = 2_000;
@@ -53,7 +50,7 @@ export class PeerHealth {
    * Handles the result of the periodic call that syncs the member list with a peer (about every 30 s). It shows whether
    * the peer can be reached.
    */
-  called(member: MemberId, result: Ended): void {
+  called(member: MemberId, result: CallResult): void {
     const record = this.#context.membership.get(member);
     if (record === undefined) {
       this.#peers.delete(member);
@@ -101,7 +98,7 @@ export class PeerHealth {
     if (peer !== undefined) peer.silentSinceMs = null;
   }
 
-  addressChecked(member: MemberId, result: Ended): void {
+  addressChecked(member: MemberId, result: CallResult): void {
     const record = this.#context.membership.get(member);
     if (record === undefined || !result.ok || result.value.kind !== 'hello') return;
     const { member: found } = result.value;
@@ -110,7 +107,7 @@ export class PeerHealth {
     this.#tell(this.#peerOf(member), 'address', isRight ? null : describeAddress(record.rpc, member, who));
   }
 
-  clockCompared({ member, askedWallMs }: Extract<CallPurpose, { kind: 'comparing-clocks' }>, result: Ended): void {
+  clockCompared({ member, askedWallMs }: Extract<CallPurpose, { kind: 'comparing-clocks' }>, result: CallResult): void {
     const record = this.#context.membership.get(member);
     if (record === undefined || !result.ok || result.value.kind !== 'probe' || result.value.wallMs === null) return;
     // The peer read its clock at some point between our request and now, which can be a long interval on a busy host.

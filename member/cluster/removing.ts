@@ -6,13 +6,12 @@
  */
 import { earliest, never, type Millis } from '../base/deadline.ts';
 import { isUuid, memberId, type MemberId } from '../base/ids.ts';
-import type { Result } from '../base/result.ts';
 import type { ClusterContext } from './cluster-context.ts';
+import type { CallResult } from './cluster-io.ts';
 import type { Drainer } from './draining.ts';
 import type { MembershipKeeper } from './membership-keeper.ts';
 import type { RemovedRecord } from './member-record.ts';
-import type { ClusterResponse, DrainReply, TellRemovedRequest } from './messages.ts';
-import type { RpcFailure } from './rpc-port.ts';
+import type { DrainReply, TellRemovedRequest } from './messages.ts';
 
 /** A `member remove` in progress. */
 export interface Removing {
@@ -144,7 +143,7 @@ export class Remover {
     }
   }
 
-  toldEnded(member: MemberId, result: Result<ClusterResponse, RpcFailure>): void {
+  toldEnded(member: MemberId, result: CallResult): void {
     const telling = this.#tellings.get(member);
     if (telling !== undefined) telling.isUnderWay = false;
     const isTold = this.#isTold(member, result);
@@ -281,13 +280,13 @@ export class Remover {
     );
   }
 
-  #isTold(member: MemberId, result: Result<ClusterResponse, RpcFailure>): boolean {
+  #isTold(member: MemberId, result: CallResult): boolean {
     if (result.ok) return result.value.kind === 'tell-removed' && result.value.isKnown;
     const { error } = result;
     return error.kind === 'refused' && error.refusal.kind === 'departed' && error.refusal.member === member;
   }
 
-  #backOff(telling: Telling, result: Result<ClusterResponse, RpcFailure>): void {
+  #backOff(telling: Telling, result: CallResult): void {
     const isStranger = result.ok || result.error.kind === 'refused';
     telling.nextAtMs = this.#context.nowMs + (isStranger ? strangerBackoffMs : telling.backoffMs);
     telling.backoffMs = Math.min(2 * telling.backoffMs, longestBackoffMs);

@@ -58,20 +58,20 @@ export interface IncomingCall<Request> {
   readonly credentials: Credentials | null;
   /** True if the caller has proved that it knows this member's `[rpc] join-secret`, which may be empty. */
   readonly isAdder: boolean;
-  /** The caller's host and port, for use in diagnostic messages. */
-  readonly from: string;
 }
 
 export type RpcAnswer<Response> = Result<Response, Refusal>;
+
+export type CallHandler<Request, Response> = (
+  call: IncomingCall<Request>,
+  answer: (answer: RpcAnswer<Response>) => void,
+) => void;
 
 export interface RpcPort<Request, Response> {
   /** Calls `done` exactly once, no later than the timeout, and never before `call` has returned. */
   call(call: RpcCall<Request>, done: (result: Result<Response, RpcFailure>) => void): void;
   /** Passes all subsequent incoming calls to `handler`, which must respond to each call exactly once. */
-  serve(
-    handler: (call: IncomingCall<Request>, answer: (answer: RpcAnswer<Response>) => void) => void,
-    known: KnownSecrets,
-  ): void;
+  serve(handler: CallHandler<Request, Response>, known: KnownSecrets): void;
   /** Aborts all incoming and outgoing calls. In-flight calls fail. */
   close(done: () => void): void;
 }

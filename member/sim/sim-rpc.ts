@@ -1,17 +1,16 @@
 /** Simulates gRPC between members, through the same interface as the real transport. */
 import { err, ok, type Result } from '../base/result.ts';
-import type { IncomingCall, KnownSecrets, RpcAnswer, RpcCall, RpcFailure } from '../cluster/rpc-port.ts';
+import type { CallHandler, IncomingCall, KnownSecrets, RpcAnswer, RpcCall, RpcFailure } from '../cluster/rpc-port.ts';
 import type { MemberRequest, MemberResponse, MemberRpc } from '../daemon/compose/ports.ts';
 import type { SimNetwork } from './sim-network.ts';
 import type { SimProcess } from './sim-process.ts';
 
-type Serve = (call: IncomingCall<MemberRequest>, answer: (answer: RpcAnswer<MemberResponse>) => void) => void;
 type Done = (result: Result<MemberResponse, RpcFailure>) => void;
 
 interface Host {
   readonly host: string;
   readonly process: SimProcess;
-  serve: Serve | undefined;
+  serve: CallHandler<MemberRequest, MemberResponse> | undefined;
   known: KnownSecrets;
   /** Calls that have not received a response yet. They fail if the process exits. */
   readonly underWay: Set<() => void>;
@@ -107,7 +106,7 @@ export class SimRpc {
         return back(err({ kind: 'unreachable', reason: 'Received message larger than max', isRejected: true }));
       const { request, credentials, joinSecret } = call;
       const isAdder = credentials === null && joinSecret !== undefined;
-      this.#arrive(target, { request, credentials, isAdder, from: own.host }, back, broken);
+      this.#arrive(target, { request, credentials, isAdder }, back, broken);
     });
   }
 

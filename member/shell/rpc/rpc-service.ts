@@ -18,7 +18,7 @@ import type { LinkFault } from '../../api/private-channel.ts';
 import { errorText } from '../../base/error-text.ts';
 import type { Random } from '../../base/random.ts';
 import { err, ok, type Result } from '../../base/result.ts';
-import type { IncomingCall, RpcAnswer, RpcPort } from '../../cluster/rpc-port.ts';
+import type { CallHandler, RpcPort } from '../../cluster/rpc-port.ts';
 import { CallerProofs } from './caller-proofs.ts';
 import { callerAddress, credentialsOf, earlierVersion, proofIn, refusedStatus } from './credentials-header.ts';
 import { LinkGate } from './link-gate.ts';
@@ -67,8 +67,6 @@ export async function openRpc(
   }
 }
 
-type Serve = (call: IncomingCall<MemberRequest>, answer: (answer: RpcAnswer<MemberResponse>) => void) => void;
-
 class GrpcService implements RpcService {
   readonly calls: MemberCalls;
   readonly #server = new Server(serverOptions);
@@ -78,7 +76,7 @@ class GrpcService implements RpcService {
   readonly #gate: LinkGate;
   readonly #client: RpcClient;
   readonly #onError: (text: string) => void;
-  #serve: Serve | undefined;
+  #serve: CallHandler<MemberRequest, MemberResponse> | undefined;
   #port = 0;
   #address = '';
   #closing: Promise<void> | undefined;
@@ -139,7 +137,6 @@ class GrpcService implements RpcService {
       request: request.value,
       credentials: proof.kind === 'key' ? credentialsOf(call.metadata, proof.key) : null,
       isAdder: proof.kind === 'join-secret',
-      from: call.getPeer(),
     };
     const from = callerAddress(call.metadata);
     this.#serve(incoming, (result) => {
