@@ -10,7 +10,7 @@ import type { JsonValue, StoreBatch, StoreRows } from '../base/store.ts';
 import type { Random } from '../base/random.ts';
 import type { GossipEvent } from '../gossip/output.ts';
 import type { Refusal } from './credentials.ts';
-import type { HandlerDefinition } from './handler-definition.ts';
+import type { HandlerDefinition } from './handler-entry.ts';
 import type { ClusterRequest, ClusterResponse } from './messages.ts';
 import type { IncomingCall, RpcCall, RpcFailure } from './rpc-port.ts';
 import type { VersionRanges } from './versions.ts';

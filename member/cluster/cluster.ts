@@ -35,8 +35,8 @@ import type { CallResult, ClusterEvent, ClusterOptions, ClusterOutput } from './
 import { Contacts } from './contacts.ts';
 import { Drainer } from './draining.ts';
 import type { Credentials, Refusal } from './credentials.ts';
-import type { HandlerDefinition } from './handler-definition.ts';
 import { HandlerChanger } from './handler-changing.ts';
+import type { HandlerDefinition } from './handler-entry.ts';
 import { HandlerReplication } from './handler-replication.ts';
 import { KeyRotation } from './key-rotation.ts';
 import { MembershipKeeper } from './membership-keeper.ts';
@@ -311,9 +311,9 @@ export class Cluster implements Core<ClusterEvent, ClusterOutput> {
         if (credentials !== null) this.#heardFrom(credentials.member, request);
         return this.#answerSync(token, credentials);
       case 'sync-handlers':
-        return this.#replication.answerSync(token, request);
+        return this.#replication.answerSync(token, request.summary);
       case 'push-handlers':
-        return this.#replication.answerPush(token, request);
+        return this.#replication.answerPush(token, request.entries);
       case 'tell-removed':
         return this.#remover.tell(token, request);
       case 'drain':

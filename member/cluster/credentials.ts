@@ -1,5 +1,5 @@
 import type { ClusterId, MemberId } from '../base/ids.ts';
-import type { VersionRange } from './versions.ts';
+import type { VersionMismatch } from './versions.ts';
 
 /** The credentials with which a member authenticates every call to another member (rule D28). */
 export interface Credentials {
@@ -28,11 +28,6 @@ export type Refusal =
     }
   /** The called member has left the caller's cluster. `epoch` is the membership epoch that it had when it left. */
   | { readonly kind: 'departed'; readonly clusterId: ClusterId; readonly member: MemberId; readonly epoch: number }
-  | {
-      readonly kind: 'versions';
-      readonly service: 'rpc' | 'metadata' | 'store';
-      readonly ours: VersionRange;
-      readonly theirs: VersionRange;
-    }
+  | ({ readonly kind: 'versions' } & VersionMismatch)
   /** The called member is shutting down, or can't process the request. */
   | { readonly kind: 'failed'; readonly reason: string };

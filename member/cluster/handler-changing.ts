@@ -8,8 +8,7 @@ import type { MemberId } from '../base/ids.ts';
 import { describeClockFault, findClockFault, type ClockSeen } from './clock-check.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import type { CallResult, HandlerChange } from './cluster-io.ts';
-import { handlerKey, type HandlerEntry } from './handler-entry.ts';
-import type { HandlerDefinition } from './handler-definition.ts';
+import { handlerKey, type HandlerDefinition, type HandlerEntry } from './handler-entry.ts';
 import type { HandlerReplication } from './handler-replication.ts';
 import { handlerNames } from './membership-keeper.ts';
 

@@ -1,6 +1,21 @@
 import type { MemberId } from '../base/ids.ts';
-import type { HandlerDefinition } from './handler-definition.ts';
+import type { JsonValue } from '../base/store.ts';
 import { compareStamps, type Stamp } from './hybrid-clock.ts';
+
+/**
+ * A handler that a user defined on a topic, rather than inline in a task's script. Has the same shape as `HandlerSpec`
+ * in the alerts core.
+ */
+export interface HandlerDefinition {
+  /** Unique within its topic. */
+  readonly id: string;
+  readonly topic: string;
+  readonly kind: string;
+  /** Null if none were given. */
+  readonly options: { readonly [name: string]: JsonValue } | null;
+  /** A lambda as text. If empty, every event matches. */
+  readonly match: string;
+}
 
 /**
  * One replicated handler, or a deletion marker. If two entries have the same key, the one with the later stamp wins.

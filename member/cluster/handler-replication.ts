@@ -6,10 +6,9 @@ import type { MemberId } from '../base/ids.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import type { CallResult } from './cluster-io.ts';
 import type { HandlerChanging } from './handler-changing.ts';
-import { membershipKey, type HandlerEntry } from './handler-entry.ts';
+import { membershipKey, type HandlerEntry, type HandlerSummary } from './handler-entry.ts';
 import { takeChunk } from './handler-table.ts';
 import { handlerNames, type MembershipKeeper } from './membership-keeper.ts';
-import type { PushHandlersRequest, SyncHandlersReply, SyncHandlersRequest } from './messages.ts';
 import { deletion, handlerRowKey, handlerWrite } from './stored-state.ts';
 
 const pushTimeoutMs = 5_000;
@@ -58,7 +57,7 @@ export class HandlerReplication {
     this.#keeper.collectTombstones();
   }
 
-  answerSync(token: number, { summary }: SyncHandlersRequest): void {
+  answerSync(token: number, summary: readonly HandlerSummary[]): void {
     const { handlers } = this.#context;
     const own = this.#ownMembership();
     const collected = summary
@@ -85,7 +84,7 @@ export class HandlerReplication {
     });
   }
 
-  answerPush(token: number, { entries }: PushHandlersRequest): void {
+  answerPush(token: number, entries: readonly HandlerEntry[]): void {
     this.#take(entries);
     this.#context.answer(token, { kind: 'push-handlers' });
   }
@@ -95,7 +94,7 @@ export class HandlerReplication {
     const record = this.#context.membership.get(member);
     if (record === undefined) return true;
     if (!result.ok || result.value.kind !== 'sync-handlers') return false;
-    const reply: SyncHandlersReply = result.value;
+    const reply = result.value;
     this.#take(reply.newer);
     for (const acks of reply.acks) this.#acknowledgeSame(acks.key, acks);
     for (const key of reply.collected) this.#dropCollected(key);

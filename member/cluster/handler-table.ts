@@ -3,8 +3,13 @@
  * concurrent, the one with the latest timestamp wins. Deleted handlers leave tombstones (rule D12).
  */
 import { digest } from './digest.ts';
-import { isLaterEntry, type HandlerEntry, type HandlerSummary, type TombstoneAcks } from './handler-entry.ts';
-import type { HandlerDefinition } from './handler-definition.ts';
+import {
+  isLaterEntry,
+  type HandlerDefinition,
+  type HandlerEntry,
+  type HandlerSummary,
+  type TombstoneAcks,
+} from './handler-entry.ts';
 import { compareStamps, type HybridClock, type Stamp } from './hybrid-clock.ts';
 
 /** The maximum size of the entries in one sync message, in bytes of JSON. */

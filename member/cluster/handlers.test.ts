@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { HandlerChange } from './cluster-io.ts';
-import type { HandlerDefinition } from './handler-definition.ts';
+import type { HandlerDefinition } from './handler-entry.ts';
 import { CoreWorld, type CoreBox, type CoreOverrides } from './testing/core-world.ts';
 
 function three(world: CoreWorld, overrides: CoreOverrides = {}): { a: CoreBox; b: CoreBox; c: CoreBox } {

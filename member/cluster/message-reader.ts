@@ -24,8 +24,7 @@ import {
 } from '../base/shape.ts';
 import type { ClusterKey } from './cluster-key.ts';
 import type { Credentials, Refusal } from './credentials.ts';
-import type { HandlerDefinition } from './handler-definition.ts';
-import type { HandlerEntry, HandlerSummary, TombstoneAcks } from './handler-entry.ts';
+import type { HandlerDefinition, HandlerEntry, HandlerSummary, TombstoneAcks } from './handler-entry.ts';
 import { isHostPort } from './host-port.ts';
 import type { Stamp } from './hybrid-clock.ts';
 import type { MemberRecord, MembershipState, RemovedRecord } from './member-record.ts';

@@ -97,12 +97,6 @@ export interface SettleRequest {
   readonly epoch: number;
 }
 
-export interface SettleReply {
-  readonly kind: 'settle-invitation';
-  /** The invited member's record if it accepted the invitation. Null if it did not, in which case it never will. */
-  readonly record: MemberRecord | null;
-}
-
 export interface SyncMembersRequest {
   readonly kind: 'sync-members';
   readonly membership: MembershipState;
@@ -119,17 +113,6 @@ export interface SyncMembersRequest {
   readonly sendingKey: string;
 }
 
-export interface SyncMembersReply extends KeyState {
-  readonly kind: 'sync-members';
-  readonly membership: MembershipState;
-  readonly handlersDigest: string;
-}
-
-export interface SyncHandlersRequest {
-  readonly kind: 'sync-handlers';
-  readonly summary: readonly HandlerSummary[];
-}
-
 export interface SyncHandlersReply {
   readonly kind: 'sync-handlers';
   /** Entries that the caller lacks or has an older version of, up to 1 MiB. */
@@ -142,15 +125,6 @@ export interface SyncHandlersReply {
   readonly acks: readonly TombstoneAcks[];
 }
 
-export interface PushHandlersRequest {
-  readonly kind: 'push-handlers';
-  readonly entries: readonly HandlerEntry[];
-}
-
-export interface PushHandlersReply {
-  readonly kind: 'push-handlers';
-}
-
 /** Notifies a member that its membership has ended (rule D10). */
 export interface TellRemovedRequest {
   readonly kind: 'tell-removed';
@@ -158,23 +132,6 @@ export interface TellRemovedRequest {
   readonly member: MemberId;
   readonly epoch: number;
   readonly by: MemberId;
-}
-
-/**
- * The response to a removal notice. `isKnown` is true if the notice reached the removed member, which therefore now
- * knows that it is no longer in the cluster.
- */
-export interface TellRemovedReply {
-  readonly kind: 'tell-removed';
-  readonly isKnown: boolean;
-}
-
-/**
- * Asks a member that is about to be removed to send all its queued alerts and report how many are left. Repeated until
- * the queue is empty.
- */
-export interface DrainRequest {
-  readonly kind: 'drain';
 }
 
 export interface DrainReply {
@@ -185,38 +142,39 @@ export interface DrainReply {
   readonly isDone: boolean;
 }
 
-/** Sent before a handler is changed, to check that a member is responding (rule D24). */
-export interface ProbeRequest {
-  readonly kind: 'probe';
-}
-
-export interface ProbeReply {
-  readonly kind: 'probe';
-  /** The called member's wall-clock time. Null if it runs an earlier version, which does not report it. */
-  readonly wallMs: number | null;
-}
-
 export type ClusterRequest =
   | HelloRequest
   | InviteRequest
   | SettleRequest
   | SyncMembersRequest
-  | SyncHandlersRequest
-  | PushHandlersRequest
+  | { readonly kind: 'sync-handlers'; readonly summary: readonly HandlerSummary[] }
+  | { readonly kind: 'push-handlers'; readonly entries: readonly HandlerEntry[] }
   | TellRemovedRequest
-  | DrainRequest
-  | ProbeRequest;
+  /**
+   * Asks a member that is about to be removed to send all its queued alerts and report how many are left. Repeated
+   * until the queue is empty.
+   */
+  | { readonly kind: 'drain' }
+  /** Sent before a handler is changed, to check that a member is responding (rule D24). */
+  | { readonly kind: 'probe' };
 
 export type ClusterResponse =
   | HelloReply
   | InviteReply
-  | SettleReply
-  | SyncMembersReply
+  /** `record` is the invited member's record if it accepted the invitation. If it is null, the member never will. */
+  | { readonly kind: 'settle-invitation'; readonly record: MemberRecord | null }
+  | ({
+      readonly kind: 'sync-members';
+      readonly membership: MembershipState;
+      readonly handlersDigest: string;
+    } & KeyState)
   | SyncHandlersReply
-  | PushHandlersReply
-  | TellRemovedReply
+  | { readonly kind: 'push-handlers' }
+  /** `isKnown` is true if the notice reached the removed member, which now knows that it has left the cluster. */
+  | { readonly kind: 'tell-removed'; readonly isKnown: boolean }
   | DrainReply
-  | ProbeReply;
+  /** `wallMs` is the called member's wall-clock time. Null if it runs an earlier version, which does not report it. */
+  | { readonly kind: 'probe'; readonly wallMs: number | null };
 
 /**
  * Whether a caller from outside the cluster may make this request. All other requests need the cluster's credentials.
