@@ -24,7 +24,13 @@ import {
 } from '../base/shape.ts';
 import type { ClusterKey } from './cluster-key.ts';
 import type { Credentials, Refusal } from './credentials.ts';
-import type { HandlerDefinition, HandlerEntry, HandlerSummary, TombstoneAcks } from './handler-entry.ts';
+import {
+  handlerKey,
+  type HandlerDefinition,
+  type HandlerEntry,
+  type HandlerSummary,
+  type TombstoneAcks,
+} from './handler-entry.ts';
 import { isHostPort } from './host-port.ts';
 import type { Stamp } from './hybrid-clock.ts';
 import type { MemberRecord, MembershipState, RemovedRecord } from './member-record.ts';
@@ -101,7 +107,7 @@ const entryShape = message<HandlerEntry>({
 });
 const handlerEntry = written(
   present(entryShape.wire, 'the fields of a handler'),
-  (value, at) => entryShape(value, at) ?? keyFitsDefinition(value, at),
+  (value, at) => entryShape(value, at) ?? keyFitsDefinition(value as HandlerEntry, at),
 );
 const entries = list(handlerEntry, handlerLimit);
 const handlerSummary = message<HandlerSummary>({
@@ -214,55 +220,33 @@ export const refusalMessage = messageOneOf(
 
 const credentials = shape({ clusterId: uuid, key: text(256), member: uuid, epoch });
 
-// The checks guarantee the types, but the compiler can't see that. Hence the casts.
+export const readClusterRequest = reader<ClusterRequest>(oneOf(clusterRequests), 'request');
+export const readClusterResponse = reader<ClusterResponse>(oneOf(clusterResponses), 'response');
+export const readRefusal = reader<Refusal>(refusalMessage, 'refusal');
+export const readCredentials = reader<Credentials>(credentials, 'credentials');
 
-export function readClusterRequest(value: unknown): Result<ClusterRequest, string> {
-  const problem = oneOf(clusterRequests)(value, 'request');
-  return problem === null ? ok(value as ClusterRequest) : err(problem);
+export const areClusterKeys = guard<readonly ClusterKey[]>(clusterKeys);
+export const isMemberRecord = guard<MemberRecord>(memberRecord);
+export const isRemovedRecord = guard<RemovedRecord>(removedRecord);
+export const isHandlerEntry = guard<HandlerEntry>(handlerEntry);
+
+/** `check` must guarantee the type `Value`, because the compiler can't verify the cast. */
+function reader<Value>(check: Check, name: string): (value: unknown) => Result<Value, string> {
+  return (value) => {
+    const problem = check(value, name);
+    return problem === null ? ok(value as Value) : err(problem);
+  };
 }
 
-export function readClusterResponse(value: unknown): Result<ClusterResponse, string> {
-  const problem = oneOf(clusterResponses)(value, 'response');
-  return problem === null ? ok(value as ClusterResponse) : err(problem);
-}
-
-export function readRefusal(value: unknown): Result<Refusal, string> {
-  const problem = refusalMessage(value, 'refusal');
-  return problem === null ? ok(value as Refusal) : err(problem);
-}
-
-export function readCredentials(value: unknown): Result<Credentials, string> {
-  const problem = credentials(value, 'credentials');
-  return problem === null ? ok(value as Credentials) : err(problem);
-}
-
-export function areClusterKeys(value: unknown): value is readonly ClusterKey[] {
-  return clusterKeys(value, 'keys') === null;
-}
-
-export function isMemberRecord(value: unknown): value is MemberRecord {
-  return memberRecord(value, 'member') === null;
-}
-
-export function isRemovedRecord(value: unknown): value is RemovedRecord {
-  return removedRecord(value, 'removed') === null;
-}
-
-export function isHandlerEntry(value: unknown): value is HandlerEntry {
-  return handlerEntry(value, 'handler') === null;
+function guard<Value>(check: Check): (value: unknown) => value is Value {
+  return (value): value is Value => check(value, '') === null;
 }
 
 function jsonObject(value: unknown, at: string): string | null {
   return isObject(value) ? null : `${at}: expected an object`;
 }
 
-function keyFitsDefinition(value: unknown, at: string): string | null {
-  if (!isHandlerEntryShape(value) || value.definition === null) return null;
-  return value.key === `${value.definition.topic}/${value.definition.id}`
-    ? null
-    : `${at}.key: expected the topic and ID of the definition`;
-}
-
-function isHandlerEntryShape(value: unknown): value is HandlerEntry {
-  return entryShape(value, 'handler') === null;
+function keyFitsDefinition({ key, definition }: HandlerEntry, at: string): string | null {
+  const fits = definition === null || key === handlerKey(definition.topic, definition.id);
+  return fits ? null : `${at}.key: expected the topic and ID of the definition`;
 }
