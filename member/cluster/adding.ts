@@ -140,13 +140,8 @@ export class Adder {
       if (isCopy) return this.#error(adding, 'conflict', describeCopy(adding.address, 'this member'));
       return this.#error(adding, 'bad-request', `cannot add ${adding.address}: it is this member itself`);
     }
-    const versions = findVersionMismatch(context.options.versions, hello.versions);
-    if (!versions.ok)
-      return this.#error(
-        adding,
-        'conflict',
-        `cannot add member ${hello.member}: ${describeVersionMismatch(versions.error)}`,
-      );
+    const mismatch = findVersionMismatch(context.options.versions, hello.versions);
+    if (mismatch !== null) return this.#error(adding, 'conflict', `cannot add member ${hello.member}: ${mismatch}`);
     if (hello.clusteringRefusal !== null)
       return this.#error(
         adding,

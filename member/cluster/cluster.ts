@@ -50,7 +50,7 @@ import { Remover } from './removing.ts';
 import { agreeOnSettings, settingsWarnings, type AgreedSettings } from './settings-agreement.ts';
 import type { StatusSeen } from './status-board.ts';
 import { readStoredState, type Identity, type StoredState } from './stored-state.ts';
-import { describeVersionMismatch, findVersionMismatch } from './versions.ts';
+import { findVersionMismatch } from './versions.ts';
 
 export interface SeenMember {
   readonly record: MemberRecord;
@@ -228,8 +228,7 @@ export class Cluster implements Core<ClusterEvent, ClusterOutput> {
     if (!isUuid(offered.name) || metadata === undefined) return 'it has no member metadata';
     if (metadata.clusterId !== identity.clusterId) return `it belongs to cluster ${metadata.clusterId}`;
     if (metadata.epoch <= membership.removedEpoch(memberId(offered.name))) return 'it was removed';
-    const versions = findVersionMismatch(options.versions, metadata.profile.versions);
-    return versions.ok ? null : describeVersionMismatch(versions.error);
+    return findVersionMismatch(options.versions, metadata.profile.versions);
   }
 
   #take(input: ClusterEvent): void {

@@ -10,7 +10,7 @@ import { isSameDefinition } from './handler-table.ts';
 import type { MembershipKeeper } from './membership-keeper.ts';
 import type { HelloReply, HelloRequest, InviteReply, InviteRefusal, InviteRequest, SettleRequest } from './messages.ts';
 import { deletion, handlerJson, handlerRowKey, handlerWrite, memberWrite, removedWrite } from './stored-state.ts';
-import { describeVersionMismatch, findVersionMismatch } from './versions.ts';
+import { findVersionMismatch } from './versions.ts';
 
 /** An invitation is rejected as implausible if its epoch exceeds the member's last epoch by more than this. */
 const epochStep = 1_000;
@@ -96,8 +96,8 @@ export class Newcomer {
   #refusal(request: InviteRequest): InviteRefusal | null {
     const { options, identity, isInitialized } = this.#context;
     if (options.clusteringRefusal !== null) return { kind: 'refused', reason: options.clusteringRefusal };
-    const versions = findVersionMismatch(options.versions, request.versions);
-    if (!versions.ok) return { kind: 'refused', reason: describeVersionMismatch(versions.error) };
+    const mismatch = findVersionMismatch(options.versions, request.versions);
+    if (mismatch !== null) return { kind: 'refused', reason: mismatch };
     if (request.adder === identity.memberId)
       return { kind: 'refused', reason: 'it is the member that sent the invitation' };
     if (isInitialized) {

@@ -1,5 +1,3 @@
-import { err, ok, type Result } from '../base/result.ts';
-
 /** The range of protocol versions that a member supports, from `min` to `max` inclusive. */
 export interface VersionRange {
   readonly min: number;
@@ -13,8 +11,6 @@ export interface VersionRanges {
   readonly store: VersionRange;
 }
 
-export type VersionedService = keyof VersionRanges;
-
 export const ownVersionRanges: VersionRanges = {
   // Version 1 of the RPC protocol is not supported, because it did not use TLS.
   rpc: { min: 2, max: 2 },
@@ -23,24 +19,24 @@ export const ownVersionRanges: VersionRanges = {
 };
 
 export interface VersionMismatch {
-  readonly service: VersionedService;
+  readonly service: keyof VersionRanges;
   readonly ours: VersionRange;
   readonly theirs: VersionRange;
 }
 
-/** Returns an error for the first service where the two members have no version in common. */
-export function findVersionMismatch(ours: VersionRanges, theirs: VersionRanges): Result<void, VersionMismatch> {
+/** Describes the first service for which the two members have no version in common. Null if there is none. */
+export function findVersionMismatch(ours: VersionRanges, theirs: VersionRanges): string | null {
   for (const service of ['rpc', 'metadata', 'store'] as const) {
-    const ranges = { ours: ours[service], theirs: theirs[service] };
-    if (ranges.ours.max < ranges.theirs.min || ranges.theirs.max < ranges.ours.min) return err({ service, ...ranges });
+    if (ours[service].max < theirs[service].min || theirs[service].max < ours[service].min)
+      return describeVersionMismatch({ service, ours: ours[service], theirs: theirs[service] });
   }
-  return ok(undefined);
+  return null;
 }
 
 export function describeVersionMismatch({ service, ours, theirs }: VersionMismatch): string {
   return `no common ${service} version: this member speaks ${rangeText(ours)}, the other one ${rangeText(theirs)}`;
 }
 
-export function rangeText({ min, max }: VersionRange): string {
+function rangeText({ min, max }: VersionRange): string {
   return min === max ? `${min}` : `${min} to ${max}`;
 }
