@@ -166,9 +166,7 @@ export class Adder {
     if (record !== undefined && departedEpoch >= record.epoch) {
       // The member being added left this cluster earlier, but we were never notified.
       if (context.isProvenEnd(record.id, departedEpoch, departedProof))
-        this.#keeper.remove(
-          context.removal({ id: record.id, epoch: departedEpoch, by: record.id, rpc: record.rpc, isTold: true }),
-        );
+        this.#keeper.removeDeparted(record, departedEpoch);
     }
     this.#invite(adding, hello);
   }
@@ -186,14 +184,7 @@ export class Adder {
         `member at ${adding.address} disagrees with this member about its membership: try again`,
       );
     adding.phase = 'sync';
-    const request = {
-      kind: 'sync-members',
-      membership: context.membership.state(),
-      handlersDigest: context.handlers.digest(),
-      keys: context.identity.keys,
-      sendingKey: context.sendingKey.id,
-    } as const;
-    context.call({ kind: 'adding', adding }, adding.address, request, helloTimeoutMs);
+    context.call({ kind: 'adding', adding }, adding.address, context.syncRequest(), helloTimeoutMs);
   }
 
   #synced(adding: Adding, members: readonly MemberRecord[]): void {

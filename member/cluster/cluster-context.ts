@@ -14,7 +14,7 @@ import { HandlerTable } from './handler-table.ts';
 import { createHybridClock, type HybridClock } from './hybrid-clock.ts';
 import { Membership } from './membership.ts';
 import type { MemberProfile, MemberRecord, RemovedRecord } from './member-record.ts';
-import type { ClusterRequest, ClusterResponse, HelloRequest } from './messages.ts';
+import type { ClusterRequest, ClusterResponse, HelloRequest, SyncMembersRequest } from './messages.ts';
 import { encodeMetadata } from './metadata.ts';
 import type { RpcCall } from './rpc-port.ts';
 import { StatusBoard } from './status-board.ts';
@@ -106,6 +106,16 @@ export class ClusterContext {
     };
   }
 
+  syncRequest(): SyncMembersRequest {
+    return {
+      kind: 'sync-members',
+      membership: this.membership.state(),
+      handlersDigest: this.handlers.digest(),
+      keys: this.identity.keys,
+      sendingKey: this.sendingKey.id,
+    };
+  }
+
   /**
    * Encodes this member's gossip metadata. Fails if the addresses and roles make it too long. In that case
    * `createCluster` refuses to start, so this never fails in a running member.
@@ -124,6 +134,11 @@ export class ClusterContext {
   profile(mayOwn: boolean): MemberProfile {
     const { addresses, roles, versions, redundancy, delayPerMemberMs } = this.options;
     return { ...addresses, roles, versions, redundancy, delayPerMemberMs, mayOwn };
+  }
+
+  /** This member's first record in a cluster that it has just created or joined. */
+  firstRecord(epoch: number, addedBy: MemberId, mayOwn: boolean): MemberRecord {
+    return { ...this.profile(mayOwn), id: this.self, epoch, revision: 1, addedBy };
   }
 
   /** The cluster key that this member currently uses for sending. */
@@ -188,6 +203,11 @@ export class ClusterContext {
 
   observe(observation: ClusterObservation): void {
     this.emit({ kind: 'observe', observation });
+  }
+
+  /** Reports this member's current state and cluster ID. */
+  observeState(cause: Extract<ClusterObservation, { kind: 'cluster-state' }>['cause']): void {
+    this.observe({ kind: 'cluster-state', state: this.identity.state, clusterId: this.identity.clusterId, cause });
   }
 
   reply(request: number, result: Result<ClusterReply, ClusterError>): void {
@@ -323,13 +343,7 @@ export class ClusterContext {
   #refreshSelf(isFirstStart: boolean): void {
     const stored = this.membership.get(this.self);
     if (isFirstStart || stored === undefined) {
-      const record = {
-        ...this.profile(true),
-        id: this.self,
-        epoch: this.identity.lastEpoch,
-        revision: 1,
-        addedBy: this.self,
-      };
+      const record = this.firstRecord(this.identity.lastEpoch, this.self, true);
       this.membership.put(record);
       this.write(identityWrite(this.identity), memberWrite(record));
       return;

@@ -264,12 +264,7 @@ export class Cluster implements Core<ClusterEvent, ClusterOutput> {
     context.startedMs = context.nowMs;
     for (const { id } of context.peers()) context.statuses.restore(id, this.#storedStatuses.get(id), context.wallMs);
     context.statuses.met(context.self, context.wallMs);
-    context.observe({
-      kind: 'cluster-state',
-      state: context.identity.state,
-      clusterId: context.identity.clusterId,
-      cause: 'start',
-    });
+    context.observeState('start');
     if (this.#newcomer.isOpenToStrangers()) context.observe({ kind: 'health-warning', reason: openToStrangers });
     context.membersChanged();
     context.handlersChanged();

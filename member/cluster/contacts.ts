@@ -184,22 +184,11 @@ export class Contacts {
   }
 
   #syncWhenDue(member: MemberId, rpc: string, { sync }: Contact): void {
-    const { membership, handlers, identity, nowMs } = this.#context;
+    const { membership, nowMs } = this.#context;
     if (sync.isUnderWay || nowMs < sync.nextAtMs) return;
     sync.isUnderWay = true;
-    const request = {
-      kind: 'sync-members',
-      membership: membership.state(),
-      handlersDigest: handlers.digest(),
-      keys: identity.keys,
-      sendingKey: this.#context.sendingKey.id,
-    } as const;
-    this.#context.call(
-      { kind: 'sync-members', member, generation: membership.generation },
-      rpc,
-      request,
-      syncTimeoutMs,
-    );
+    const purpose = { kind: 'sync-members', member, generation: membership.generation } as const;
+    this.#context.call(purpose, rpc, this.#context.syncRequest(), syncTimeoutMs);
   }
 
   #needsDial(member: MemberId): boolean {

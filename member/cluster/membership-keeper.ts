@@ -82,6 +82,21 @@ export class MembershipKeeper {
     this.afterChange();
   }
 
+  /** Removes a member that has itself reported leaving the cluster. `epoch` is the epoch that it had when it left. */
+  removeDeparted({ id, rpc }: MemberRecord, epoch: number): void {
+    this.remove(this.#context.removal({ id, epoch, by: id, rpc, isTold: true }));
+  }
+
+  /** Leaves the cluster because `by` has removed this member. Does nothing if it has been added again since. */
+  acceptRemoval(epoch: number, by: MemberId): void {
+    const context = this.#context;
+    const record = context.selfRecord();
+    if (epoch < record.epoch) return;
+    const removal = context.removal({ id: context.self, epoch, by, rpc: record.rpc, isTold: true });
+    context.membership.remove(removal);
+    this.leave(removal, record);
+  }
+
   markTold(member: MemberId): void {
     const removal = this.#context.membership.removal(member);
     if (removal !== undefined && !removal.isTold)
@@ -94,26 +109,12 @@ export class MembershipKeeper {
     if (refusal.kind !== 'removed' && refusal.kind !== 'departed') return;
     if (refusal.clusterId !== context.identity.clusterId || !context.isInitialized) return;
     if (refusal.kind === 'removed') {
-      const record = context.selfRecord();
-      if (refusal.member !== context.self || refusal.epoch < record.epoch) return;
-      const removal = context.removal({
-        id: context.self,
-        epoch: refusal.epoch,
-        by: refusal.by,
-        rpc: record.rpc,
-        isTold: true,
-      });
-      context.membership.remove(removal);
-      this.leave(removal, record);
+      if (refusal.member === context.self) this.acceptRemoval(refusal.epoch, refusal.by);
       return;
     }
     const record = context.membership.get(refusal.member);
     if (refusal.member === context.self || (callee !== null && callee !== refusal.member)) return;
-    if (record !== undefined && refusal.epoch >= record.epoch) {
-      this.remove(
-        context.removal({ id: record.id, epoch: refusal.epoch, by: record.id, rpc: record.rpc, isTold: true }),
-      );
-    }
+    if (record !== undefined && refusal.epoch >= record.epoch) this.removeDeparted(record, refusal.epoch);
     this.markTold(refusal.member);
   }
 
@@ -180,12 +181,12 @@ export class MembershipKeeper {
       lastEpoch: epoch + 1,
     });
     context.setIdentity(fresh);
-    const self = { ...context.profile(true), id: context.self, epoch: epoch + 1, revision: 1, addedBy: context.self };
+    const self = context.firstRecord(epoch + 1, context.self, true);
     context.membership.reset(self);
     context.write(memberWrite(self));
     context.membersLeftEarly();
     context.observe({ kind: 'member-removed', member: context.self, by: removal.by });
-    context.observe({ kind: 'cluster-state', state: 'uninitialized', clusterId: fresh.clusterId, cause: 'removed' });
+    context.observeState('removed');
     const meta = context.metadata();
     if (meta.ok) context.emit({ kind: 'restart-gossip', meta: meta.value });
     this.#onLeft();
@@ -236,12 +237,7 @@ export class MembershipKeeper {
     const context = this.#context;
     if (context.isInitialized || context.peers().length === 0) return;
     context.setIdentity({ ...context.identity, state: 'initialized' });
-    context.observe({
-      kind: 'cluster-state',
-      state: 'initialized',
-      clusterId: context.identity.clusterId,
-      cause: 'founded',
-    });
+    context.observeState('founded');
   }
 
   #added(record: MemberRecord): void {

@@ -3,12 +3,11 @@
  * transaction before the response is sent, so joining is atomic (rule D8).
  */
 import { present } from '../base/assert.ts';
-import { clusterId as toClusterId } from '../base/ids.ts';
 import type { Adder } from './adding.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import { isSameDefinition } from './handler-table.ts';
 import type { MembershipKeeper } from './membership-keeper.ts';
-import type { HelloReply, HelloRequest, InviteReply, InviteRefusal, InviteRequest, SettleRequest } from './messages.ts';
+import type { HelloReply, HelloRequest, InviteRefusal, InviteRequest, SettleRequest } from './messages.ts';
 import { deletion, handlerJson, handlerRowKey, handlerWrite, memberWrite, removedWrite } from './stored-state.ts';
 import { findVersionMismatch } from './versions.ts';
 
@@ -69,11 +68,8 @@ export class Newcomer {
     const refusal: InviteRefusal | null = isAdder ? this.#refusal(request) : { kind: 'join-secret' };
     if (refusal !== null) return this.#context.answer(token, { kind: 'invite', outcome: refusal });
     const handlersSetAside = this.#join(request);
-    const reply: InviteReply = {
-      kind: 'invite',
-      outcome: { kind: 'joined', record: this.#context.selfRecord(), handlersSetAside },
-    };
-    this.#context.answer(token, reply);
+    const record = this.#context.selfRecord();
+    this.#context.answer(token, { kind: 'invite', outcome: { kind: 'joined', record, handlersSetAside } });
   }
 
   /**
@@ -148,19 +144,13 @@ export class Newcomer {
   #join(request: InviteRequest): readonly string[] {
     const context = this.#context;
     for (const member of context.invitations.keys()) this.#keeper.dropInvitation(member);
-    const self = {
-      ...context.profile(false),
-      id: context.self,
-      epoch: request.epoch,
-      revision: 1,
-      addedBy: request.adder,
-    };
+    const self = context.firstRecord(request.epoch, request.adder, false);
     // Record that we left the old cluster. A member that we once invited to that cluster may still call us, and must
     // then be told that we have left.
     context.depart(context.selfRecord().epoch);
     context.setIdentity({
       memberId: context.self,
-      clusterId: toClusterId(request.clusterId),
+      clusterId: request.clusterId,
       key: present(
         request.keys.find(({ id }) => id === request.sendingKey),
         'the key in use',
@@ -177,7 +167,7 @@ export class Newcomer {
     for (const { id } of added) context.statuses.met(id, context.wallMs);
     const handlersSetAside = this.#mergeHandlers(request);
     context.handlersChanged();
-    context.observe({ kind: 'cluster-state', state: 'initialized', clusterId: request.clusterId, cause: 'joined' });
+    context.observeState('joined');
     context.observe({ kind: 'member-added', member: context.self, by: request.adder });
     context.emit({ kind: 'keys-changed' });
     context.updateMetadata();

@@ -177,14 +177,8 @@ export class Remover {
 
   tell(token: number, request: TellRemovedRequest): void {
     const context = this.#context;
-    const record = context.selfRecord();
     const isKnown = request.member === context.self && request.clusterId === context.identity.clusterId;
-    if (isKnown && request.epoch >= record.epoch) {
-      const { epoch, by } = request;
-      const removal = context.removal({ id: context.self, epoch, by, rpc: record.rpc, isTold: true });
-      context.membership.remove(removal);
-      this.#keeper.leave(removal, record);
-    }
+    if (isKnown) this.#keeper.acceptRemoval(request.epoch, request.by);
     context.answer(token, { kind: 'tell-removed', isKnown });
   }
 
