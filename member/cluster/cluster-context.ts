@@ -10,6 +10,7 @@ import type { CallPurpose } from './call-purpose.ts';
 import { freshKey, type ClusterKey } from './cluster-key.ts';
 import type { ClusterError, ClusterOptions, ClusterOutput, ClusterReply } from './cluster-io.ts';
 import type { Credentials, Refusal } from './credentials.ts';
+import type { HandlerEntry } from './handler-entry.ts';
 import { HandlerTable } from './handler-table.ts';
 import { createHybridClock, type HybridClock } from './hybrid-clock.ts';
 import { Membership } from './membership.ts';
@@ -19,7 +20,10 @@ import { encodeMetadata } from './metadata.ts';
 import type { RpcCall } from './rpc-port.ts';
 import { StatusBoard } from './status-board.ts';
 import {
+  deletion,
   departedWrite,
+  handlerRowKey,
+  handlerWrite,
   identityWrite,
   invitationWrite,
   memberWrite,
@@ -304,6 +308,16 @@ export class ClusterContext {
   saveInvitation(invitation: Invitation): void {
     this.invitations.set(invitation.member, invitation);
     this.write(invitationWrite(invitation));
+  }
+
+  saveHandler(entry: HandlerEntry): void {
+    this.handlers.put(entry);
+    this.write(handlerWrite(entry));
+  }
+
+  dropHandler(key: string): void {
+    this.handlers.drop(key);
+    this.write(deletion('cluster-handlers', handlerRowKey(key)));
   }
 
   takeOutputs(): readonly ClusterOutput[] {

@@ -7,10 +7,9 @@ import { earliest, type Millis } from '../base/deadline.ts';
 import type { MemberId } from '../base/ids.ts';
 import { describeClockFault, findClockFault, type ClockSeen } from './clock-check.ts';
 import type { ClusterContext } from './cluster-context.ts';
-import type { CallResult, HandlerChange } from './cluster-io.ts';
-import { handlerKey, type HandlerDefinition, type HandlerEntry } from './handler-entry.ts';
+import type { CallResult, ClusterError, HandlerChange } from './cluster-io.ts';
+import { handlerKey, splitHandlerKey, type HandlerDefinition, type HandlerEntry } from './handler-entry.ts';
 import type { HandlerReplication } from './handler-replication.ts';
-import { handlerNames } from './membership-keeper.ts';
 
 /** A handler change that is in progress. */
 export interface HandlerChanging {
@@ -99,7 +98,7 @@ export class HandlerChanger {
   }
 
   /** Why the change can't be made, using Kapacitor 1.5.4's error message. Null if the change is allowed. */
-  #problem(change: HandlerChange): { readonly code: 'failed' | 'not-found'; readonly message: string } | null {
+  #problem(change: HandlerChange): ClusterError | null {
     const { handlers } = this.#context;
     if (change.kind === 'delete') return null;
     const key = handlerKey(change.definition.topic, change.definition.id);
@@ -117,22 +116,7 @@ export class HandlerChanger {
 
   #probed(changing: HandlerChanging): void {
     const context = this.#context;
-    if (changing.silent.length > 0) {
-      this.#changings.delete(changing);
-      const statuses = changing.silent.sort().map((member) => `status of ${member} is ${this.#statusOf(member)}`);
-      return context.fail(
-        changing.request,
-        'failed',
-        `could not verify liveness of topic owners: ${statuses.join(', ')}`,
-      );
-    }
-    const fault = findClockFault(changing.clocks);
-    if (fault !== undefined) {
-      this.#changings.delete(changing);
-      context.observe({ kind: 'clock-differs', ...fault });
-      return context.fail(changing.request, 'failed', describeClockFault(fault));
-    }
-    const problem = this.#problem(changing.change);
+    const problem = this.#probeProblem(changing) ?? this.#problem(changing.change);
     if (problem !== null) {
       this.#changings.delete(changing);
       return context.fail(changing.request, problem.code, problem.message);
@@ -140,6 +124,18 @@ export class HandlerChanger {
     changing.phase = 'spreading';
     changing.deadlineMs = context.nowMs + spreadMs;
     this.#replication.changeHere(this.#entries(changing.change), changing);
+  }
+
+  /** Why the probes rule out the change: an owner did not respond, or this member's clock is wrong. */
+  #probeProblem({ silent, clocks }: HandlerChanging): ClusterError | null {
+    if (silent.length > 0) {
+      const statuses = silent.sort().map((member) => `status of ${member} is ${this.#statusOf(member)}`);
+      return { code: 'failed', message: `could not verify liveness of topic owners: ${statuses.join(', ')}` };
+    }
+    const fault = findClockFault(clocks);
+    if (fault === undefined) return null;
+    this.#context.observe({ kind: 'clock-differs', ...fault });
+    return { code: 'failed', message: describeClockFault(fault) };
   }
 
   /**
@@ -167,7 +163,7 @@ export class HandlerChanger {
 
   #entry(key: string, definition: HandlerDefinition | null, change: 'created' | 'updated' | 'deleted'): HandlerEntry {
     const context = this.#context;
-    context.observe({ kind: 'handler-changed', ...handlerNames(key), change, by: context.self });
+    context.observe({ kind: 'handler-changed', ...splitHandlerKey(key), change, by: context.self });
     return { key, stamp: context.clock.next(context.wallMs, context.self), definition, acks: [] };
   }
 }

@@ -49,9 +49,9 @@ export function handlerKey(topic: string, id: string): string {
 }
 
 /** Splits a key. Neither topics nor IDs contain a slash. */
-export function splitHandlerKey(key: string): { readonly topic: string; readonly id: string } {
+export function splitHandlerKey(key: string): { readonly topic: string; readonly handler: string } {
   const slash = key.indexOf('/');
-  return { topic: key.slice(0, slash), id: key.slice(slash + 1) };
+  return { topic: key.slice(0, slash), handler: key.slice(slash + 1) };
 }
 
 export function membershipKey(id: MemberId, epoch: number): string {

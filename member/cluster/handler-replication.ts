@@ -6,10 +6,16 @@ import type { MemberId } from '../base/ids.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import type { CallResult } from './cluster-io.ts';
 import type { HandlerChanging } from './handler-changing.ts';
-import { membershipKey, type HandlerEntry, type HandlerSummary } from './handler-entry.ts';
+import {
+  membershipKey,
+  splitHandlerKey,
+  type HandlerEntry,
+  type HandlerSummary,
+  type TombstoneAcks,
+} from './handler-entry.ts';
 import { takeChunk } from './handler-table.ts';
-import { handlerNames, type MembershipKeeper } from './membership-keeper.ts';
-import { deletion, handlerRowKey, handlerWrite } from './stored-state.ts';
+import type { MembershipKeeper } from './membership-keeper.ts';
+import { handlerWrite } from './stored-state.ts';
 
 const pushTimeoutMs = 5_000;
 
@@ -50,10 +56,7 @@ export class HandlerReplication {
     // The hashes match, so the peer has stored every tombstone that this member has.
     const tombstones = handlers.tombstones();
     if (tombstones.length === 0) return;
-    this.#keeper.acknowledge(
-      tombstones.map(({ key }) => key),
-      [membershipKey(member, record.epoch), this.#ownMembership()],
-    );
+    this.#acknowledge(tombstones, [membershipKey(member, record.epoch), this.#ownMembership()]);
     this.#keeper.collectTombstones();
   }
 
@@ -68,7 +71,7 @@ export class HandlerReplication {
       // what `droppable` checks.
       .filter(handlers.droppable())
       .map(({ key }) => key);
-    for (const item of summary) if (item.isDeleted) this.#acknowledgeSame(item.key, item);
+    for (const item of summary) if (item.isDeleted) this.#acknowledgeSame(item);
     const { newer, hasMore, wanted } = handlers.compare(summary);
     const acks = handlers
       .tombstones()
@@ -96,7 +99,7 @@ export class HandlerReplication {
     if (!result.ok || result.value.kind !== 'sync-handlers') return false;
     const reply = result.value;
     this.#take(reply.newer);
-    for (const acks of reply.acks) this.#acknowledgeSame(acks.key, acks);
+    for (const acks of reply.acks) this.#acknowledgeSame(acks);
     for (const key of reply.collected) this.#dropCollected(key);
     this.#keeper.collectTombstones();
     const wanted = reply.wanted.flatMap((key) => this.#context.handlers.get(key) ?? []);
@@ -116,10 +119,8 @@ export class HandlerReplication {
   ): boolean {
     const record = this.#context.membership.get(member);
     if (record === undefined || !result.ok || result.value.kind !== 'push-handlers') return false;
-    this.#keeper.acknowledge(
-      entries.filter((entry) => entry.definition === null).map(({ key }) => key),
-      [membershipKey(member, record.epoch)],
-    );
+    const tombstones = entries.filter((entry) => entry.definition === null);
+    this.#acknowledge(tombstones, [membershipKey(member, record.epoch)]);
     this.#keeper.collectTombstones();
     if (rest.length > 0) this.#push(member, record.rpc, rest, null);
     return true;
@@ -130,12 +131,8 @@ export class HandlerReplication {
   }
 
   #compare(member: MemberId, rpc: string): void {
-    this.#context.call(
-      { kind: 'sync-handlers', member },
-      rpc,
-      { kind: 'sync-handlers', summary: this.#context.handlers.summary() },
-      pushTimeoutMs,
-    );
+    const request = { kind: 'sync-handlers', summary: this.#context.handlers.summary() } as const;
+    this.#context.call({ kind: 'sync-handlers', member }, rpc, request, pushTimeoutMs);
   }
 
   #push(member: MemberId, rpc: string, entries: readonly HandlerEntry[], changing: HandlerChanging | null): void {
@@ -161,7 +158,7 @@ export class HandlerReplication {
         this.#observe(entry, held);
         this.#put(entry);
       } else if (entry.definition === null) {
-        this.#acknowledgeSame(entry.key, entry);
+        this.#acknowledgeSame(entry);
       }
     }
     if (isChanged) context.handlersChanged();
@@ -170,13 +167,19 @@ export class HandlerReplication {
 
   #put(entry: HandlerEntry): void {
     const acks = entry.definition === null ? [...new Set([...entry.acks, this.#ownMembership()])].sort() : [];
-    const held = { ...entry, acks };
-    this.#context.handlers.put(held);
-    this.#context.write(handlerWrite(held));
+    this.#context.saveHandler({ ...entry, acks });
   }
 
-  #acknowledgeSame(key: string, { stamp, acks }: Pick<HandlerEntry, 'stamp' | 'acks'>): void {
-    const entry = this.#context.handlers.acknowledge({ key, stamp, acks });
+  /** Adds acknowledgements to the tombstones that this member has for these entries' keys. */
+  #acknowledge(entries: readonly HandlerEntry[], acks: readonly string[]): void {
+    for (const { key } of entries) {
+      const held = this.#context.handlers.get(key);
+      if (held !== undefined) this.#acknowledgeSame({ ...held, acks });
+    }
+  }
+
+  #acknowledgeSame(acks: TombstoneAcks): void {
+    const entry = this.#context.handlers.acknowledge(acks);
     if (entry !== undefined) this.#context.write(handlerWrite(entry));
   }
 
@@ -185,17 +188,14 @@ export class HandlerReplication {
    * every member has acknowledged it.
    */
   #dropCollected(key: string): void {
-    const held = this.#context.handlers.get(key);
-    if (held === undefined || held.definition !== null) return;
-    this.#context.handlers.drop(key);
-    this.#context.write(deletion('cluster-handlers', handlerRowKey(key)));
+    if (this.#context.handlers.get(key)?.definition === null) this.#context.dropHandler(key);
   }
 
   #observe(entry: HandlerEntry, held: HandlerEntry | undefined): void {
     const isNew = held === undefined || held.definition === null;
     if (entry.definition === null && isNew) return;
     const change = entry.definition === null ? 'deleted' : isNew ? 'created' : 'updated';
-    this.#context.observe({ kind: 'handler-changed', ...handlerNames(entry.key), change, by: entry.stamp.by });
+    this.#context.observe({ kind: 'handler-changed', ...splitHandlerKey(entry.key), change, by: entry.stamp.by });
   }
 
   #ownMembership(): string {

@@ -86,11 +86,6 @@ export class HandlerTable {
     this.#digest = undefined;
   }
 
-  clear(): void {
-    this.#entries.clear();
-    this.#digest = undefined;
-  }
-
   tombstones(): readonly HandlerEntry[] {
     return [...this.#entries.values()].filter((entry) => entry.definition === null);
   }

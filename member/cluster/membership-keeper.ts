@@ -3,11 +3,11 @@ import { clusterId, randomUuid, type MemberId } from '../base/ids.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import type { CallResult } from './cluster-io.ts';
 import type { Refusal } from './credentials.ts';
-import { membershipKey, splitHandlerKey } from './handler-entry.ts';
+import { membershipKey } from './handler-entry.ts';
 import type { MemberRecord, MembershipState, RemovedRecord } from './member-record.ts';
 import type { Namesake } from './namesake.ts';
 import { findSettingsMismatches } from './settings-agreement.ts';
-import { deletion, handlerJson, handlerRowKey, handlerWrite, memberWrite, removedWrite } from './stored-state.ts';
+import { deletion, handlerJson, memberWrite, removedWrite } from './stored-state.ts';
 
 const askTimeoutMs = 2_000;
 
@@ -165,12 +165,11 @@ export class MembershipKeeper {
     for (const { id } of context.membership.members())
       context.write(deletion('cluster-members', id), deletion('cluster-statuses', id));
     for (const id of context.invitations.keys()) context.write(deletion('cluster-invitations', id));
-    for (const { key } of context.handlers.entries()) context.write(deletion('cluster-handlers', handlerRowKey(key)));
+    for (const { key } of context.handlers.entries()) context.dropHandler(key);
     context.depart(removal.epoch);
     context.departure = { clusterId: left, epoch: removal.epoch };
     context.write(removedWrite({ ...removal, isTold: true }));
     context.invitations.clear();
-    context.handlers.clear();
     context.statuses.clear();
     context.forgetCalls();
     // The old cluster's keys are stored in the identity, so replacing the identity discards them too (rule D28).
@@ -200,18 +199,7 @@ export class MembershipKeeper {
     const context = this.#context;
     const memberships = context.membership.members().map(({ id, epoch }) => membershipKey(id, epoch));
     for (const { key, acks } of context.handlers.tombstones().filter(context.handlers.droppable())) {
-      if (!memberships.every((membership) => acks.includes(membership))) continue;
-      context.handlers.drop(key);
-      context.write(deletion('cluster-handlers', handlerRowKey(key)));
-    }
-  }
-
-  acknowledge(keys: readonly string[], acks: readonly string[]): void {
-    for (const key of keys) {
-      const held = this.#context.handlers.get(key);
-      const entry =
-        held === undefined ? undefined : this.#context.handlers.acknowledge({ key, stamp: held.stamp, acks });
-      if (entry !== undefined) this.#context.write(handlerWrite(entry));
+      if (memberships.every((membership) => acks.includes(membership))) context.dropHandler(key);
     }
   }
 
@@ -257,10 +245,4 @@ export class MembershipKeeper {
     if (context.membership.get(removal.id) !== undefined) return;
     context.write(deletion('cluster-members', removal.id), deletion('cluster-statuses', removal.id));
   }
-}
-
-/** Splits a handler's key into its topic and handler ID, for use in observations. */
-export function handlerNames(key: string): { readonly topic: string; readonly handler: string } {
-  const { topic, id } = splitHandlerKey(key);
-  return { topic, handler: id };
 }

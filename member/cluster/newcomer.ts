@@ -8,7 +8,7 @@ import type { ClusterContext } from './cluster-context.ts';
 import { isSameDefinition } from './handler-table.ts';
 import type { MembershipKeeper } from './membership-keeper.ts';
 import type { HelloReply, HelloRequest, InviteRefusal, InviteRequest, SettleRequest } from './messages.ts';
-import { deletion, handlerJson, handlerRowKey, handlerWrite, memberWrite, removedWrite } from './stored-state.ts';
+import { handlerJson, memberWrite, removedWrite } from './stored-state.ts';
 import { findVersionMismatch } from './versions.ts';
 
 /** An invitation is rejected as implausible if its epoch exceeds the member's last epoch by more than this. */
@@ -183,20 +183,16 @@ export class Newcomer {
   #mergeHandlers(request: InviteRequest): readonly string[] {
     const context = this.#context;
     const own = context.handlers.entries();
-    for (const { key } of own) context.write(deletion('cluster-handlers', handlerRowKey(key)));
-    context.handlers.clear();
+    for (const { key } of own) context.dropHandler(key);
     for (const entry of request.handlers) {
       context.clock.observe(entry.stamp);
-      context.handlers.put(entry);
-      context.write(handlerWrite(entry));
+      context.saveHandler(entry);
     }
     const setAside = own.filter(({ key, definition }) => {
       if (definition === null) return false;
       const held = context.handlers.definition(key);
       if (held !== undefined) return !isSameDefinition(held, definition);
-      const entry = { key, stamp: context.clock.next(context.wallMs, context.self), definition, acks: [] };
-      context.handlers.put(entry);
-      context.write(handlerWrite(entry));
+      context.saveHandler({ key, stamp: context.clock.next(context.wallMs, context.self), definition, acks: [] });
       return false;
     });
     if (setAside.length === 0) return [];
