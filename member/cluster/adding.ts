@@ -121,7 +121,7 @@ export class Adder {
   /** Aborts all `member add` operations, because this member has left its cluster. */
   abort(): void {
     for (const adding of this.#addings)
-      this.#error(adding, 'conflict', 'this member was removed from its cluster in the meantime');
+      this.#conflict(adding, 'this member was removed from its cluster in the meantime');
   }
 
   #hello(adding: Adding): void {
@@ -137,17 +137,13 @@ export class Adder {
     const context = this.#context;
     if (hello.member === context.self) {
       const isCopy = hello.rpc !== '' && hello.rpc !== context.options.addresses.rpc;
-      if (isCopy) return this.#error(adding, 'conflict', describeCopy(adding.address, 'this member'));
+      if (isCopy) return this.#conflict(adding, describeCopy(adding.address, 'this member'));
       return this.#error(adding, 'bad-request', `cannot add ${adding.address}: it is this member itself`);
     }
     const mismatch = findVersionMismatch(context.options.versions, hello.versions);
-    if (mismatch !== null) return this.#error(adding, 'conflict', `cannot add member ${hello.member}: ${mismatch}`);
+    if (mismatch !== null) return this.#conflict(adding, `cannot add member ${hello.member}: ${mismatch}`);
     if (hello.clusteringRefusal !== null)
-      return this.#error(
-        adding,
-        'conflict',
-        `member ${hello.member} cannot join a cluster: ${hello.clusteringRefusal}`,
-      );
+      return this.#conflict(adding, `member ${hello.member} cannot join a cluster: ${hello.clusteringRefusal}`);
     adding.member = hello.member;
     const record = context.membership.get(hello.member);
     if (hello.state === 'initialized') {
@@ -161,7 +157,7 @@ export class Adder {
     }
     const isAlive = record !== undefined && context.statuses.of(record.id).status === 'alive';
     if (isAlive && hello.departedEpoch < record.epoch && hello.rpc !== record.rpc)
-      return this.#error(adding, 'conflict', describeCopy(adding.address, `the member at ${record.rpc}`));
+      return this.#conflict(adding, describeCopy(adding.address, `the member at ${record.rpc}`));
     const { departedEpoch, departedProof } = hello;
     if (record !== undefined && departedEpoch >= record.epoch) {
       // The member being added left this cluster earlier, but we were never notified.
@@ -178,9 +174,8 @@ export class Adder {
   #sync(adding: Adding): void {
     const context = this.#context;
     if (adding.hellos >= helloLimit)
-      return this.#error(
+      return this.#conflict(
         adding,
-        'conflict',
         `member at ${adding.address} disagrees with this member about its membership: try again`,
       );
     adding.phase = 'sync';
@@ -238,14 +233,14 @@ export class Adder {
         return;
       case 'busy':
       case 'stale':
-        if (adding.hellos >= 20) return this.#error(adding, 'conflict', `member ${who} is busy: try again`);
+        if (adding.hellos >= 20) return this.#conflict(adding, `member ${who} is busy: try again`);
         adding.phase = 'retry';
         adding.resumeAtMs = this.#context.nowMs + 200 + randomBelow(this.#context.random, 400);
         return;
       case 'join-secret':
         return this.#differentSecret(adding);
       case 'refused':
-        return this.#error(adding, 'conflict', `member ${who} refuses: ${refusal.reason}`);
+        return this.#conflict(adding, `member ${who} refuses: ${refusal.reason}`);
     }
   }
 
@@ -283,7 +278,7 @@ export class Adder {
   }
 
   #otherCluster(adding: Adding, member: string, clusterId: string): void {
-    this.#error(adding, 'conflict', `member ${member} is already part of another cluster: ${clusterId}`);
+    this.#conflict(adding, `member ${member} is already part of another cluster: ${clusterId}`);
   }
 
   #failed(adding: Adding, failure: RpcFailure): void {
@@ -307,30 +302,25 @@ export class Adder {
     if (failure.kind === 'untrusted' && adding.hellos < helloLimit) return this.#hello(adding);
     if (failure.kind === 'untrusted') {
       const claim = `member at ${address} says that it is in this cluster, but does not know its key`;
-      return this.#error(adding, 'conflict', `${claim}: start it again with an empty data folder`);
+      return this.#conflict(adding, `${claim}: start it again with an empty data folder`);
     }
     if (failure.refusal.kind === 'versions')
-      return this.#error(adding, 'conflict', `cannot add ${address}: ${describeVersionMismatch(failure.refusal)}`);
-    this.#error(adding, 'conflict', `member at ${address} refuses: ${failure.refusal.kind}`);
+      return this.#conflict(adding, `cannot add ${address}: ${describeVersionMismatch(failure.refusal)}`);
+    this.#conflict(adding, `member at ${address} refuses: ${failure.refusal.kind}`);
   }
 
   #differentSecret(adding: Adding): void {
     const who = adding.member ?? adding.address;
     const advice = 'set [rpc] join-secret to the same text on both members and restart them';
-    this.#error(
+    this.#conflict(
       adding,
-      'conflict',
       `cannot add member ${who}: its join secret differs from this member's. To allow it, ${advice}`,
     );
   }
 
   #timedOut(adding: Adding): void {
-    const isBusy = adding.phase === 'retry';
-    this.#error(
-      adding,
-      isBusy ? 'conflict' : 'unreachable',
-      `member at ${adding.address} ${isBusy ? 'is busy: try again' : 'does not answer'}`,
-    );
+    if (adding.phase === 'retry') this.#conflict(adding, `member at ${adding.address} is busy: try again`);
+    else this.#error(adding, 'unreachable', `member at ${adding.address} does not answer`);
   }
 
   /**
@@ -345,6 +335,10 @@ export class Adder {
   /** Withdraws this operation's invitation, unless a later invitation to the same member has replaced it. */
   #withdraw({ member, epoch }: Adding): void {
     if (member !== null && this.#context.invitations.get(member)?.epoch === epoch) this.#keeper.dropInvitation(member);
+  }
+
+  #conflict(adding: Adding, message: string): void {
+    this.#error(adding, 'conflict', message);
   }
 
   #error(adding: Adding, code: ClusterError['code'], message: string): void {
