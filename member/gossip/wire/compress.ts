@@ -1,38 +1,27 @@
 /** The `compress` message type. It wraps another message of the same kind (packet or stream), compressed with LZW. */
 import { err, type Result } from '../../base/result.ts';
-import { nilBytes, ByteSink } from './bytes.ts';
+import { ByteSink } from './bytes.ts';
 import { lzwCompress, lzwDecompress, type PlainBudget } from './lzw.ts';
 import { typeByte } from './message-type.ts';
-import type { MsgpackReader } from './msgpack-reader.ts';
+import { MsgpackReader } from './msgpack-reader.ts';
 import { MsgpackWriter } from './msgpack-writer.ts';
 import type { RejectReason } from './reject-reason.ts';
+import { bytes, uint, WireMap } from './wire-map.ts';
 
 const lzwAlgorithm = 0;
+const body = new WireMap({ algorithm: ['Algo', uint(0xff)], packed: ['Buf', bytes] });
 
 export function writeCompressed(message: Uint8Array): Uint8Array {
   const packed = lzwCompress(message);
   const sink = new ByteSink(packed.length + 20);
   sink.byte(typeByte.compress);
-  return new MsgpackWriter(sink).map(2).text('Algo').uint(lzwAlgorithm).text('Buf').bytes(packed).done();
+  return body.write(new MsgpackWriter(sink), { algorithm: lzwAlgorithm, packed }).done();
 }
 
-export interface CompressedBody {
-  readonly algorithm: number;
-  readonly packed: Uint8Array;
-}
-
-export function readCompressedBody(reader: MsgpackReader): CompressedBody {
-  let algorithm = lzwAlgorithm;
-  let packed = nilBytes;
-  reader.map((key) => {
-    if (key === 'Algo') algorithm = reader.uint(0xff);
-    else if (key === 'Buf') packed = reader.bytes();
-    else reader.skip();
-  });
-  return { algorithm, packed };
-}
-
-export function decompressBody(body: CompressedBody, budget: PlainBudget): Result<Uint8Array, RejectReason> {
-  if (body.algorithm !== lzwAlgorithm) return err('unknown-algorithm');
-  return lzwDecompress(body.packed, budget);
+/** Returns the inner message. `message` starts at its type byte. The error is `truncated` if it is incomplete. */
+export function readCompressed(message: Uint8Array, budget: PlainBudget): Result<Uint8Array, RejectReason> {
+  const reader = new MsgpackReader(message, 1);
+  const { algorithm, packed } = body.read(reader);
+  if (reader.failure !== null) return err(reader.failure);
+  return algorithm === lzwAlgorithm ? lzwDecompress(packed, budget) : err('unknown-algorithm');
 }

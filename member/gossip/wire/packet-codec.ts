@@ -6,11 +6,10 @@ import { encryptionOverhead, open, seal } from './encryption.ts';
 import { compoundHeaderOverhead, readCompound } from './compound.ts';
 import { concatBytes } from './bytes.ts';
 import { crc32 } from '../../base/crc32.ts';
-import { decompressBody, readCompressedBody, writeCompressed } from './compress.ts';
+import { readCompressed, writeCompressed } from './compress.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { labelOverhead, withLabel, withoutLabel } from './label.ts';
 import { limits } from '../settings.ts';
-import { MsgpackReader } from './msgpack-reader.ts';
 import { outgoingEncryption, type Envelope } from './envelope.ts';
 import type { PacketMessage } from './message.ts';
 import { readPacketMessage } from './message-codec.ts';
@@ -98,7 +97,9 @@ class MessageCollector implements PacketReading {
     } else if (bytes[0] === typeByte.compound) {
       this.#collectCompound(bytes.subarray(1), depth);
     } else if (bytes[0] === typeByte.compress) {
-      this.#collectCompressed(bytes, depth);
+      const plain = readCompressed(bytes, this.#budget);
+      if (plain.ok) this.collect(plain.value, depth + 1);
+      else this.rejections.push(plain.error);
     } else {
       const message = readPacketMessage(bytes);
       if (message.ok) this.messages.push(message.value);
@@ -114,16 +115,5 @@ class MessageCollector implements PacketReading {
     }
     for (const part of compound.value.parts) this.collect(part, depth + 1);
     if (compound.value.missing > 0) this.rejections.push('truncated');
-  }
-
-  #collectCompressed(bytes: Uint8Array, depth: number): void {
-    const reader = new MsgpackReader(bytes, 1);
-    const body = readCompressedBody(reader);
-    const plain = reader.failure === null ? decompressBody(body, this.#budget) : err(reader.failure);
-    if (!plain.ok) {
-      this.rejections.push(plain.error);
-      return;
-    }
-    this.collect(plain.value, depth + 1);
   }
 }

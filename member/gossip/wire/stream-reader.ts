@@ -5,7 +5,7 @@
 import { nilBytes, ByteSink, concatBytes } from './bytes.ts';
 import { open } from './encryption.ts';
 import type { Envelope } from './envelope.ts';
-import { decompressBody, readCompressedBody } from './compress.ts';
+import { readCompressed } from './compress.ts';
 import { withoutLabel } from './label.ts';
 import type { StreamMessage, SyncRecord } from './message.ts';
 import { errorReply, packetMaps, syncHeader, syncRecord, userHeader, type SyncHeader } from './message-codec.ts';
@@ -109,12 +109,8 @@ export class StreamReader {
 
   #decompress(bytes: Uint8Array): StreamReading | null {
     if (bytes[0] !== typeByte.compress) return null;
-    const reader = new MsgpackReader(bytes, 1);
-    const body = readCompressedBody(reader);
-    if (reader.failure === 'truncated') return incomplete;
-    if (reader.failure !== null) return rejected(reader.failure, true);
-    const plain = decompressBody(body, { bytes: limits.decompressedBytes });
-    if (!plain.ok) return rejected(plain.error, true);
+    const plain = readCompressed(bytes, { bytes: limits.decompressedBytes });
+    if (!plain.ok) return plain.error === 'truncated' ? incomplete : rejected(plain.error, true);
     this.#hold(plain.value);
     this.#isWhole = true;
     return null;
