@@ -11,6 +11,14 @@ import type { StreamMessage } from './wire/message.ts';
 import { writeStreamMessage } from './wire/message-codec.ts';
 import type { RejectReason } from './wire/reject-reason.ts';
 
+/** These error texts use memberlist's wording, because operators search for it. */
+const rejectionTexts: Partial<Record<RejectReason, string>> = {
+  'no-key': 'remote state is encrypted and encryption is not configured',
+  'not-encrypted': 'encryption is configured but remote state is not encrypted',
+  decrypt: 'no installed keys could decrypt the message',
+  'too-large': 'remote node state is larger than limit',
+};
+
 export function handleStreamOutcome(state: GossipState, outcome: StreamOutcome | null): void {
   if (outcome === null) return;
   if (outcome.kind === 'failed') {
@@ -26,7 +34,8 @@ export function handleStreamOutcome(state: GossipState, outcome: StreamOutcome |
     const { stream, from, reading } = outcome;
     const refusal = reading.kind === 'message' ? handleRequest(state, stream, from, reading.message) : reading.reason;
     if (reading.kind === 'rejected' && reading.isAnswered) {
-      answerStream(state, stream, writeStreamMessage({ kind: 'error', text: rejectionText(reading.reason) }));
+      const text = rejectionTexts[reading.reason] ?? `unreadable message: ${reading.reason}`;
+      answerStream(state, stream, writeStreamMessage({ kind: 'error', text }));
     }
     if (refusal !== null) observeRejection(state, from, refusal);
     closeStream(state, stream);
@@ -92,23 +101,5 @@ function concludeRequest(state: GossipState, to: Endpoint, purpose: StreamPurpos
     case 'ping':
       // A failed ping needs no handling here, because the probe that sent it times out on its own.
       return;
-  }
-}
-
-/**
- * Returns the error text for a rejection. Uses memberlist's wording where possible, because operators search for it.
- */
-function rejectionText(reason: RejectReason): string {
-  switch (reason) {
-    case 'no-key':
-      return 'remote state is encrypted and encryption is not configured';
-    case 'not-encrypted':
-      return 'encryption is configured but remote state is not encrypted';
-    case 'decrypt':
-      return 'no installed keys could decrypt the message';
-    case 'too-large':
-      return 'remote node state is larger than limit';
-    default:
-      return `unreadable message: ${reason}`;
   }
 }

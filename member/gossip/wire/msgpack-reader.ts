@@ -3,6 +3,17 @@ import type { RejectReason } from './reject-reason.ts';
 
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
+/** A number of bytes for each type byte. */
+type Widths = Readonly<Record<number, number>>;
+
+const floatWidths: Widths = { 0xca: 4, 0xcb: 8 };
+const integerWidths: Widths = { 0xcc: 1, 0xcd: 2, 0xce: 4, 0xcf: 8, 0xd0: 1, 0xd1: 2, 0xd2: 4, 0xd3: 8 };
+/** Includes the byte that holds the extension's own type. */
+const fixedExtensionWidths: Widths = { 0xd4: 2, 0xd5: 3, 0xd6: 5, 0xd7: 9, 0xd8: 17 };
+/** The width of the length prefix for `bin` and `str` values, and for extensions. */
+const rawLengthWidths: Widths = { 0xc4: 1, 0xc5: 2, 0xc6: 4, 0xd9: 1, 0xda: 2, 0xdb: 4 };
+const extensionLengthWidths: Widths = { 0xc7: 1, 0xc8: 2, 0xc9: 4 };
+
 /**
  * Reads both the old and new MessagePack formats from untrusted bytes. Never throws. `failure` holds the first error,
  * after which every read returns a zero value.
@@ -89,9 +100,10 @@ export class MsgpackReader {
 
   #skipScalar(type: number): void {
     if (type <= 0x7f || type >= 0xe0 || type === 0xc0 || type === 0xc2 || type === 0xc3) return;
-    const width = scalarWidth(type);
-    if (width !== null) this.#take(width);
-    else if (type >= 0xc7 && type <= 0xc9) this.#take(this.#unsigned(extensionLengthWidth(type)) + 1);
+    const width = integerWidths[type] ?? floatWidths[type] ?? fixedExtensionWidths[type];
+    const lengthWidth = extensionLengthWidths[type];
+    if (width !== undefined) this.#take(width);
+    else if (lengthWidth !== undefined) this.#take(this.#unsigned(lengthWidth) + 1);
     else this.#raw(type);
   }
 
@@ -116,21 +128,9 @@ export class MsgpackReader {
 
   #raw(type: number): Uint8Array {
     if (type >= 0xa0 && type <= 0xbf) return this.#take(type & 0x1f);
-    switch (type) {
-      case 0xc0:
-        return nilBytes;
-      case 0xc4:
-      case 0xd9:
-        return this.#take(this.#unsigned(1));
-      case 0xc5:
-      case 0xda:
-        return this.#take(this.#unsigned(2));
-      case 0xc6:
-      case 0xdb:
-        return this.#take(this.#unsigned(4));
-      default:
-        return this.#fail('type-mismatch');
-    }
+    if (type === 0xc0) return nilBytes;
+    const lengthWidth = rawLengthWidths[type];
+    return lengthWidth === undefined ? this.#fail('type-mismatch') : this.#take(this.#unsigned(lengthWidth));
   }
 
   #integer(type: number): number {
@@ -194,39 +194,4 @@ export class MsgpackReader {
 
 function isMap(type: number): boolean {
   return (type >= 0x80 && type <= 0x8f) || type === 0xde || type === 0xdf;
-}
-
-/** The number of bytes after the type byte, for numbers and fixed extensions. Null for all other types. */
-function scalarWidth(type: number): number | null {
-  switch (type) {
-    case 0xcc:
-    case 0xd0:
-      return 1;
-    case 0xcd:
-    case 0xd1:
-    case 0xd4:
-      return 2;
-    case 0xd5:
-      return 3;
-    case 0xca:
-    case 0xce:
-    case 0xd2:
-      return 4;
-    case 0xd6:
-      return 5;
-    case 0xcb:
-    case 0xcf:
-    case 0xd3:
-      return 8;
-    case 0xd7:
-      return 9;
-    case 0xd8:
-      return 17;
-    default:
-      return null;
-  }
-}
-
-function extensionLengthWidth(type: number): number {
-  return type === 0xc7 ? 1 : type === 0xc8 ? 2 : 4;
 }
