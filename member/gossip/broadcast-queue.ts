@@ -27,7 +27,6 @@ export interface FilledPacket {
 
 export class BroadcastQueue {
   #entries: Entry[] = [];
-  #isSorted = true;
   #serial = 0;
 
   get length(): number {
@@ -42,7 +41,6 @@ export class BroadcastQueue {
     const replaced = name === null ? [] : this.#entries.filter((entry) => entry.name === name);
     if (replaced.length > 0) this.#entries = this.#entries.filter((entry) => entry.name !== name);
     this.#entries.push({ name, message, token, serial: ++this.#serial, transmits: 0 });
-    this.#isSorted = false;
     return tokensOf(replaced);
   }
 
@@ -64,7 +62,6 @@ export class BroadcastQueue {
     const finished = taken.filter((entry) => entry.transmits >= transmitLimit);
     if (finished.length > 0)
       this.#entries = this.#entries.filter((entry) => entry.transmits < transmitLimit || !finished.includes(entry));
-    if (taken.length > 0) this.#isSorted = false;
     return { messages: taken.map((entry) => entry.message), finished: tokensOf(finished) };
   }
 
@@ -79,11 +76,9 @@ export class BroadcastQueue {
   }
 
   #sort(): void {
-    if (this.#isSorted) return;
     this.#entries.sort(
       (a, b) => a.transmits - b.transmits || b.message.length - a.message.length || b.serial - a.serial,
     );
-    this.#isSorted = true;
   }
 }
 

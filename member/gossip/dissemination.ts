@@ -10,10 +10,8 @@ import { transmitLimit } from './scaling.ts';
 import { limits } from './settings.ts';
 import { finishBroadcasts, type GossipState } from './state.ts';
 import { versionOf } from './versions.ts';
-import { concatBytes } from './wire/bytes.ts';
 import { compoundPartOverhead, writeCompound } from './wire/compound.ts';
 import type { Alive, Dead, MessageSource, PacketMessage, Suspect } from './wire/message.ts';
-import { typeByte } from './wire/message-type.ts';
 import { writePacketMessage } from './wire/message-codec.ts';
 import { broadcastBudget, writePacket } from './wire/packet-codec.ts';
 
@@ -35,9 +33,7 @@ export function broadcast(
 export function sendMessage(state: GossipState, to: Endpoint, message: PacketMessage): void {
   const bytes = writePacketMessage(message);
   const passengers = fillPacket(state, bytes.length);
-  const [first, ...others] = inCompounds([bytes, ...passengers]);
-  if (first !== undefined) sendBytes(state, to, first, false);
-  for (const bytes of others) sendBytes(state, to, bytes, false);
+  for (const packet of inCompounds([bytes, ...passengers])) sendBytes(state, to, packet, false);
 }
 
 /** Sends encoded messages to a known member, without adding broadcasts. */
@@ -86,7 +82,7 @@ function fillPacket(state: GossipState, usedBytes: number): readonly Uint8Array[
   if (left <= userOverhead) return own.messages;
   const user = state.userBroadcasts.fill(userOverhead, left, limit);
   finishBroadcasts(state, user.finished);
-  return [...own.messages, ...user.messages.map((payload) => concatBytes(Uint8Array.of(typeByte.user), payload))];
+  return [...own.messages, ...user.messages.map((payload) => writePacketMessage({ kind: 'user', payload }))];
 }
 
 /** A single message is sent as is. Multiple messages are combined into one or more compound messages. */

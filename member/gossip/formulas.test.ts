@@ -7,7 +7,7 @@ import { adjustAwareness, scaleByAwareness, type Awareness } from './awareness.t
 import { parseIp, formatIp } from './ip-address.ts';
 import { parseJoinAddress } from './join-address.ts';
 import { fullSyncIntervalMs, transmitLimit } from './scaling.ts';
-import { remainingSuspicionMs, suspicionTimeoutMs } from './suspicion.ts';
+import { confirmedTimeoutMs, suspicionTimeoutMs } from './suspicion.ts';
 import vectorFile from './testdata/vectors.json' with { type: 'json' };
 import type { Vectors } from './testing/conformance.ts';
 import { findIncompatibility, parseVersions } from './versions.ts';
@@ -34,7 +34,7 @@ describe('formulas', () => {
 
   test('remaining suspicion', () => {
     for (const { confirmations, k, elapsedMs, minMs, maxMs, remainingMs } of formulas.remainingSuspicion) {
-      const remaining = remainingSuspicionMs(confirmations, k, elapsedMs, minMs, maxMs);
+      const remaining = confirmedTimeoutMs(confirmations, k, minMs, maxMs) - elapsedMs;
       expect([confirmations, k, elapsedMs, remaining]).toEqual([confirmations, k, elapsedMs, remainingMs]);
     }
   });

@@ -4,10 +4,7 @@ import type { GossipSettings } from './settings.ts';
 import type { AesGcm } from './wire/aes-gcm.ts';
 
 /** A member's record as received from the network, before any processing. */
-export type OfferedMember = Pick<
-  GossipMember,
-  'name' | 'host' | 'port' | 'meta' | 'versions' | 'incarnation' | 'status'
->;
+export type OfferedMember = Omit<GossipMember, 'sinceMs'>;
 
 export interface GossipOptions {
   /** The member ID. Must be non-empty and unique in the cluster. */

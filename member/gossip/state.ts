@@ -1,7 +1,7 @@
 import { assert, present } from '../base/assert.ts';
 import { never, type Millis } from '../base/deadline.ts';
 import type { GossipObservation } from '../base/observation.ts';
-import { err, ok, type Result } from '../base/result.ts';
+import { err, ok } from '../base/result.ts';
 import { adjustAwareness, type Awareness } from './awareness.ts';
 import { BroadcastQueue, type BroadcastToken } from './broadcast-queue.ts';
 import type { Endpoint, StreamId } from './input.ts';
@@ -138,15 +138,11 @@ export function observe(state: GossipState, observation: GossipObservation): voi
 }
 
 export function replyOk(state: GossipState, request: number, value: GossipReply): void {
-  reply(state, request, ok(value));
+  state.outputs.push({ kind: 'reply', request, result: ok(value) });
 }
 
 export function replyError(state: GossipState, request: number, text: string): void {
-  reply(state, request, err(text));
-}
-
-function reply(state: GossipState, request: number, result: Result<GossipReply, string>): void {
-  state.outputs.push({ kind: 'reply', request, result });
+  state.outputs.push({ kind: 'reply', request, result: err(text) });
 }
 
 const rejectionsPerSecond = 10;

@@ -39,7 +39,7 @@ export function confirmationsOf(suspicion: Suspicion): number {
 export function confirmSuspicion(suspicion: Suspicion, accuser: string): Suspicion | null {
   if (confirmationsOf(suspicion) >= suspicion.wanted || suspicion.accusers.has(accuser)) return null;
   const accusers = new Set([...suspicion.accusers, accuser]);
-  const timeoutMs = remainingSuspicionMs(accusers.size - 1, suspicion.wanted, 0, suspicion.minMs, suspicion.maxMs);
+  const timeoutMs = confirmedTimeoutMs(accusers.size - 1, suspicion.wanted, suspicion.minMs, suspicion.maxMs);
   return { ...suspicion, accusers, deadlineMs: suspicion.startedMs + timeoutMs };
 }
 
@@ -52,15 +52,9 @@ export function suspicionTimeoutMs(mult: number, records: number, intervalMs: nu
   return (mult * Math.trunc(scale * 1000) * intervalMs) / 1000;
 }
 
-/** Returns the time left for the suspect to refute the suspicion. A negative result means that the time has run out. */
-export function remainingSuspicionMs(
-  confirmations: number,
-  wanted: number,
-  elapsedMs: number,
-  minMs: number,
-  maxMs: number,
-): number {
+/** The timeout of a suspicion that has `confirmations` of the `wanted` confirmations, measured from its start. */
+export function confirmedTimeoutMs(confirmations: number, wanted: number, minMs: number, maxMs: number): number {
   const fraction = Math.log(confirmations + 1) / Math.log(wanted + 1);
   const timeoutMs = Math.floor(maxMs - fraction * (maxMs - minMs));
-  return Math.max(timeoutMs, minMs) - elapsedMs;
+  return Math.max(timeoutMs, minMs);
 }

@@ -1,4 +1,5 @@
 /** Helpers for byte strings. */
+import { grown } from '../../base/grown.ts';
 
 /**
  * The nil byte string. The protocol distinguishes it from an empty one, so the writer checks for this exact object.
@@ -57,9 +58,6 @@ export class ByteSink {
 
   #reserve(more: number): void {
     const needed = this.#length + more;
-    if (needed <= this.#bytes.length) return;
-    const grown = new Uint8Array(Math.max(needed, 2 * this.#bytes.length));
-    grown.set(this.view());
-    this.#bytes = grown;
+    if (needed > this.#bytes.length) this.#bytes = grown(this.#bytes, Math.max(needed, 2 * this.#bytes.length));
   }
 }
