@@ -9,11 +9,10 @@ import { parseJoinAddress } from './join-address.ts';
 import { fullSyncIntervalMs, transmitLimit } from './scaling.ts';
 import { confirmedTimeoutMs, suspicionTimeoutMs } from './suspicion.ts';
 import vectorFile from './testdata/vectors.json' with { type: 'json' };
-import type { Vectors } from './testing/conformance.ts';
 import { findIncompatibility, parseVersions } from './versions.ts';
 import { encryptedLength, encryptionOverhead } from './wire/encryption.ts';
 
-const { formulas, protocolCheck, joinAddress } = vectorFile as unknown as Vectors;
+const { formulas, protocolCheck, joinAddress } = vectorFile;
 
 describe('formulas', () => {
   test('awareness', () => {

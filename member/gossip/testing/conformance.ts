@@ -1,4 +1,7 @@
-/** The format of `testdata/vectors.json`, which was generated with the real memberlist library. */
+/**
+ * Types for `testdata/vectors.json`, which was generated with the real memberlist library. Only the irregular parts are
+ * listed here. The compiler infers the others.
+ */
 
 export interface ByteString {
   readonly bytes?: string;
@@ -114,41 +117,4 @@ export interface Vectors {
       readonly finished?: readonly string[];
     }[];
   }[];
-  readonly protocolCheck: readonly {
-    readonly id: string;
-    readonly local: { readonly name: string; readonly vsn: readonly number[] };
-    readonly remote: readonly { readonly name: string; readonly state: number; readonly vsn: readonly number[] }[];
-    readonly ok: boolean;
-    readonly error?: string;
-  }[];
-  readonly joinAddress: readonly {
-    readonly in: string;
-    readonly defaultPort: number;
-    readonly error?: boolean;
-    readonly out?: readonly { readonly ip: string; readonly node: string; readonly port: number }[];
-  }[];
-  readonly formulas: {
-    readonly awareness: readonly {
-      readonly max: number;
-      readonly steps: readonly { readonly delta: number; readonly score: number; readonly probeIntervalMs: number }[];
-    }[];
-    readonly encryptOverhead: { readonly v0: number; readonly v1: number };
-    readonly encryptedLength: readonly { readonly plain: number; readonly v0: number; readonly v1: number }[];
-    readonly pushPullScale: readonly { readonly n: number; readonly intervalMs: number; readonly everyMs: number }[];
-    readonly remainingSuspicion: readonly {
-      readonly confirmations: number;
-      readonly k: number;
-      readonly elapsedMs: number;
-      readonly minMs: number;
-      readonly maxMs: number;
-      readonly remainingMs: number;
-    }[];
-    readonly retransmitLimit: readonly { readonly mult: number; readonly n: number; readonly limit: number }[];
-    readonly suspicionTimeout: readonly {
-      readonly mult: number;
-      readonly n: number;
-      readonly intervalMs: number;
-      readonly minMs: number;
-    }[];
-  };
 }

@@ -1,7 +1,7 @@
 /**
  * Runs several gossip state machines on a simulated network. Time jumps straight to the next delivery or deadline.
- * Events are ordered by time and then by sequence number, and a seed determines all random choices. Packets can be lost
- * or delayed, links can be cut, and members can be killed, paused and resumed.
+ * Events due at the same time run in the order they were added, and a seed determines all random choices. Packets can
+ * be lost or delayed, links can be cut, and members can be killed, paused and resumed.
  */
 import { never, type Millis } from '../../base/deadline.ts';
 import { randomBelow, randomFloat, seededRandom, type Random } from '../../base/random.ts';
@@ -22,8 +22,6 @@ interface StreamEnd {
 
 export interface NetworkOptions {
   readonly seed: number;
-  /** Each packet and stream chunk gets a delay in this range. */
-  readonly latencyMs?: readonly [min: number, max: number];
   /** The fraction of packets that are lost, from 0 to 1. */
   readonly loss?: number;
 }
@@ -64,19 +62,17 @@ export class VirtualNetwork {
   nowMs: Millis = 0;
   readonly members: VirtualMember[] = [];
   readonly #random: Random;
-  readonly #latencyMs: readonly [number, number];
   readonly #loss: number;
-  readonly #queue: { readonly atMs: Millis; readonly sequence: number; readonly run: () => void }[] = [];
+  readonly #queue: { readonly atMs: Millis; readonly run: () => void }[] = [];
   readonly #streams = new Map<string, StreamEnd>();
   readonly #streamArrivals = new Map<string, Millis>();
   readonly #hosts = new Map<string, readonly string[]>();
   readonly #cuts = new Set<string>();
-  #sequence = 0;
+  #accepted = 0;
   #requests = 0;
 
   constructor(options: NetworkOptions) {
     this.#random = seededRandom(options.seed);
-    this.#latencyMs = options.latencyMs ?? [0, 2];
     this.#loss = options.loss ?? 0;
   }
 
@@ -91,10 +87,7 @@ export class VirtualNetwork {
     return member;
   }
 
-  /**
-   * Starts members `m1` … `mN`, which join through `m1` at short intervals. Waits until every member has discovered all
-   * the others.
-   */
+  /** Starts members `m1` … `mN` at short intervals, then tells them to join through `m1`. Does not wait for that. */
   startCluster(size: number, changes: Partial<GossipOptions> = {}): readonly VirtualMember[] {
     const started = Array.from({ length: size }, (_, index) => {
       this.runFor(randomBelow(this.#random, 50));
@@ -242,7 +235,7 @@ export class VirtualNetwork {
     if (target === undefined) {
       this.#later(() => this.#deliver(member, { kind: 'stream-failed', stream, reason: 'connection refused' }));
     } else if (!this.#isCut(member, target) && !this.#isCut(target, member)) {
-      const accepted: StreamId = `accepted-${++this.#sequence}`;
+      const accepted: StreamId = `accepted-${++this.#accepted}`;
       this.#streams.set(this.#key(member, stream), { member: target, stream: accepted });
       this.#streams.set(this.#key(target, accepted), { member, stream });
       this.#later(() => {
@@ -277,9 +270,9 @@ export class VirtualNetwork {
     return this.#cuts.has(`${from.endpoint.port}>${to.endpoint.port}`);
   }
 
+  /** Each packet and stream chunk takes 0 to 2 ms. */
   #latency(): number {
-    const [min, max] = this.#latencyMs;
-    return min + randomBelow(this.#random, max - min + 1);
+    return randomBelow(this.#random, 3);
   }
 
   #later(run: () => void): void {
@@ -288,15 +281,6 @@ export class VirtualNetwork {
 
   #at(atMs: Millis, run: () => void): void {
     if (atMs === never) return;
-    const entry = { atMs, sequence: ++this.#sequence, run };
-    let low = 0;
-    let high = this.#queue.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      const other = this.#queue[middle];
-      if (other !== undefined && other.atMs <= atMs) low = middle + 1;
-      else high = middle;
-    }
-    this.#queue.splice(low, 0, entry);
+    this.#queue.splice(this.#queue.findLastIndex((other) => other.atMs <= atMs) + 1, 0, { atMs, run });
   }
 }
