@@ -5,7 +5,8 @@
  */
 import { lookup } from 'node:dns/promises';
 import { createSocket, type Socket as PacketSocket } from 'node:dgram';
-import { createConnection, createServer, type Server, type Socket } from 'node:net';
+import { once } from 'node:events';
+import { createConnection, createServer, type AddressInfo, type Server, type Socket } from 'node:net';
 import type { LinkFault } from '../../api/private-channel.ts';
 import { unreachable } from '../../base/assert.ts';
 import { errorText } from '../../base/error-text.ts';
@@ -32,19 +33,6 @@ export interface GossipSocketsOptions {
   readonly random: Random;
   /** Called for system errors that aren't specific to one packet or stream. */
   readonly onError: (text: string) => void;
-}
-
-/** Traffic sent and received since the member started. */
-export interface TrafficCounters {
-  packetsSent: number;
-  packetBytesSent: number;
-  packetsReceived: number;
-  packetsDropped: number;
-  streamsDialled: number;
-  /** Number of outgoing streams that ended with a response. */
-  streamsAnswered: number;
-  /** Bytes sent and received on the streams that this member opened. */
-  dialledBytes: number;
 }
 
 const receiveBufferBytes = 2 * 1024 * 1024;
@@ -89,13 +77,16 @@ interface BoundSockets {
 export class GossipSockets {
   readonly advertise: Endpoint;
   readonly bindPort: number;
-  readonly counters: TrafficCounters = {
+  /** Traffic sent and received since the member started. */
+  readonly counters = {
     packetsSent: 0,
     packetBytesSent: 0,
     packetsReceived: 0,
     packetsDropped: 0,
     streamsDialled: 0,
+    /** Number of outgoing streams that ended with a response. */
     streamsAnswered: 0,
+    /** Bytes sent and received on the streams that this member opened. */
     dialledBytes: 0,
   };
   readonly #packets: PacketSocket;
@@ -200,20 +191,20 @@ export class GossipSockets {
   }
 
   #sendPacket(to: Endpoint, bytes: Uint8Array): void {
-    const fate = this.#faults.packetFate(to);
-    if (fate.kind === 'lost' || this.#outstanding >= outstandingLimit || to.port === 0) {
+    const delayMs = this.#faults.packetDelayMs(to);
+    if (delayMs === null || this.#outstanding >= outstandingLimit || to.port === 0) {
       this.counters.packetsDropped++;
       return;
     }
     this.#outstanding++;
-    if (fate.delayMs === 0) {
+    if (delayMs === 0) {
       this.#hand(to, bytes);
       return;
     }
     const timer = setTimeout(() => {
       this.#delayed.delete(timer);
       this.#hand(to, bytes);
-    }, fate.delayMs);
+    }, delayMs);
     this.#delayed.add(timer);
   }
 
@@ -326,10 +317,18 @@ async function advertisedEndpoint(
 
 async function bindBoth(host: string, port: number): Promise<Result<BoundSockets, string>> {
   const server = createServer({ allowHalfOpen: true });
-  const packets = createSocket({ type: isIPv6(host) ? 'udp6' : 'udp4', lookup: passThrough });
+  const packets = createSocket({
+    type: isIPv6(host) ? 'udp6' : 'udp4',
+    // Skips the DNS lookup, because every host here is already an IP address.
+    lookup: (address, _options, answer) => answer(null, address, isIPv6(address) ? 6 : 4),
+  });
   try {
-    const boundPort = await listen(server, host, port);
-    await bind(packets, host, boundPort);
+    await once(server.listen({ host, port }), 'listening');
+    const boundPort = (server.address() as AddressInfo).port;
+    // Without a DNS lookup, `bind` emits its event before it returns, so the listener must be added first.
+    const bound = once(packets, 'listening');
+    packets.bind({ address: host, port: boundPort });
+    await bound;
     growReceiveBuffer(packets);
     return ok({ packets, server, port: boundPort });
   } catch (error) {
@@ -337,28 +336,6 @@ async function bindBoth(host: string, port: number): Promise<Result<BoundSockets
     server.close();
     return err(`gossip address ${formatEndpoint({ host, port })}: ${errorText(error)}`);
   }
-}
-
-function listen(server: Server, host: string, port: number): Promise<number> {
-  return new Promise((resolve, reject) => {
-    server.once('error', reject);
-    server.listen({ host, port }, () => {
-      server.off('error', reject);
-      const address = server.address();
-      if (address === null || typeof address === 'string') reject(new Error('no port'));
-      else resolve(address.port);
-    });
-  });
-}
-
-function bind(packets: PacketSocket, host: string, port: number): Promise<void> {
-  return new Promise((resolve, reject) => {
-    packets.once('error', reject);
-    packets.bind({ address: host, port }, () => {
-      packets.off('error', reject);
-      resolve();
-    });
-  });
 }
 
 /**
@@ -375,17 +352,6 @@ function growReceiveBuffer(packets: PacketSocket): void {
       continue;
     }
   }
-}
-
-/** Replaces the DNS lookup and returns the host unchanged, because every host here is already an IP address. */
-function passThrough(
-  host: string,
-  family: unknown,
-  answer: (error: Error | null, address: string, family: number) => void,
-): void {
-  const isV6 =
-    family === 6 || (typeof family === 'object' && family !== null && 'family' in family && family.family === 6);
-  answer(null, host, isV6 ? 6 : 4);
 }
 
 function isWildcard(host: string): boolean {

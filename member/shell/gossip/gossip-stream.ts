@@ -16,8 +16,8 @@ export class GossipStream {
   /** The peer's gossip address, once it is known. */
   #peer: Endpoint | null;
   #socket: Socket | null = null;
-  #timer: NodeJS.Timeout | null = null;
-  #linger: NodeJS.Timeout | null = null;
+  #timer: NodeJS.Timeout | undefined;
+  #linger: NodeJS.Timeout | undefined;
   #isGone = false;
 
   constructor(peer: Endpoint | null, faults: LinkFaults, onGone: (stream: GossipStream) => void) {
@@ -66,21 +66,18 @@ export class GossipStream {
     if (this.#isGone) return;
     this.#isGone = true;
     this.#waiting.length = 0;
-    if (this.#timer !== null) clearTimeout(this.#timer);
-    if (this.#linger !== null) clearTimeout(this.#linger);
+    clearTimeout(this.#timer);
+    clearTimeout(this.#linger);
     this.#socket?.destroy();
     this.#onGone(this);
   }
 
   /** Runs the queued operations that the link now allows. Call this when the link faults have changed. */
   flush(): void {
-    if (this.#timer !== null) clearTimeout(this.#timer);
-    this.#timer = null;
-    for (
-      let next = this.#waiting[0];
-      next !== undefined && !this.#faults.isStalled(this.#peer);
-      next = this.#waiting[0]
-    ) {
+    clearTimeout(this.#timer);
+    while (!this.#faults.isStalled(this.#peer)) {
+      const [next] = this.#waiting;
+      if (next === undefined) return;
       const leftMs = next.dueMs - performance.now();
       if (leftMs > 0) {
         this.#timer = setTimeout(() => this.flush(), leftMs);

@@ -4,8 +4,6 @@ import { randomFloat, type Random } from '../../base/random.ts';
 import type { Endpoint } from '../../gossip/input.ts';
 import { formatEndpoint } from '../../gossip/ip-address.ts';
 
-export type PacketFate = { readonly kind: 'sent'; readonly delayMs: number } | { readonly kind: 'lost' };
-
 export class LinkFaults {
   readonly #random: Random;
   #outgoing = new Map<string, LinkFault>();
@@ -23,11 +21,11 @@ export class LinkFaults {
     this.#incomingCuts = new Set(incomingCuts);
   }
 
-  packetFate(to: Endpoint): PacketFate {
+  /** Null if the packet is lost. */
+  packetDelayMs(to: Endpoint): number | null {
     const fault = this.#faultOf(to);
-    if (fault === undefined) return { kind: 'sent', delayMs: 0 };
-    if (fault.cut || randomFloat(this.#random) < fault.loss) return { kind: 'lost' };
-    return { kind: 'sent', delayMs: this.#delay(fault) };
+    if (fault === undefined) return 0;
+    return fault.cut || randomFloat(this.#random) < fault.loss ? null : this.#delay(fault);
   }
 
   isCutFrom(from: Endpoint): boolean {
