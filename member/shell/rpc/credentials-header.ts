@@ -1,5 +1,5 @@
 /** Writes and reads gRPC metadata that says who is calling, or why a call is refused. */
-import { Metadata, status } from '@grpc/grpc-js';
+import { Metadata, status, type StatusObject } from '@grpc/grpc-js';
 import type { Credentials, Refusal } from '../../cluster/credentials.ts';
 import { readCredentials, readRefusal, refusalMessage } from '../../cluster/message-reader.ts';
 import { ownVersionRanges } from '../../cluster/versions.ts';
@@ -52,13 +52,7 @@ export function callerAddress(headers: Metadata): string {
   return text(headers, names.from);
 }
 
-export interface RefusedStatus {
-  readonly code: status;
-  readonly details: string;
-  readonly metadata: Metadata;
-}
-
-export function refusedStatus(refusal: Refusal): RefusedStatus {
+export function refusedStatus(refusal: Refusal): StatusObject {
   const metadata = new Metadata();
   metadata.set(refusalHeader, encodeMessage(refusalMessage, refusal));
   return { code: statuses[refusal.kind], details: refusal.kind, metadata };

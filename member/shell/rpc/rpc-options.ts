@@ -6,7 +6,7 @@ import type { ChannelOptions } from '@grpc/grpc-js';
  */
 const maxMessageBytes = 16 * 1024 * 1024;
 
-const shared: ChannelOptions = {
+export const serverOptions: ChannelOptions = {
   'grpc.max_receive_message_length': maxMessageBytes,
   'grpc.max_send_message_length': maxMessageBytes,
   // Keepalive pings on idle connections detect members that have disappeared without closing them.
@@ -15,7 +15,7 @@ const shared: ChannelOptions = {
 };
 
 export const channelOptions: ChannelOptions = {
-  ...shared,
+  ...serverOptions,
   'grpc.keepalive_permit_without_calls': 1,
   // A restarted member must be reachable again within a second.
   'grpc.initial_reconnect_backoff_ms': 100,
@@ -29,5 +29,3 @@ export const channelOptions: ChannelOptions = {
   'grpc.service_config_disable_resolution': 1,
   'grpc.use_local_subchannel_pool': 1,
 };
-
-export const serverOptions: ChannelOptions = { ...shared };

@@ -9,11 +9,9 @@ import {
   ServerCredentials,
   setLogVerbosity,
   status,
-  type ConnectionInjector,
   type sendUnaryData,
   type ServerUnaryCall,
 } from '@grpc/grpc-js';
-import type { Socket } from 'node:net';
 import type { LinkFault } from '../../api/private-channel.ts';
 import { errorText } from '../../base/error-text.ts';
 import type { Random } from '../../base/random.ts';
@@ -70,7 +68,6 @@ export async function openRpc(
 class GrpcService implements RpcService {
   readonly calls: MemberCalls;
   readonly #server = new Server(serverOptions);
-  readonly #injector: ConnectionInjector;
   readonly #listener: SecureListener;
   readonly #callers: CallerProofs;
   readonly #gate: LinkGate;
@@ -87,11 +84,13 @@ class GrpcService implements RpcService {
     this.#onError = onError ?? ((): void => {});
     this.#gate = new LinkGate(random);
     this.#client = new RpcClient(this.#gate, identities, () => this.#address);
-    this.#injector = this.#server.createConnectionInjector(ServerCredentials.createInsecure());
+    const injector = this.#server.createConnectionInjector(ServerCredentials.createInsecure());
     this.#listener = new SecureListener({
       identityOf: (serverName) => this.#callers.identityOf(serverName),
-      onConnection: (socket, serverName) => this.#connected(socket, serverName),
-      onPlainConnection: (socket) => this.#connected(socket, null),
+      onConnection: (socket, serverName) => {
+        this.#callers.connected(socket, serverName);
+        injector.injectConnection(socket);
+      },
     });
     this.calls = {
       call: (call, done) => this.#client.call(call, done),
@@ -145,11 +144,6 @@ class GrpcService implements RpcService {
         else answer(refusedStatus(result.error));
       });
     });
-  }
-
-  #connected(socket: Socket, serverName: string | null): void {
-    this.#callers.connected(socket, serverName);
-    this.#injector.injectConnection(socket);
   }
 
   #answer(method: RpcMethod, response: MemberResponse, answer: sendUnaryData<Buffer>): void {

@@ -3,6 +3,7 @@
  * the listener presents the certificate for that secret. After a successful handshake, the connection is passed to
  * `onConnection` together with that name.
  */
+import { once } from 'node:events';
 import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
 import { createServer as createTlsServer, type TLSSocket } from 'node:tls';
 import { strangerIdentity, type TlsIdentity } from './tls-identity.ts';
@@ -13,12 +14,11 @@ export interface SecureListenerOptions {
    * Undefined if this member does not have that secret.
    */
   readonly identityOf: (serverName: string) => TlsIdentity | undefined;
-  readonly onConnection: (socket: TLSSocket, serverName: string) => void;
   /**
-   * Called for a connection from an older member version that does not support TLS. The connection is used only to
-   * report the version mismatch.
+   * `serverName` is null if the caller runs an earlier version that does not support TLS. Such a connection is used
+   * only to report the version mismatch.
    */
-  readonly onPlainConnection: (socket: Socket) => void;
+  readonly onConnection: (socket: Socket, serverName: string | null) => void;
 }
 
 /** A caller must complete the handshake within this time. */
@@ -47,14 +47,9 @@ export class SecureListener {
   }
 
   /** Resolves with the bound port. Rejects with the system's error. */
-  listen(host: string, port: number): Promise<number> {
-    return new Promise((resolve, reject) => {
-      this.#server.once('error', reject);
-      this.#server.listen({ host, port }, () => {
-        this.#server.off('error', reject);
-        resolve((this.#server.address() as AddressInfo).port);
-      });
-    });
+  async listen(host: string, port: number): Promise<number> {
+    await once(this.#server.listen({ host, port }), 'listening');
+    return (this.#server.address() as AddressInfo).port;
   }
 
   /** Stops accepting connections. */
@@ -82,7 +77,7 @@ export class SecureListener {
       socket.setTimeout(0);
       socket.unshift(first);
       if (first[0] === tlsHandshakeByte) tls.emit('connection', socket);
-      else this.#options.onPlainConnection(socket);
+      else this.#options.onConnection(socket, null);
     });
   }
 

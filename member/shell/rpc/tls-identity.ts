@@ -50,11 +50,6 @@ export const strangerName = `stranger.${domain}`;
 /** The TLS server name for callers that know `[rpc] join-secret`. */
 export const adderName = `adder.${domain}`;
 
-/** The TLS identity shared by all members that have this cluster key. */
-export function memberIdentity(clusterKey: string): TlsIdentity {
-  return createIdentity(memberName(clusterKey), clusterKey);
-}
-
 export function memberName(clusterKey: string): string {
   return `${createHmac('sha256', clusterKey).update('name').digest('hex').slice(0, 32)}.${domain}`;
 }
@@ -64,14 +59,7 @@ export function strangerIdentity(): TlsIdentity {
   return createIdentity(strangerName, '');
 }
 
-/**
- * The TLS identity for callers that know the join secret. People choose these secrets, so the derivation is
- * deliberately slow to make guessing expensive.
- */
-export function adderIdentity(joinSecret: string): TlsIdentity {
-  return createIdentity(adderName, stretch(joinSecret));
-}
-
+/** People choose join secrets, so the derivation is deliberately slow to make guessing expensive. */
 function stretch(joinSecret: string): string {
   return joinSecret === '' ? '' : scryptSync(joinSecret, domain, 32).toString('hex');
 }
@@ -86,15 +74,17 @@ export class TlsIdentities {
     this.own = own === undefined ? undefined : new OwnIdentity(own);
   }
 
-  member(clusterKey: string): TlsIdentity {
-    return this.#get(`member ${clusterKey}`, () => this.own?.knowing(clusterKey) ?? memberIdentity(clusterKey));
+  /** The identity shared by all members that have this cluster key. */
+  member(key: string): TlsIdentity {
+    return this.#get(`member ${key}`, () => this.own?.knowing(key) ?? createIdentity(memberName(key), key));
   }
 
+  /** The identity for callers that know the join secret. */
   adder(joinSecret: string): TlsIdentity {
-    return this.#get(
-      `adder ${joinSecret}`,
-      () => this.own?.knowing(`adder ${stretch(joinSecret)}`) ?? adderIdentity(joinSecret),
-    );
+    return this.#get(`adder ${joinSecret}`, () => {
+      const secret = stretch(joinSecret);
+      return this.own?.knowing(`adder ${secret}`) ?? createIdentity(adderName, secret);
+    });
   }
 
   stranger(): TlsIdentity {
