@@ -2,7 +2,7 @@
  * Checks that acknowledged data survives a crash (invariant 5 in resources/docs/cluster.md). At the moment a member
  * sends a response, all data that the response acknowledges must already be on its disk.
  */
-import type { JsonValue } from '../base/store.ts';
+import { isObject } from '../base/shape.ts';
 import { compareStamps } from '../cluster/hybrid-clock.ts';
 import { isHandlerEntry, isMemberRecord, isRemovedRecord } from '../cluster/message-reader.ts';
 import type { ClusterRequest, ClusterResponse } from '../cluster/messages.ts';
@@ -31,15 +31,14 @@ export function checkAcknowledgement(
 
 function checkCluster(store: SimStore, request: ClusterRequest, response: ClusterResponse): string | null {
   switch (request.kind) {
-    case 'invite':
+    case 'invite': {
       if (response.kind !== 'invite' || response.outcome.kind !== 'joined') return null;
-      return identityField(store, 'clusterId') === request.clusterId
-        ? null
-        : `membership of cluster ${request.clusterId}`;
+      const identity = store.rows('cluster-identity').get('self');
+      const isStored = isObject(identity) && identity['clusterId'] === request.clusterId;
+      return isStored ? null : `membership of cluster ${request.clusterId}`;
+    }
     case 'push-handlers': {
-      const rows = [...store.rows('cluster-handlers').values()].flatMap((row: unknown) =>
-        isHandlerEntry(row) ? [row] : [],
-      );
+      const rows = Array.from<unknown>(store.rows('cluster-handlers').values()).filter(isHandlerEntry);
       for (const entry of request.entries) {
         const row = rows.find(({ key }) => key === entry.key);
         const isCovered = row !== undefined && compareStamps(row.stamp, entry.stamp) >= 0;
@@ -52,9 +51,8 @@ function checkCluster(store: SimStore, request: ClusterRequest, response: Cluste
     case 'sync-members':
       for (const record of request.membership.members) {
         const row = store.rows('cluster-members').get(record.id);
-        const removed = store.rows('cluster-removed').get(record.id);
         const isHeld = isMemberRecord(row) && row.epoch >= record.epoch;
-        const isRemoved = isRemovedRecord(removed) && removed.epoch >= record.epoch;
+        const isRemoved = removedEpoch(store, record.id) >= record.epoch;
         if (!isHeld && !isRemoved) return `member ${record.id} of epoch ${record.epoch}`;
       }
       return null;
@@ -95,10 +93,4 @@ function checkAlerts(
 function removedEpoch(store: SimStore, member: string): number {
   const row: unknown = store.rows('cluster-removed').get(member);
   return isRemovedRecord(row) ? row.epoch : 0;
-}
-
-function identityField(store: SimStore, field: string): JsonValue | undefined {
-  const identity = store.rows('cluster-identity').get('self');
-  if (typeof identity !== 'object' || identity === null || Array.isArray(identity)) return undefined;
-  return Object.entries(identity).find(([name]) => name === field)?.[1];
 }

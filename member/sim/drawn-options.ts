@@ -1,25 +1,10 @@
 /** The random options for one simulator run, all derived from its seed. */
 import { randomBelow, randomFloat, type Random } from '../base/random.ts';
-import type { LinkQuality } from './sim-network.ts';
-import { goodLink } from './sim-network.ts';
+import { goodLink, type LinkQuality } from './sim-network.ts';
 import type { HandlerBehaviour } from './sim-world.ts';
 import type { ClockSkew } from './sim-process.ts';
 
-export type FaultKind =
-  | 'crash'
-  | 'stop'
-  | 'freeze'
-  | 'stall'
-  | 'cut'
-  | 'one-way-cut'
-  | 'break'
-  | 'hanging-rpc'
-  | 'slow-disk'
-  | 'clock-jump'
-  | 'clock-leap'
-  | 'membership';
-
-const faultKinds: readonly FaultKind[] = [
+const faultKinds = [
   'crash',
   'stop',
   'freeze',
@@ -32,7 +17,9 @@ const faultKinds: readonly FaultKind[] = [
   'clock-jump',
   'clock-leap',
   'membership',
-];
+] as const;
+
+export type FaultKind = (typeof faultKinds)[number];
 
 export interface DrawnOptions {
   readonly members: number;

@@ -1,5 +1,7 @@
 /** Records the history of a run for the invariant checks. */
 import type { HandlingCause, StampedObservation } from '../base/observation.ts';
+import { parseRfc3339 } from '../base/rfc3339.ts';
+import { isObject } from '../base/shape.ts';
 import type { StoreWrite } from '../base/store.ts';
 import { checkAcknowledgement } from './check-acknowledgements.ts';
 import type { LeavingAnswer } from './sim-rpc.ts';
@@ -160,11 +162,9 @@ export class Ledger implements Witness {
   }
 
   onDurable(member: string, { table, value }: StoreWrite): void {
-    if (value === null || (table !== 'alert-outbox' && table !== 'alert-pending')) return;
-    if (typeof value !== 'object' || !('publication' in value)) return;
-    const { publication } = value;
-    if (typeof publication !== 'object' || publication === null || !('timeNs' in publication)) return;
-    if (typeof publication.timeNs === 'string') this.events.get(BigInt(publication.timeNs))?.durableAt.add(member);
+    if (table !== 'alert-outbox' && table !== 'alert-pending') return;
+    const timeNs = isObject(value) && isObject(value['publication']) ? value['publication']['timeNs'] : undefined;
+    if (typeof timeNs === 'string') this.events.get(BigInt(timeNs))?.durableAt.add(member);
   }
 
   onFatal(member: SimMember, reason: string): void {
@@ -179,17 +179,9 @@ export class Ledger implements Witness {
 
   #eventOf(eventTime: string): LoggedEvent | undefined {
     // The timestamp identifies the event, because each simulated event has a unique nanosecond part.
-    const match = /^(\d{4})-(\d{2})-(\d{2})T(\d{2}):(\d{2}):(\d{2})(?:\.(\d+))?Z$/.exec(eventTime);
-    if (match === null) return undefined;
-    return this.events.get(timeOf(match));
+    const timeNs = parseRfc3339(eventTime);
+    return timeNs === undefined ? undefined : this.events.get(timeNs);
   }
-}
-
-/** The workload's events all fall on the first day of 1970, so that their RFC 3339 timestamps are easy to parse. */
-function timeOf(match: RegExpExecArray): bigint {
-  const part = (index: number): bigint => BigInt(match[index] ?? '0');
-  const seconds = (part(4) * 60n + part(5)) * 60n + part(6);
-  return seconds * 1_000_000_000n + BigInt((match[7] ?? '').padEnd(9, '0'));
 }
 
 function traceText({ seq: _seq, run: _run, at: _at, observer: _observer, ...rest }: StampedObservation): string {

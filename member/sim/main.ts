@@ -4,6 +4,7 @@
  * an invariant was violated.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
+import { parseArgs } from 'node:util';
 import type { RunLength } from './drawn-options.ts';
 import { failureText, runSeed, type RunReport } from './random-run.ts';
 
@@ -17,37 +18,25 @@ interface Asked {
 
 const usage = 'usage: npm run sim -- --seed N | --seeds A..B [--short] [--trace] [--state FILE]';
 
-function parse(args: readonly string[]): Asked | undefined {
-  let asked: Asked = { from: 1, to: 100, isTraced: false, length: 'long', stateFile: undefined };
-  for (let i = 0; i < args.length; i++) {
-    const value = args[i + 1] ?? '';
-    const range = /^(\d+)\.\.(\d+)$/.exec(value);
-    switch (args[i]) {
-      case '--seed':
-        if (!/^\d+$/.test(value)) return undefined;
-        asked = { ...asked, from: Number(value), to: Number(value) };
-        i++;
-        break;
-      case '--seeds':
-        if (range === null) return undefined;
-        asked = { ...asked, from: Number(range[1]), to: Number(range[2]) };
-        i++;
-        break;
-      case '--state':
-        asked = { ...asked, stateFile: value };
-        i++;
-        break;
-      case '--short':
-        asked = { ...asked, length: 'short' };
-        break;
-      case '--trace':
-        asked = { ...asked, isTraced: true };
-        break;
-      default:
-        return undefined;
-    }
+const options = {
+  seed: { type: 'string' },
+  seeds: { type: 'string', default: '1..100' },
+  state: { type: 'string' },
+  short: { type: 'boolean', default: false },
+  trace: { type: 'boolean', default: false },
+} as const;
+
+function parse(args: string[]): Asked | undefined {
+  try {
+    const { seed, seeds, state, short, trace } = parseArgs({ args, options }).values;
+    const range = /^(\d+)\.\.(\d+)$/.exec(seed === undefined ? seeds : `${seed}..${seed}`);
+    if (range === null) return undefined;
+    const [from, to] = [Number(range[1]), Number(range[2])];
+    return to < from ? undefined : { from, to, isTraced: trace, length: short ? 'short' : 'long', stateFile: state };
+  } catch {
+    // An option is unknown or has no value.
+    return undefined;
   }
-  return asked.to < asked.from ? undefined : asked;
 }
 
 /** The seed to start at. If the state file is for the same range of seeds, resumes after the last completed one. */

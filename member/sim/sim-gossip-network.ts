@@ -1,4 +1,5 @@
 /** Simulated UDP and TCP sockets for gossip. They implement `GossipNetworkPort`, just as the real sockets do. */
+import { present } from '../base/assert.ts';
 import type { GossipNetworkInput } from '../gossip/input.ts';
 import type { GossipNetworkOutput } from '../gossip/output.ts';
 import type { GossipNetworkPort } from '../daemon/compose/ports.ts';
@@ -167,8 +168,6 @@ export class SimGossipNetwork {
   }
 
   #host(host: string): Host {
-    const found = this.#hosts.get(host);
-    if (found === undefined) throw new Error(`no such host: ${host}`);
-    return found;
+    return present(this.#hosts.get(host), `host ${host}`);
   }
 }

@@ -1,4 +1,5 @@
 /** Simulates gRPC between members, through the same interface as the real transport. */
+import { present } from '../base/assert.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import type { CallHandler, IncomingCall, KnownSecrets, RpcAnswer, RpcCall, RpcFailure } from '../cluster/rpc-port.ts';
 import type { MemberRequest, MemberResponse, MemberRpc } from '../daemon/compose/ports.ts';
@@ -124,9 +125,7 @@ export class SimRpc {
   }
 
   #host(host: string): Host {
-    const found = this.#hosts.get(host);
-    if (found === undefined) throw new Error(`no such host: ${host}`);
-    return found;
+    return present(this.#hosts.get(host), `host ${host}`);
   }
 }
 
