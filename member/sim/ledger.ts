@@ -57,7 +57,6 @@ export class Ledger implements Witness {
   /** One entry for each time a member was started. */
   readonly starts: { readonly member: string; readonly atMs: number }[] = [];
   readonly violations: Violation[] = [];
-  readonly observationCounts = new Map<string, number>();
   /** Receives each line of the trace. Undefined if tracing is off. */
   onTrace: ((line: string) => void) | undefined;
   /** Called whenever a member's status changes. */
@@ -108,9 +107,7 @@ export class Ledger implements Witness {
   }
 
   onObservation(member: SimMember, observation: StampedObservation, atMs: number): void {
-    const { kind } = observation;
-    this.observationCounts.set(kind, (this.observationCounts.get(kind) ?? 0) + 1);
-    if (this.onTrace !== undefined) this.onTrace(`${atMs.toFixed(1)} ${member.name} ${traceText(observation)}`);
+    this.onTrace?.(`${atMs.toFixed(1)} ${member.name} ${traceText(observation)}`);
     switch (observation.kind) {
       case 'cluster-state':
         if (observation.cause === 'start') this.starts.push({ member: member.name, atMs });

@@ -3,17 +3,16 @@
  * IDs are shown as names, cluster IDs as C1, C2 … in order of appearance, and times as virtual seconds. Successful
  * probes and periodic syncs are omitted.
  *
- * Commands: `settings redundancy=N delay=MS`, `start NAME…`, `crash NAME`, `freeze NAME`, `thaw NAME`, `stop NAME`,
- * `cut A B`, `cut-one-way A B`, `heal`, `add BY NAME`, `add-each-other A B`, `both-add A B NAME`, `remove BY NAME`,
- * `handler BY TOPIC/ID`, `unhandle BY TOPIC/ID`, `handlers-take MS`, `clock NAME SECONDS` (moves its wall clock),
- * `publish TOPIC EVENT LEVEL NAME…|everybody`, `owners BY TOPIC`, `list NAME…`, `run SECONDS`.
+ * Commands: `settings redundancy=N delay=MS`, `start NAME…`, `crash NAME`, `freeze NAME`, `thaw NAME`, `cut A B`,
+ * `heal`, `add BY NAME`, `add-each-other A B`, `both-add A B NAME`, `remove BY NAME`, `handler BY TOPIC/ID`,
+ * `handlers-take MS`, `clock NAME SECONDS` (moves its wall clock), `publish TOPIC EVENT LEVEL NAME…|everybody`,
+ * `owners BY TOPIC`, `list NAME…`, `run SECONDS`.
  * A name may be `owner-RANK:TOPIC`: the topic's owner with that rank when the name is first used.
  */
 import { isLevel } from '../alerts/level.ts';
 import type { StampedObservation } from '../base/observation.ts';
 import type { Result } from '../base/result.ts';
 import { simPublication } from './sim-publication.ts';
-import type { LeavingAnswer } from './sim-rpc.ts';
 import { SimWorld, type Delivery, type SimMember, type Witness, type WorldSettings } from './sim-world.ts';
 
 export interface Turn {
@@ -88,14 +87,6 @@ class Stage implements Witness {
     this.#say(member, `DELIVERS ${event.id} ${event.level} by ${handler}`);
   }
 
-  onAnswer(_leaving: LeavingAnswer): void {
-    // Ignored, because scenarios show only observations, not individual calls.
-  }
-
-  onDurable(): void {
-    // Ignored, because scenarios don't show disk writes.
-  }
-
   onFatal(member: SimMember, reason: string): void {
     this.#say(member.name, `STOPS: ${reason}`);
   }
@@ -132,32 +123,24 @@ class Stage implements Witness {
       case 'publish':
         return this.#publish(first, second, third, others);
       case 'crash':
+        this.#world.crash(this.#member(first));
+        return this.#settle();
       case 'freeze':
       case 'thaw':
-      case 'stop':
-        return this.#change(verb, this.#member(first));
-      default:
-        return this.#performOnTwo(verb, first, second);
-    }
-  }
-
-  async #performOnTwo(verb: string, first: string, second: string): Promise<void> {
-    const [topic = '', id = ''] = second.split('/');
-    const { network } = this.#world;
-    switch (verb) {
+        this.#member(first).process[verb]();
+        return this.#settle();
       case 'cut':
-      case 'cut-one-way':
-        network.cut(this.#member(first).host, this.#member(second).host);
-        if (verb === 'cut') network.cut(this.#member(second).host, this.#member(first).host);
+        this.#world.network.cut(this.#member(first).host, this.#member(second).host);
+        this.#world.network.cut(this.#member(second).host, this.#member(first).host);
         return;
       case 'add':
         return this.#ask(this.#adds(first, second));
       case 'remove':
         return this.#ask(this.#running(first).removeMember(this.#member(second).id));
-      case 'handler':
+      case 'handler': {
+        const [topic = '', id = ''] = second.split('/');
         return this.#ask(this.#running(first).handlers.create({ topic, id, kind: 'post', options: null, match: '' }));
-      case 'unhandle':
-        return this.#ask(this.#running(first).handlers.delete(topic, id));
+      }
       default:
         throw new Error(`unknown command: ${verb}`);
     }
@@ -203,18 +186,6 @@ class Stage implements Witness {
     const known = this.#owner(name) ?? this.#world.members.get(name);
     if (known === undefined) this.#world.create(name);
     else this.#world.start(known);
-  }
-
-  async #change(verb: 'crash' | 'freeze' | 'thaw' | 'stop', member: SimMember): Promise<void> {
-    if (verb === 'crash') this.#world.crash(member);
-    else if (verb === 'freeze') member.process.freeze();
-    else if (verb === 'thaw') member.process.thaw();
-    else {
-      let isDown = false;
-      this.#world.stop(member, () => (isDown = true));
-      await this.#world.run(5_000, () => isDown);
-    }
-    await this.#settle();
   }
 
   async #publish(topic: string, event: string, level: string, names: readonly string[]): Promise<void> {

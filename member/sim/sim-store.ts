@@ -23,7 +23,7 @@ export class SimStore {
   /** A synced write takes 0.2 ms, plus a random delay of up to `slownessMs`. */
   slownessMs = 4;
 
-  constructor(random: Random, onDurable: (write: StoreWrite) => void = () => undefined) {
+  constructor(random: Random, onDurable: (write: StoreWrite) => void) {
     this.#random = random;
     this.#onDurable = onDurable;
   }

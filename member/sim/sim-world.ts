@@ -4,7 +4,7 @@ import type { Publication } from '../alerts/publication.ts';
 import type { StampedObservation } from '../base/observation.ts';
 import { randomBelow, randomFloat, seededRandom, type Random } from '../base/random.ts';
 import { ok } from '../base/result.ts';
-import type { JsonValue, StoreWrite } from '../base/store.ts';
+import type { StoreWrite } from '../base/store.ts';
 import type { HandlerPort } from '../alerts/handler-port.ts';
 import type { Member, MemberOptions } from '../daemon/compose/member.ts';
 import { startMember } from '../daemon/compose/start-member.ts';
@@ -47,8 +47,6 @@ export interface SimMember {
   readonly host: string;
   readonly process: SimProcess;
   readonly store: SimStore;
-  readonly setAside: Map<string, JsonValue>;
-  readonly skew: ClockSkew;
   /** Undefined while the member is down. */
   member: Member | undefined;
   /** The member's ID, available once it has started for the first time. */
@@ -58,9 +56,9 @@ export interface SimMember {
 export interface Witness {
   onObservation(member: SimMember, observation: StampedObservation, atMs: number): void;
   onDelivery(delivery: Delivery): void;
-  onAnswer(leaving: LeavingAnswer): void;
+  onAnswer?(leaving: LeavingAnswer): void;
   /** Called when one of the member's rows has reached its disk. */
-  onDurable(member: string, write: StoreWrite): void;
+  onDurable?(member: string, write: StoreWrite): void;
   onFatal(member: SimMember, reason: string): void;
 }
 
@@ -82,14 +80,14 @@ export class SimWorld {
     this.#witness = witness;
     this.network = new SimNetwork(this.scheduler, this.random);
     this.#gossip = new SimGossipNetwork(this.network);
-    this.#rpc = new SimRpc(this.network, (leaving) => witness.onAnswer(leaving));
+    this.#rpc = new SimRpc(this.network, (leaving) => witness.onAnswer?.(leaving));
   }
 
   get nowMs(): number {
     return this.scheduler.nowMs;
   }
 
-  /** Creates a member that has never been started. */
+  /** Creates a member with an empty disk and starts it. */
   create(name: string, skew: ClockSkew = { rate: 1, wallOffsetMs: 0 }): SimMember {
     const host = `10.0.0.${this.members.size + 1}`;
     const process = new SimProcess(this.scheduler, skew);
@@ -97,11 +95,9 @@ export class SimWorld {
       name,
       host,
       process,
-      skew,
       member: undefined,
       id: '',
-      store: new SimStore(this.random, (write) => this.#witness.onDurable(name, write)),
-      setAside: new Map(),
+      store: new SimStore(this.random, (write) => this.#witness.onDurable?.(name, write)),
     };
     this.members.set(name, created);
     this.#gossip.addHost(host, process);
@@ -120,14 +116,7 @@ export class SimWorld {
       rpc: this.#rpc.port(host),
       cipher: simCipher,
       store: store.port(process),
-      setAside: {
-        write: (name, content, done) => {
-          process.later(3, () => {
-            target.setAside.set(name, content);
-            done(ok(undefined));
-          });
-        },
-      },
+      setAside: { write: (_name, _content, done) => process.later(3, () => done(ok(undefined))) },
       handlers: this.#handlerPort(target),
     });
     if (!started.ok) throw new Error(`${target.name}: ${started.error}`);
