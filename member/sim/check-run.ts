@@ -2,7 +2,8 @@
  * Checks the invariants in resources/docs/cluster.md that apply to a whole run. Violations are reported with the
  * invariant's number.
  */
-import type { Ledger, LoggedEvent, MembershipOperation } from './ledger.ts';
+import { deliveriesBy, type Ledger, type LoggedEvent, type MembershipOperation } from './ledger.ts';
+import { goodLink } from './sim-network.ts';
 import type { SimMember, SimWorld } from './sim-world.ts';
 
 /**
@@ -12,7 +13,7 @@ import type { SimMember, SimWorld } from './sim-world.ts';
 export function checkExactlyOnce(ledger: Ledger, handlersOf: (topic: string) => readonly string[]): void {
   for (const event of ledger.events.values()) {
     for (const handler of handlersOf(event.topic)) {
-      const count = event.deliveries.filter((delivery) => delivery.handler === handler).length;
+      const count = deliveriesBy(event, handler);
       if (count !== 1)
         ledger.violate(1, `${nameOf(event)} was delivered ${count} times by ${handler}: ${storyOf(event)}`);
     }
@@ -29,7 +30,7 @@ export function checkNothingLost(ledger: Ledger, handlersOf: (topic: string) => 
     const keepers = [...event.durableAt].filter((member) => !gone.has(member));
     if (keepers.length === 0 || [...event.owners].every((owner) => gone.has(owner))) continue;
     for (const handler of handlersOf(event.topic)) {
-      if (event.deliveries.some((delivery) => delivery.handler === handler)) continue;
+      if (deliveriesBy(event, handler) > 0) continue;
       const where = `was on disk at ${keepers.join(', ')} and never delivered by ${handler}`;
       ledger.violate(2, `${nameOf(event)} ${where}: ${storyOf(event)}`);
     }
@@ -48,7 +49,7 @@ export function checkSecondDeliveries(
 ): void {
   for (const event of ledger.events.values()) {
     for (const handler of handlersOf(event.topic)) {
-      if (event.deliveries.filter((delivery) => delivery.handler === handler).length < 2) continue;
+      if (deliveriesBy(event, handler) < 2) continue;
       const hasCause =
         hasMembershipChange(ledger, event, delayMs) ||
         isByDoomedMember(ledger, event) ||
@@ -131,8 +132,8 @@ function checkGroup(ledger: Ledger, group: readonly SimMember[]): void {
     for (const { rpc, status, incarnation } of unwell)
       ledger.violate(3, `${name} still sees ${rpc} ${status}, incarnation ${incarnation}`);
   }
-  compare(ledger, group, 'handlers', (member) => handlersText(member));
-  compare(ledger, group, 'topic states', (member) => topicsText(member));
+  compare(ledger, group, 'handlers', handlersText);
+  compare(ledger, group, 'topic states', topicsText);
   compare(ledger, group, 'member records', (member) =>
     JSON.stringify(member.member?.clusterView().members.map(({ id, rpc, gossip, api }) => [id, rpc, gossip, api])),
   );
@@ -224,12 +225,12 @@ function isAddAfter({ kind, target, toMs }: MembershipOperation, wanted: string,
 const troubleMs = 40_000;
 
 /**
- * Invariant 6: a member that responded to every probe in time is not declared dead. `isQuiet` returns true if the
- * network neither loses nor delays anything.
+ * Invariant 6: a member that responded to every probe in time is not declared dead. This is checked only while
+ * the network neither loses nor delays anything.
  */
-export function watchDeaths(world: SimWorld, ledger: Ledger, isQuiet: () => boolean): void {
+export function watchDeaths(world: SimWorld, ledger: Ledger): void {
   ledger.onStatus = (observer, { member, status }, atMs) => {
-    if (status !== 'dead' || !isQuiet()) return;
+    if (status !== 'dead' || world.network.quality !== goodLink) return;
     const target = [...world.members.values()].find(({ id }) => id === member);
     if (target === undefined) return;
     const isTroubled = (name: string): boolean =>

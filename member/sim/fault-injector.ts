@@ -161,20 +161,11 @@ export class FaultInjector {
     for (const other of others) {
       const kind = isBothWays ? 'cut' : 'one-way-cut';
       this.#ledger.fault(kind, other.name, durationMs);
-      const pairs = isBothWays
-        ? ([
-            [target, other],
-            [other, target],
-          ] as const)
-        : ([[target, other]] as const);
-      const links = pairs.map(([from, to]) => [from.host, to.host] as const);
-      this.#for(
-        kind,
-        target.name,
-        durationMs,
-        () => links.forEach(([from, to]) => network.cut(from, to)),
-        () => links.forEach(([from, to]) => network.heal(from, to)),
-      );
+      const change = (how: 'cut' | 'heal') => (): void => {
+        network[how](target.host, other.host);
+        if (isBothWays) network[how](other.host, target.host);
+      };
+      this.#for(kind, target.name, durationMs, change('cut'), change('heal'));
     }
   }
 

@@ -26,7 +26,13 @@ export interface LoggedEvent {
   readonly durableAt: Set<string>;
   readonly deliveries: Delivery[];
   readonly handled: { readonly member: string; readonly atMs: number; readonly cause: HandlingCause }[];
+  /** True once a member has reported something that explains a duplicate delivery, such as a takeover. */
   hasSecondOnRecord: boolean;
+}
+
+/** How many times the handler has delivered the event. */
+export function deliveriesBy(event: LoggedEvent, handler: string): number {
+  return event.deliveries.filter((delivery) => delivery.handler === handler).length;
 }
 
 /** A fault in a member or the network. */

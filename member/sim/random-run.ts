@@ -14,7 +14,7 @@ import {
 import { drawOptions, drawSkew, suspicionMaxMs, type DrawnOptions, type RunLength } from './drawn-options.ts';
 import { FaultInjector } from './fault-injector.ts';
 import { foundCluster } from './found-cluster.ts';
-import { Ledger, type Violation } from './ledger.ts';
+import { deliveriesBy, Ledger, type Violation } from './ledger.ts';
 import { goodLink } from './sim-network.ts';
 import { SimWorld } from './sim-world.ts';
 import { handlersOf, Workload } from './workload.ts';
@@ -47,8 +47,7 @@ export async function runSeed(seed: number, length: RunLength, onTrace?: (line: 
   const injector = new FaultInjector(world, ledger);
   const workload = new Workload(world, ledger);
   watchRemoved(world, ledger);
-  const isQuiet = (): boolean => world.network.quality === goodLink;
-  watchDeaths(world, ledger, isQuiet);
+  watchDeaths(world, ledger);
   for (let i = 0; i < options.members + options.spares; i++) world.create(`m${i + 1}`, drawSkew(draw));
   await foundCluster(world, ledger, injector, options.members);
   world.network.quality = options.link;
@@ -60,16 +59,21 @@ export async function runSeed(seed: number, length: RunLength, onTrace?: (line: 
   workload.isOver = true;
   injector.heal();
   await world.run(suspicionMaxMs(world.members.size) + 2 * options.fullSyncIntervalMs);
-  checkAll(world, ledger, options, { injector, workload });
-  return { seed, length, options, ...reportOf(world, ledger, { injector, workload }) };
+  checkAll(world, ledger, options);
+  if (workload.published === 0) ledger.violate(0, 'nothing was published');
+  if (options.faults.length > 0 && injector.count === 0) ledger.violate(0, 'no fault was injected');
+  const done = {
+    events: ledger.events.size,
+    ...countDeliveries(ledger),
+    faults: injector.count,
+    memberOperations: ledger.operations.length,
+    handlerChanges: workload.handlerChanges,
+    virtualMs: Math.round(world.nowMs),
+  };
+  return { seed, length, options, violations: ledger.violations, done };
 }
 
-interface Actors {
-  readonly injector: FaultInjector;
-  readonly workload: Workload;
-}
-
-function checkAll(world: SimWorld, ledger: Ledger, options: DrawnOptions, { injector, workload }: Actors): void {
+function checkAll(world: SimWorld, ledger: Ledger, options: DrawnOptions): void {
   const isCalm =
     options.faults.length === 0 &&
     options.link === goodLink &&
@@ -79,42 +83,22 @@ function checkAll(world: SimWorld, ledger: Ledger, options: DrawnOptions, { inje
   checkSecondDeliveries(ledger, handlersOf, options.delayPerMemberMs);
   checkConvergence(world, ledger);
   for (const { kind, target, by, toMs, fromMs } of ledger.operations) {
-    const hasRun = ledger.faults.some(
+    const wasInterrupted = ledger.faults.some(
       (fault) => fault.member === by && fault.toMs >= fromMs && (fault.kind === 'crash' || fault.kind === 'stop'),
     );
-    if (toMs === null && !hasRun)
+    if (toMs === null && !wasInterrupted)
       ledger.violate(0, `${by} never answered ${kind} ${target}, asked at ${Math.round(fromMs)}`);
   }
-  if (workload.published === 0) ledger.violate(0, 'nothing was published');
-  if (options.faults.length > 0 && injector.count === 0) ledger.violate(0, 'no fault was injected');
 }
 
-function reportOf(
-  world: SimWorld,
-  ledger: Ledger,
-  { injector, workload }: Actors,
-): Pick<RunReport, 'violations' | 'done'> {
-  const events = [...ledger.events.values()];
-  const deliveries = events.reduce((sum, event) => sum + event.deliveries.length, 0);
-  const wanted = events.reduce(
-    (sum, event) =>
-      sum +
-      handlersOf(event.topic).filter((handler) => event.deliveries.some((delivery) => delivery.handler === handler))
-        .length,
-    0,
-  );
-  return {
-    violations: ledger.violations,
-    done: {
-      events: events.length,
-      deliveries,
-      secondDeliveries: deliveries - wanted,
-      faults: injector.count,
-      memberOperations: ledger.operations.length,
-      handlerChanges: workload.handlerChanges,
-      virtualMs: Math.round(world.nowMs),
-    },
-  };
+function countDeliveries(ledger: Ledger): { deliveries: number; secondDeliveries: number } {
+  let deliveries = 0;
+  let firstDeliveries = 0;
+  for (const event of ledger.events.values()) {
+    deliveries += event.deliveries.length;
+    firstDeliveries += handlersOf(event.topic).filter((key) => deliveriesBy(event, key) > 0).length;
+  }
+  return { deliveries, secondDeliveries: deliveries - firstDeliveries };
 }
 
 /** Everything needed to reproduce a failure. */

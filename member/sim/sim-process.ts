@@ -77,9 +77,7 @@ export class SimProcess {
 
   /** Delivers external input, or drops it if the process has exited. */
   deliver(incarnation: number, run: () => void): void {
-    if (incarnation !== this.#incarnation || this.#state === 'down') return;
-    if (this.#state === 'frozen') this.#arrived.push(run);
-    else run();
+    this.#runOrHold(incarnation, this.#arrived, run);
   }
 
   /**
@@ -104,33 +102,23 @@ export class SimProcess {
       nowMs: () => this.#scheduler.nowMs / this.#skew.rate,
       wallMs: () => this.wallMs(),
       startTimer: (delayMs, run) => {
-        const timer = { isCancelled: false };
+        // The timer may be cancelled while it waits for a frozen process to resume.
         const fire = (): void => {
-          if (!timer.isCancelled) run();
+          if (!scheduled.isCancelled) run();
         };
         const scheduled = this.#scheduler.after(Math.max(delayMs, resolutionMs) * this.#skew.rate, () =>
-          this.#fire(incarnation, fire),
+          this.#runOrHold(incarnation, this.#dueTimers, fire),
         );
-        return {
-          cancel: () => {
-            timer.isCancelled = true;
-            scheduled.isCancelled = true;
-          },
-        };
+        return { cancel: () => void (scheduled.isCancelled = true) };
       },
-      afterPendingIo: (run) => {
-        this.#scheduler.after(0, () => {
-          if (incarnation !== this.#incarnation) return;
-          if (this.#state === 'frozen') this.#afterIo.push(run);
-          else run();
-        });
-      },
+      afterPendingIo: (run) => void this.#scheduler.after(0, () => this.#runOrHold(incarnation, this.#afterIo, run)),
     };
   }
 
-  #fire(incarnation: number, run: () => void): void {
+  /** Calls `run`, or adds it to `held` while the process is frozen. Drops it if the process has exited. */
+  #runOrHold(incarnation: number, held: (() => void)[], run: () => void): void {
     if (incarnation !== this.#incarnation || this.#state === 'down') return;
-    if (this.#state === 'frozen') this.#dueTimers.push(run);
+    if (this.#state === 'frozen') held.push(run);
     else run();
   }
 }

@@ -101,15 +101,11 @@ export class Workload {
       options: null,
       match: '',
     };
+    const kind = `kind-${this.#handlerCount}`;
     const isReplaced = existing !== undefined && world.chance(0.3);
     const isDeleted = existing !== undefined && !isReplaced && world.chance(0.4);
-    if (isDeleted) this.#track(target, member.handlers.delete(churnTopic, existing.id), undefined);
-    else if (isReplaced)
-      this.#track(
-        target,
-        member.handlers.replace(churnTopic, existing.id, { ...existing, kind: `kind-${this.#handlerCount}` }),
-        undefined,
-      );
+    if (isDeleted) this.#track(target, member.handlers.delete(churnTopic, existing.id));
+    else if (isReplaced) this.#track(target, member.handlers.replace(churnTopic, existing.id, { ...existing, kind }));
     else this.#track(target, member.handlers.create(spec), spec);
   }
 
@@ -117,7 +113,7 @@ export class Workload {
    * Checks that a member has a new handler on disk by the time it acknowledges it (invariant 5 in
    * resources/docs/cluster.md).
    */
-  #track(target: SimMember, change: Promise<Result<unknown, OperationError>>, created: HandlerSpec | undefined): void {
+  #track(target: SimMember, change: Promise<Result<unknown, OperationError>>, created?: HandlerSpec): void {
     this.#world.track(change, (result) => {
       if (!result.ok) return;
       this.handlerChanges++;
