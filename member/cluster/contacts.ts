@@ -103,7 +103,7 @@ export class Contacts {
     return deadline;
   }
 
-  /** Starts any syncs and connection attempts that are due. Call this after every input to the cluster module. */
+  /** Starts any syncs and connection attempts that are due. Call this after every input to the cluster core. */
   progress(): void {
     this.#follow();
     for (const peer of this.#context.peers()) {

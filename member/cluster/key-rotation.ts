@@ -94,8 +94,8 @@ export class KeyRotation {
   }
 
   /**
-   * Earlier versions sent the cluster's original key unencrypted, so that key can't be trusted. Once all members
-   * support key rotation, the first member in the member list starts a rotation to replace it.
+   * Earlier versions sent the cluster's original key unencrypted, so that key can't be trusted. The first member in
+   * the member list starts a rotation to replace it.
    */
   #replaceOriginal(): void {
     const { identity, isInitialized, self, membership } = this.#context;
@@ -132,7 +132,7 @@ export class KeyRotation {
     const context = this.#context;
     context.setIdentity({ ...context.identity, ...changed });
     context.emit({ kind: 'keys-changed' });
-    // Ensures that the other members learn about the keys immediately.
+    // Triggers a sync, so that the other members learn about the keys immediately.
     context.membership.touch();
   }
 

@@ -144,7 +144,7 @@ export class MembershipKeeper {
 
   /**
    * Takes this member out of the cluster (rules D10, D11). The member is then alone in a cluster with a new ID, and its
-   * copies of the replicated handlers are saved for the operator. The alerts module saves its own data separately,
+   * copies of the replicated handlers are saved for the operator. The alerts core saves its own data separately,
    * before the departure is stored.
    */
   leave(removal: RemovedRecord, record: MemberRecord | undefined): void {

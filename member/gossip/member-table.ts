@@ -50,8 +50,8 @@ export class MemberTable {
   }
 
   /**
-   * Inserts the record at a random position in the probe order. If new members were always appended, every member would
-   * probe them last in its round.
+   * Inserts the record at a random position in the probe order. If new records were appended, every member would
+   * probe a new member last in its round.
    */
   add(record: MemberRecord): void {
     this.#byName.set(record.name, record);

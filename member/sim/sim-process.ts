@@ -62,7 +62,7 @@ export class SimProcess {
   }
 
   /**
-   * Resumes in event loop order: first the timers that are due, then received data, then callbacks for completed IO.
+   * Resumes in event loop order: first the timers that are due, then received data, then `afterPendingIo` callbacks.
    */
   thaw(): void {
     if (this.#state !== 'frozen') return;

@@ -1,5 +1,5 @@
 /**
- * Converts the messages that members exchange to protocol buffers (proto3) and back. The cluster and alert modules
+ * Converts the messages that members exchange to protocol buffers (proto3) and back. The cluster and alerts cores
  * declare each message's fields and their formats (`base/shape.ts`), and must check the decoded values. A missing field
  * gets its default value, or null. Unknown fields are skipped, because a member running a newer version may send more.
  */
