@@ -170,12 +170,8 @@ export class HandlerReplication {
     this.#context.saveHandler({ ...entry, acks });
   }
 
-  /** Adds acknowledgements to the tombstones that this member has for these entries' keys. */
-  #acknowledge(entries: readonly HandlerEntry[], acks: readonly string[]): void {
-    for (const { key } of entries) {
-      const held = this.#context.handlers.get(key);
-      if (held !== undefined) this.#acknowledgeSame({ ...held, acks });
-    }
+  #acknowledge(tombstones: readonly HandlerEntry[], acks: readonly string[]): void {
+    for (const { key, stamp } of tombstones) this.#acknowledgeSame({ key, stamp, acks });
   }
 
   #acknowledgeSame(acks: TombstoneAcks): void {

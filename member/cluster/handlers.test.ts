@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { ok } from '../base/result.ts';
 import type { HandlerChange } from './cluster-io.ts';
 import type { HandlerDefinition } from './handler-entry.ts';
 import { CoreWorld, type CoreBox, type CoreOverrides } from './testing/core-world.ts';
@@ -220,6 +221,29 @@ describe('standalone handlers', () => {
     restore(b, withoutHandlers);
     restore(c, withHandler);
     expect([a, b, c].map(held)).toEqual(['', '', '']);
+  });
+
+  test('D12: a late answer to an earlier deletion does not acknowledge a newer one', () => {
+    const world = new CoreWorld();
+    const { a, c } = three(world);
+    world.ask(a, change(create('x')));
+    const lost: number[] = [];
+    world.fate = (_from, to, { call, request }) => {
+      if (to !== c || request.kind !== 'push-handlers') return 'deliver';
+      lost.push(call);
+      return 'lose-request';
+    };
+    for (const wanted of [remove('x'), create('x'), remove('x')]) {
+      world.command(a, change(wanted));
+      world.runFor(20);
+    }
+    expect(lost).toHaveLength(3);
+    const stored = (): string => JSON.stringify([...(a.rows.get('cluster-handlers') ?? [])]);
+    const answer = (call = 0): void => world.feed(a, { kind: 'called', call, result: ok({ kind: 'push-handlers' }) });
+    answer(lost[0]);
+    expect(stored()).not.toContain(c.id);
+    answer(lost[2]);
+    expect(stored()).toContain(c.id);
   });
 
   test('D12: only the latest 500 tombstones stay, except those that a member has not acknowledged', () => {
