@@ -32,6 +32,7 @@ export class SecureListener {
 
   constructor(options: SecureListenerOptions) {
     this.#options = options;
+    let stranger: TlsIdentity | undefined;
     const tls = createTlsServer({
       requestCert: true,
       rejectUnauthorized: true,
@@ -40,7 +41,7 @@ export class SecureListener {
       handshakeTimeout: handshakeMs,
       // If the caller's server name (SNI) refers to a secret that this member doesn't have, present a fallback
       // certificate. The caller can then tell that it has reached a member of a different cluster.
-      SNICallback: (name, done) => done(null, (options.identityOf(name) ?? strangerIdentity()).context),
+      SNICallback: (name, done) => done(null, (options.identityOf(name) ?? (stranger ??= strangerIdentity())).context),
     });
     tls.on('secureConnection', (socket) => this.#secured(socket));
     this.#server = createServer((socket) => this.#connected(socket, tls));
