@@ -4,25 +4,14 @@ import type { WriteBody } from '../../influx/block.ts';
 import { formatRow } from '../../influx/line-protocol/write.ts';
 import type { HttpRequest, PipelineEnvironment } from '../environment.ts';
 import type { SideloadFiles } from '../node-ports.ts';
-import { silentFunctions } from './silent-function.ts';
 import type { Watcher } from './watcher.ts';
 
-export type EffectPorts = Pick<
-  PipelineEnvironment,
-  'http' | 'influx' | 'loopback' | 'sideload' | 'autoscale' | 'udf' | 'log'
->;
-
-export interface EffectOptions {
-  readonly node: string;
-  readonly watcher: Watcher;
-  /** Queues a simulated response, so that the node receives it only after the current step has finished. */
-  readonly later: (answer: () => void) => void;
-  readonly isFunction: (name: string) => boolean;
-}
+export type EffectPorts = Pick<PipelineEnvironment, 'http' | 'influx' | 'loopback' | 'sideload' | 'autoscale' | 'log'>;
 
 const noFiles: SideloadFiles = new Map();
 
-export function effectPorts({ node, watcher, later, isFunction }: EffectOptions): EffectPorts {
+/** `later` queues a simulated response, so that the node receives it only after the current step has finished. */
+export function effectPorts(node: string, watcher: Watcher, later: (answer: () => void) => void): EffectPorts {
   return {
     http: {
       // A preview has no access to the member's configured endpoints, so any name is accepted.
@@ -72,11 +61,6 @@ export function effectPorts({ node, watcher, later, isFunction }: EffectOptions)
           },
         }),
     },
-    udf: silentFunctions({
-      isKnown: isFunction,
-      later,
-      took: (name, points) => watcher.sent(node, { kind: 'udf', function: name, points }),
-    }),
     log: (entry) => watcher.log(entry),
   };
 }

@@ -1,9 +1,8 @@
 /** The input to a preview. Plain data, so that it can be sent to a worker. */
 import type { Precision } from '../../influx/line-protocol/scan-time.ts';
 import type { Var } from '../../tick/evaluate/vars.ts';
-import type { DeadmanSettings, Dbrp, TaskType } from '../definition.ts';
+import type { Dbrp, TaskType } from '../definition.ts';
 import type { ServerInfo } from '../environment.ts';
-import type { UdfInfo } from '../nodes/udf/messages.ts';
 
 export interface PreviewInput {
   readonly script: string;
@@ -17,9 +16,6 @@ export interface PreviewInput {
   readonly vars?: ReadonlyMap<string, Var>;
   readonly taskId?: string;
   readonly server?: ServerInfo;
-  readonly deadman?: DeadmanSettings;
-  /** User-defined functions that the script may use, with the information that each reports about itself. */
-  readonly udfs?: ReadonlyMap<string, UdfInfo>;
   /**
    * The wall-clock time in nanoseconds since 1970. Used for points without a timestamp, and for `now()` if `clock` is
    * `still`.

@@ -139,8 +139,6 @@ export type PreviewEffect =
       readonly name: string;
       readonly replicas: number;
     }
-  /** Points sent to a UDF. In a preview, UDFs return no points. */
-  | { readonly kind: 'udf'; readonly function: string; readonly points: number }
   | ({ readonly kind: 'log' } & LogEntry);
 
 export interface PreviewAlert {

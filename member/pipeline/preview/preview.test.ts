@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { present } from '../../base/assert.ts';
 import { formatBatch } from '../../influx/batch-json.ts';
-import type { UdfInfo } from '../nodes/udf/messages.ts';
 import type { PreviewInput } from './input.ts';
 import type { PreviewNode, PreviewShown } from './outcome.ts';
 import { preview } from './preview.ts';
@@ -292,16 +291,8 @@ describe('a preview sends nothing', () => {
 describe('nodes with external effects', () => {
   const writes = [{ points: lines(3, (i) => `m v=${i}i`) }];
 
-  test('a user-defined function gets points and returns none', () => {
+  test('a script with a user-defined function is refused', () => {
     const script = `stream|from()@fn().size(2)|log()`;
-    const fn: UdfInfo = { wants: 'stream', provides: 'stream', options: new Map([['size', ['INT']]]) };
-    const udfs = new Map([['fn', fn]]);
-    const outcome = show(script, { writes, udfs, restNs: 60n * second });
-    expect(outcome).toMatchObject({ taskError: null, isComplete: true });
-    const given = present(outcome.nodes[2], 'the function').sent;
-    expect(given.every(({ kind }) => kind === 'udf')).toBe(true);
-    expect(given.reduce((sum, effect) => sum + (effect.kind === 'udf' ? effect.points : 0), 0)).toBe(3);
-    expect(outcome.nodes[3]?.points).toEqual([]);
     expect(preview({ script, type: null, wallNs: startNs }, clock())).toMatchObject({ kind: 'refused', line: 1 });
   });
 

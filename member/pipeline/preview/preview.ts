@@ -8,7 +8,7 @@
  * A preview never throws, regardless of the script or sample. It finishes within its limits (`PreviewLimits`), although
  * a single step can be interrupted only when a node emits rows. As a last resort, the page can terminate its worker.
  * Only a limited number of results are kept, and the rest are just counted. A preview has no access to topic handlers,
- * files, configured endpoints or InfluxDB servers.
+ * files, configured endpoints, user-defined functions or InfluxDB servers.
  */
 import type { Millis } from '../../base/deadline.ts';
 import { err, ok } from '../../base/result.ts';
@@ -54,7 +54,6 @@ export function preview(input: PreviewInput, nowMs: () => Millis, zone: TimeZone
     bounds,
     watcher,
     curves,
-    isFunction: (name) => input.udfs?.has(name) === true,
   });
   const played = play(definition, dbrps, world, sample.value, { bounds, isStill, input });
   if (!played.ok) return refusal('script', played.error);
@@ -71,15 +70,11 @@ function define(
     const { message, line, char } = program.error;
     return err(refusal('script', `invalid TICKscript: ${message}`, line, char));
   }
-  const { wallNs, deadman, udfs = new Map() } = input;
-  const options = {
+  const defined = definePipeline(program.value, {
     vars: input.vars ?? new Map<string, Var>(),
-    wallNs,
+    wallNs: input.wallNs,
     zone,
-    udfs,
-    ...(deadman === undefined ? {} : { deadman }),
-  };
-  const defined = definePipeline(program.value, options);
+  });
   if (!defined.ok) {
     const { kind, message, line, char } = defined.error;
     return err(refusal('script', kind === 'script' ? `invalid TICKscript: ${message}` : message, line, char));

@@ -25,8 +25,6 @@ export interface WorldOptions {
   readonly bounds: Bounds;
   readonly watcher: Watcher;
   readonly curves: Curves;
-  /** Whether there is a user-defined function with that name. */
-  readonly isFunction: (name: string) => boolean;
 }
 
 export class PreviewWorld implements RunWatch {
@@ -66,12 +64,7 @@ export class PreviewWorld implements RunWatch {
       replay: 'preview',
       clock: { wallNs: () => this.wallNs, monotonicMs: () => this.nowMs, zone: this.options.zone },
       alerts: this.alertPort(node),
-      ...effectPorts({
-        node,
-        watcher,
-        later: (answer) => this.answers.push(answer),
-        isFunction: this.options.isFunction,
-      }),
+      ...effectPorts(node, watcher, (answer) => this.answers.push(answer)),
       timingInterval: Number.MAX_SAFE_INTEGER,
       lambdaBackEnd: 'closures',
     };

@@ -100,8 +100,6 @@ function effectText(effect: PreviewEffect): string {
       return effect.statement;
     case 'scale':
       return `scale ${effect.name} to ${effect.replicas}`;
-    case 'udf':
-      return `pass ${effect.points} points to the function ${effect.function}`;
     case 'log':
       return `log ${effect.message} ${logged(effect)}`;
   }
