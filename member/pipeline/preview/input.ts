@@ -1,5 +1,4 @@
 /** The input to a preview. Plain data, so that it can be sent to a worker. */
-import type { Precision } from '../../influx/line-protocol/scan-time.ts';
 import type { Var } from '../../tick/evaluate/vars.ts';
 import type { Dbrp, TaskType } from '../definition.ts';
 import type { ServerInfo } from '../environment.ts';
@@ -35,12 +34,7 @@ export interface PreviewInput {
   readonly ending?: 'closed' | 'open';
   /** The input for a stream task. The writes are processed in order. */
   readonly writes?: readonly PreviewWrite[];
-  /** For a batch task: InfluxDB's responses, keyed by the name of the `query` node (`query1`). */
-  readonly answers?: Readonly<Record<string, readonly PreviewAnswer[]>>;
-  /**
-   * For a batch task, an alternative to `answers`: one recording per query. Each line of a recording is a batch in
-   * JSON.
-   */
+  /** The input for a batch task: one recording per query. Each line of a recording is a batch in JSON. */
   readonly recorded?: readonly string[];
   readonly limits?: Partial<PreviewLimits>;
 }
@@ -48,25 +42,8 @@ export interface PreviewInput {
 export interface PreviewWrite {
   /** The database and retention policy to write to. Default: the first pair that the task reads. */
   readonly place?: Dbrp;
-  /** The unit of line protocol timestamps. Default: nanoseconds. */
-  readonly precision?: Precision;
-  readonly points: string | readonly PreviewRow[];
-}
-
-/** A row of sample data. In its fields, a bigint represents an integer and a number represents a float. */
-export interface PreviewRow {
-  readonly name: string;
-  readonly tags: Readonly<Record<string, string>>;
-  readonly fields: Readonly<Record<string, number | bigint | string | boolean>>;
-  readonly timeNs: bigint;
-}
-
-/** InfluxDB's response to one run of a query. */
-export interface PreviewAnswer {
-  /** The end of this run's time range, in nanoseconds since 1970. */
-  readonly stopNs: bigint;
-  /** InfluxDB's response: lines of JSON with RFC 3339 timestamps. */
-  readonly json: string;
+  /** Line protocol, with timestamps in nanoseconds. */
+  readonly points: string;
 }
 
 export interface PreviewLimits {

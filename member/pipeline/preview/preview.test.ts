@@ -195,19 +195,15 @@ describe('the content of a preview', () => {
     expect(node(show(script, { writes, ending: 'open' }), 'join4').emitted).toBe(0);
   });
 
-  test('accepts rows, precisions, databases and variables as input', () => {
+  test('accepts several writes, databases and variables as input', () => {
     const script = `dbrp "telegraf"."autogen"
       var limit = 5
       stream|from().database('telegraf')|where(lambda: "v" > limit)`;
     const outcome = show(script, {
       vars: new Map([['limit', { type: 'int', value: { type: 'int', value: 1n }, description: '' }]]),
       writes: [
-        {
-          points: [
-            { name: 'm m', tags: { t: 'x y' }, fields: { v: 2n, s: 'a "b"', f: 0.5, b: true }, timeNs: startNs },
-          ],
-        },
-        { points: `m v=3i ${startNs / second}\n`, precision: 's' },
+        { points: `m\\ m,t=x\\ y v=2i,s="a \\"b\\"",f=0.5,b=true ${startNs}\n` },
+        { points: `m v=3i ${startNs}\n` },
         { points: `m v=4i ${startNs}\n`, place: { db: 'other', rp: 'autogen' } },
       ],
     });
@@ -217,27 +213,26 @@ describe('the content of a preview', () => {
     ]);
   });
 
-  test("a batch script's queries get InfluxDB's answers, the earliest first", () => {
+  test("a batch script's queries get their recorded batches, the earliest first", () => {
     const script = `var a = batch|query('SELECT mean(v) FROM "db"."rp"."m"').period(10s).every(10s).groupBy('host')
       var b = batch|query('SELECT v FROM "db"."rp"."n"').period(10s).every(10s)
       a|union(b)|alert().crit(lambda: "mean" > 1.0).topic('t')`;
-    const answer = (stop: bigint, series: object) => ({
-      stopNs: startNs + stop * second,
-      json: JSON.stringify({ results: [{ series: [series] }] }),
-    });
+    const batch = (stop: bigint, name: string, tags: Record<string, string>, field: string, value: number) =>
+      formatBatch({
+        name,
+        tags,
+        byName: false,
+        timeNs: startNs + stop * second,
+        timesNs: [startNs],
+        fields: [{ name: field, values: [value] }],
+      });
     const outcome = show(script, {
       dbrps: [{ db: 'db', rp: 'rp' }],
-      answers: {
-        query1: [10n, 20n].map((stop) =>
-          answer(stop, {
-            name: 'm',
-            tags: { host: 'a' },
-            columns: ['time', 'mean'],
-            values: [['2020-09-13T12:26:40Z', Number(stop) / 10]],
-          }),
-        ),
-        query2: [answer(15n, { name: 'n', columns: ['time', 'v'], values: [['2020-09-13T12:26:40Z', 7]] })],
-      },
+      // A recording lists the queries in graph order, in which `query2` comes first.
+      recorded: [
+        batch(15n, 'n', {}, 'v', 7),
+        batch(10n, 'm', { host: 'a' }, 'mean', 1) + batch(20n, 'm', { host: 'a' }, 'mean', 2),
+      ],
     });
     expect(outcome).toMatchObject({ type: 'batch', played: 3, isComplete: true });
     expect(node(outcome, 'query1').batches.map(({ group, timeNs }) => [group, (timeNs - startNs) / second])).toEqual([

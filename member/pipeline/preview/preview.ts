@@ -24,7 +24,7 @@ import { Curves } from './curves.ts';
 import { defaultLimits } from './input.ts';
 import type { PreviewInput, PreviewLimits } from './input.ts';
 import type { PreviewNote, PreviewOutcome, PreviewRefusal, PreviewShown } from './outcome.ts';
-import { readAnswers, readRecorded, readWrites } from './sample.ts';
+import { readRecorded, readWrites } from './sample.ts';
 import type { Sample } from './sample.ts';
 import { Watcher } from './watcher.ts';
 import { PreviewWorld } from './world.ts';
@@ -113,13 +113,7 @@ function readSample(
   }
   const plans = definition.planQueries({ dbrps, startNs: wallNs, stopNs: wallNs, nowNs: wallNs });
   if (!plans.ok) return err(refusal('script', plans.error));
-  // The query nodes' names and their plans are both in graph order, so they can be paired by index.
-  const names = definition.nodeNames.filter((name) => /^query\d+$/.test(name));
-  const named = plans.value.map((plan, index) => ({ ...plan, name: names[index] ?? '' }));
-  const read =
-    input.recorded === undefined
-      ? readAnswers(input.answers ?? {}, named, limits)
-      : readRecorded(input.recorded, named, limits);
+  const read = readRecorded(input.recorded ?? plans.value.map(() => ''), plans.value.length, limits);
   return read.ok ? read : err(refusal('data', read.error));
 }
 

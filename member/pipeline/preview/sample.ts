@@ -1,16 +1,13 @@
 /** Reads the sample for a preview, and splits it into slices that are processed one at a time. */
 import { err, ok } from '../../base/result.ts';
 import type { Result } from '../../base/result.ts';
-import { AnswerReader } from '../../influx/answer-reader.ts';
 import { runsOf, timeNs } from '../../influx/block.ts';
 import type { Block, WriteBody } from '../../influx/block.ts';
 import { parseBatch } from '../../influx/batch-json.ts';
 import { LineProtocolParser } from '../../influx/line-protocol/parse.ts';
-import { formatLine } from '../../influx/line-protocol/write.ts';
-import type { LineField } from '../../influx/line-protocol/write.ts';
 import type { QueriedBatch } from '../../influx/queried-batch.ts';
-import type { Dbrp, QueryPlan } from '../definition.ts';
-import type { PreviewAnswer, PreviewLimits, PreviewRow, PreviewWrite } from './input.ts';
+import type { Dbrp } from '../definition.ts';
+import type { PreviewLimits, PreviewWrite } from './input.ts';
 import type { PreviewNote } from './outcome.ts';
 
 /** A part of the sample that the preview processes in one step. All of its data arrives at `timeNs`. */
@@ -53,13 +50,11 @@ export function readWrites(writes: readonly PreviewWrite[], options: ReadOptions
   const bodies: WriteBody[] = [];
   let room = limits.inputLength;
   let isCut = false;
-  for (const { place = options.place, precision = 'n', points } of writes) {
-    const text = typeof points === 'string' ? points : linesOf(points.slice(0, limits.inputRows));
+  for (const { place = options.place, points: text } of writes) {
     const taken = text.length <= room ? text : text.slice(0, text.lastIndexOf('\n', room) + 1);
-    isCut ||= taken.length < text.length || (typeof points !== 'string' && points.length > limits.inputRows);
+    isCut ||= taken.length < text.length;
     room -= taken.length;
-    const rowPrecision = typeof points === 'string' ? precision : 'n';
-    const request = { database: place.db, retentionPolicy: place.rp, precision: rowPrecision, nowNs: wallNs };
+    const request = { database: place.db, retentionPolicy: place.rp, precision: 'n', nowNs: wallNs } as const;
     const body = parser.parse(new TextEncoder().encode(taken), request);
     if (!body.ok) return body;
     bodies.push(body.value);
@@ -68,15 +63,6 @@ export function readWrites(writes: readonly PreviewWrite[], options: ReadOptions
   const played = Math.min(size, limits.inputRows);
   const notes = isCut || played < size ? [cutNote(played, 'points')] : [];
   return ok({ startNs: firstTime(bodies), size: played, slices: slicesOf(bodies, played, options.isStill), notes });
-}
-
-function linesOf(rows: readonly PreviewRow[]): string {
-  return rows
-    .map(({ name, tags, fields, timeNs: time }) => {
-      const lineFields = Object.entries(fields).map(([field, value]): LineField => ({ name: field, type: '', value }));
-      return `${formatLine({ name, tags, fields: lineFields, timeNs: time }, 1n)}\n`;
-    })
-    .join('');
 }
 
 function cutNote(played: number, what: string): PreviewNote {
@@ -151,52 +137,14 @@ function cells<T>(values: ArrayLike<T>, start: number, end: number): readonly T[
 
 // ---- batches ----
 
-/** A query plan plus the name of its `query` node. A list of plans is always in the order of the nodes in the graph. */
-export interface NamedPlan extends QueryPlan {
-  readonly name: string;
-}
-
-/** Batches from all queries, earliest first. On failure, the error says which response couldn't be read. */
-export function readAnswers(
-  answers: Readonly<Record<string, readonly PreviewAnswer[]>>,
-  plans: readonly NamedPlan[],
-  limits: PreviewLimits,
-): Result<Sample, string> {
-  const known = plans.map(({ name }) => name);
-  const unknown = Object.keys(answers).find((name) => !known.includes(name));
-  if (unknown !== undefined) return err(`there is no query node ${unknown}, only ${known.join(', ')}`);
-  const slices: Slice[] = [];
-  let room = limits.inputLength;
-  let rows = 0;
-  let isCut = false;
-  for (const [query, { name, isByMeasurement, isGroupedByTime }] of plans.entries()) {
-    for (const { stopNs, json } of answers[name] ?? []) {
-      room -= json.length;
-      if (room < 0 || rows > limits.inputRows) {
-        isCut = true;
-        break;
-      }
-      const batches = readAnswer(json, isByMeasurement);
-      if (!batches.ok) return err(`answer to ${name}: ${batches.error}`);
-      for (const read of batches.value) {
-        rows += read.timesNs.length;
-        // As with a live query, a batch is stamped with the query's stop time, unless the query groups by time.
-        const batch = isGroupedByTime && read.timeNs !== null ? read : { ...read, timeNs: stopNs };
-        slices.push({ timeNs: stopNs, points: 1, load: { kind: 'batch', query, batch } });
-      }
-    }
-  }
-  return ok(batchSample(slices, isCut));
-}
-
-/** Reads a batch recording. Batches without points are skipped, as in a replay. */
+/** Reads a batch recording, earliest batch first. Batches without points are skipped, as in a replay. */
 export function readRecorded(
   queries: readonly string[],
-  plans: readonly NamedPlan[],
+  queryCount: number,
   limits: PreviewLimits,
 ): Result<Sample, string> {
-  if (queries.length !== plans.length)
-    return err(`the recording belongs to a script with ${queries.length} queries, and this one has ${plans.length}`);
+  if (queries.length !== queryCount)
+    return err(`the recording belongs to a script with ${queries.length} queries, and this one has ${queryCount}`);
   const slices: Slice[] = [];
   let room = limits.inputLength;
   let rows = 0;
@@ -221,16 +169,4 @@ function batchSample(slices: Slice[], isCut: boolean): Sample {
   slices.sort((a, b) => (a.timeNs < b.timeNs ? -1 : a.timeNs > b.timeNs ? 1 : 0));
   const notes = isCut ? [cutNote(slices.length, 'batches')] : [];
   return { startNs: slices[0]?.timeNs, size: slices.length, slices, notes };
-}
-
-function readAnswer(json: string, byName: boolean): Result<readonly QueriedBatch[], string> {
-  const reader = new AnswerReader(byName);
-  const batches: QueriedBatch[] = [];
-  for (const line of json.split('\n')) {
-    if (line.trim() === '') continue;
-    const read = reader.read(line);
-    if (!read.ok) return err(read.error.message);
-    batches.push(...read.value);
-  }
-  return ok([...batches, ...reader.finish()]);
 }

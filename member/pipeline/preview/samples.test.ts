@@ -3,8 +3,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { formatRfc3339 } from '../../base/rfc3339.ts';
-import { parseRfc3339 } from '../../base/rfc3339.ts';
 import { present } from '../../base/assert.ts';
+import { AnswerReader } from '../../influx/answer-reader.ts';
+import { formatBatch } from '../../influx/batch-json.ts';
 import type { PreviewInput } from './input.ts';
 import type { PreviewShown } from './outcome.ts';
 import { preview } from './preview.ts';
@@ -47,17 +48,16 @@ describe('sample scripts', () => {
 
   test('downsampling', () => {
     interface Run {
-      readonly stop: string;
       readonly answer: unknown;
     }
     const runs: Readonly<Record<string, readonly Run[]>> = JSON.parse(read('downsampling', 'answers.json'));
-    const answers = Object.fromEntries(
-      Object.entries(runs).map(([node, list]) => [
-        node,
-        list.map(({ stop, answer }) => ({ stopNs: present(parseRfc3339(stop), stop), json: JSON.stringify(answer) })),
-      ]),
-    );
-    const outcome = show('downsampling', { answers, ending: 'closed' });
+    const recordingOf = ({ answer }: Run): string => {
+      const batches = new AnswerReader(false).read(JSON.stringify(answer));
+      if (!batches.ok) throw new Error(batches.error.message);
+      return batches.value.map(formatBatch).join('');
+    };
+    const recorded = Object.values(runs).map((list) => list.map(recordingOf).join(''));
+    const outcome = show('downsampling', { recorded, ending: 'closed' });
     const sent = present(outcome.nodes.at(-1), 'the last node').sent;
     const lines = sent.flatMap((effect) => (effect.kind === 'influx-write' ? effect.lines.trimEnd().split('\n') : []));
     expect(sent[0]).toEqual({

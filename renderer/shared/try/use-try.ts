@@ -49,10 +49,10 @@ function useSame(request: TryRequest | null): TryRequest | null {
 }
 
 function isSame(a: TryRequest | null, b: TryRequest | null): boolean {
-  if (a === null || b === null || a.writes !== b.writes || a.answers !== b.answers) return false;
+  if (a === null || b === null || a.writes !== b.writes) return false;
   return textOf(a) === textOf(b);
 }
 
-function textOf({ writes: _writes, answers: _answers, ...rest }: TryRequest): string {
+function textOf({ writes: _writes, ...rest }: TryRequest): string {
   return JSON.stringify(rest, (_key, value: unknown) => (typeof value === 'bigint' ? `${value}n` : value));
 }
