@@ -11,15 +11,7 @@ import type { Evaluation } from '../tick/evaluate/evaluate.ts';
 import type { ScriptValue } from '../tick/evaluate/value.ts';
 import { parseScript } from '../tick/syntax/parser.ts';
 import type { Node, Position, Program, ScriptError, StatementNode } from '../tick/syntax/node.ts';
-import type {
-  DeadmanSettings,
-  DefineError,
-  DefineOptions,
-  DefinePipeline,
-  Dbrp,
-  PipelineDefinition,
-  TaskType,
-} from './definition.ts';
+import type { DeadmanSettings, DefineError, DefineOptions, Dbrp, PipelineDefinition, TaskType } from './definition.ts';
 import type { Graph, PipelineNode } from './graph/node.ts';
 import { timeFunction } from './graph/time-dimension.ts';
 import { graphText, walkOrder } from './graph/walk.ts';
@@ -32,7 +24,8 @@ import { planQueries } from './nodes/query/planned-queries.ts';
 import { QueryNode } from './nodes/query/query.ts';
 import { StreamNode } from './nodes/stream.ts';
 import { udfMethods } from './nodes/udf/udf.ts';
-import { nodeModules } from './registry.ts';
+// Registers the methods that create nodes, such as `|window()`.
+import './registry.ts';
 import { startRun } from './start.ts';
 
 /** The work limit for parsing a script, evaluating its constants and building its graph (see `spend`). */
@@ -44,7 +37,9 @@ const scriptWork = 500_000_000;
  */
 const longestChain = 250;
 
-export const definePipeline: DefinePipeline = (script, options = {}) => limited(() => define(script, options));
+export function definePipeline(script: string, options: DefineOptions = {}): Result<PipelineDefinition, DefineError> {
+  return limited(() => define(script, options));
+}
 
 /**
  * Returns the object at the end of an unfinished script, which is what the next `|` or `.` would apply to. Used by
@@ -68,12 +63,12 @@ function limited<T>(read: () => Result<T, DefineError>): Result<T, DefineError> 
   } catch (thrown) {
     const problem = sizeProblem(thrown);
     if (problem === undefined) throw thrown;
-    return err({ kind: 'script', message: problem, line: 0, char: 0 });
+    return refuse(problem);
   }
 }
 
-const define = (script: string | Program, options: DefineOptions): ReturnType<DefinePipeline> => {
-  const parsed = typeof script === 'string' ? parseScript(script) : ok(script);
+function define(script: string, options: DefineOptions): Result<PipelineDefinition, DefineError> {
+  const parsed = parseScript(script);
   if (!parsed.ok) return err(scriptError(parsed.error));
   const program = parsed.value;
   const type = typeOf(program);
@@ -83,18 +78,14 @@ const define = (script: string | Program, options: DefineOptions): ReturnType<De
   const { graph, evaluation } = built.value;
   const nodes = walkOrder(graph);
   const depth = depthOf(nodes);
-  if (depth > longestChain) {
-    const message = `the script chains ${depth} nodes: at most ${longestChain} are allowed`;
-    return err({ kind: 'script', message, line: 0, char: 0 });
-  }
+  if (depth > longestChain) return refuse(`the script chains ${depth} nodes: at most ${longestChain} are allowed`);
   for (const node of nodes) {
     const problem = node.validate();
-    if (problem !== undefined) return err({ kind: 'script', message: problem, line: 0, char: 0 });
+    if (problem !== undefined) return refuse(problem);
   }
-  if (nodes.length <= 1 && options.isTemplate !== true)
-    return err({ kind: 'script', message: 'task does nothing', line: 0, char: 0 });
+  if (nodes.length <= 1 && options.isTemplate !== true) return refuse('task does nothing');
   return ok(definitionOf(program, type, nodes, evaluation));
-};
+}
 
 /** Returns the length of the longest chain of nodes. `nodes` must list parents before children. */
 function depthOf(nodes: readonly PipelineNode[]): number {
@@ -158,7 +149,6 @@ function build(
   options: DefineOptions,
   skipsErrors = false,
 ): Result<{ graph: Graph; evaluation: Evaluation }, DefineError> {
-  if (nodeModules.length === 0) throw new Error('no nodes are registered');
   const graph: Graph = { sources: [], nextId: 0, deadman: options.deadman ?? defaultDeadman };
   const source = type === 'stream' ? new StreamNode(graph) : new BatchNode(graph);
   source.addAsSource();
@@ -168,9 +158,9 @@ function build(
     dynamicMethods: udfMethods(options.udfs ?? new Map()),
   };
   const evaluation = evaluate(program, scope, {
-    ...(options.vars === undefined ? {} : { vars: options.vars }),
-    ...(options.wallNs === undefined ? {} : { now: options.wallNs }),
-    ...(options.zone === undefined ? {} : { zone: options.zone.offset }),
+    vars: options.vars,
+    now: options.wallNs,
+    zone: options.zone?.offset,
     ignoreMissingVars: options.isTemplate ?? false,
     skipsErrors,
   });
@@ -178,6 +168,11 @@ function build(
   const { isGlobal, threshold, intervalNs } = graph.deadman;
   if (isGlobal) addDeadman(source, threshold, intervalNs);
   return ok({ graph, evaluation: evaluation.value });
+}
+
+/** An error that has no position in the script. */
+function refuse(message: string): Result<never, DefineError> {
+  return err({ kind: 'script', message, line: 0, char: 0 });
 }
 
 function scriptError({ message, line, char }: ScriptError): DefineError {

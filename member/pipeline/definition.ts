@@ -1,10 +1,10 @@
 /**
- * Types that describe a compiled script. `definePipeline` (define.ts) compiles a script, and `startPipeline` (start.ts)
- * runs the result.
+ * Types that describe a compiled script. `definePipeline` (define.ts) compiles a script, and `startRun` (start.ts) runs
+ * the result.
  */
 import type { Result } from '../base/result.ts';
 import type { TimeZone } from '../base/time-zone.ts';
-import type { Position, Program } from '../tick/syntax/node.ts';
+import type { Position } from '../tick/syntax/node.ts';
 import type { Var } from '../tick/evaluate/vars.ts';
 import type { PipelineEnvironment } from './environment.ts';
 import type { PipelineRun, RunWatch } from './run.ts';
@@ -30,7 +30,7 @@ export interface DeadmanSettings {
 
 export interface DefineOptions {
   /** Values for the script's variables. */
-  readonly vars?: ReadonlyMap<string, Var>;
+  readonly vars?: ReadonlyMap<string, Var> | undefined;
   /** Whether the script is a task template. If so, variables without a value get their type's zero value. */
   readonly isTemplate?: boolean;
   /** The wall clock in nanoseconds since 1970, for `now()` in the script. */
@@ -109,10 +109,5 @@ export interface StartOptions {
   readonly dbrps: readonly Dbrp[];
   /** State saved by an earlier run. Ignored if the script's nodes have changed. */
   readonly snapshot?: JsonValue | null;
-  readonly watch?: RunWatch;
+  readonly watch?: RunWatch | undefined;
 }
-
-export type DefinePipeline = (
-  script: string | Program,
-  options?: DefineOptions,
-) => Result<PipelineDefinition, DefineError>;

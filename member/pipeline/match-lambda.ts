@@ -82,7 +82,7 @@ function compile(text: string, runtime: MatchRuntime): Result<Matcher, string> {
   const program = LambdaProgram.compile(withLevels(lambda.value.expression), {
     rowFunctions: new Set(Object.keys(rowFunctions)),
     zone: runtime.zone.offset,
-    ...(runtime.backEnd === undefined ? {} : { backEnd: runtime.backEnd }),
+    backEnd: runtime.backEnd,
   });
   if (!program.ok) return err(`invalid match expression: ${program.error}`);
   return ok(matcherOf(program.value, runtime));

@@ -31,7 +31,7 @@ import { unionModule } from './nodes/union.ts';
 import { whereModule } from './nodes/where.ts';
 import { windowModule } from './nodes/window.ts';
 
-export const nodeModules: readonly NodeModule[] = [
+const nodeModules: readonly NodeModule[] = [
   alertModule,
   barrierModule,
   changeDetectModule,

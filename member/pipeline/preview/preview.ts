@@ -14,8 +14,6 @@ import type { Millis } from '../../base/deadline.ts';
 import { err, ok } from '../../base/result.ts';
 import type { Result } from '../../base/result.ts';
 import { localZone, type TimeZone } from '../../base/time-zone.ts';
-import type { Var } from '../../tick/evaluate/vars.ts';
-import { parseScript } from '../../tick/syntax/parser.ts';
 import { definePipeline } from '../define.ts';
 import type { Dbrp, PipelineDefinition } from '../definition.ts';
 import type { PipelineRun } from '../run.ts';
@@ -65,16 +63,7 @@ function define(
   limits: PreviewLimits,
   zone: TimeZone,
 ): Result<PipelineDefinition, PreviewRefusal> {
-  const program = parseScript(input.script);
-  if (!program.ok) {
-    const { message, line, char } = program.error;
-    return err(refusal('script', `invalid TICKscript: ${message}`, line, char));
-  }
-  const defined = definePipeline(program.value, {
-    vars: input.vars ?? new Map<string, Var>(),
-    wallNs: input.wallNs,
-    zone,
-  });
+  const defined = definePipeline(input.script, { vars: input.vars, wallNs: input.wallNs, zone });
   if (!defined.ok) {
     const { kind, message, line, char } = defined.error;
     return err(refusal('script', kind === 'script' ? `invalid TICKscript: ${message}` : message, line, char));

@@ -37,16 +37,16 @@ import type { Var, VarType } from './vars.ts';
 
 export interface EvaluateOptions {
   /** Values for the script's variables, by name. Names that the script does not declare are ignored. */
-  readonly vars?: ReadonlyMap<string, Var>;
+  readonly vars?: ReadonlyMap<string, Var> | undefined;
   /**
    * If true, a required variable without a value gets its type's zero value (such as 0 or '') instead of causing an
    * error. Used for task templates, whose variables have no values yet.
    */
   readonly ignoreMissingVars?: boolean;
   /** The wall clock in nanoseconds since 1970, for `now()` in an expression. */
-  readonly now?: bigint;
+  readonly now?: bigint | undefined;
   /** The time zone for functions such as `hour(now())`. Default: UTC. */
-  readonly zone?: ZoneOffset;
+  readonly zone?: ZoneOffset | undefined;
   /** If true, evaluation continues after a statement fails. Used by editors. */
   readonly skipsErrors?: boolean;
 }

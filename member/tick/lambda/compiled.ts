@@ -61,7 +61,7 @@ export interface LambdaOptions {
    * `'generated'` compiles generated source code and is several times faster. `'closures'` also works where a content
    * security policy forbids `new Function`.
    */
-  readonly backEnd?: 'generated' | 'closures';
+  readonly backEnd?: 'generated' | 'closures' | undefined;
   /** The time zone for time functions. Default: UTC. To match Kapacitor 1.5.4, pass the process's time zone. */
   readonly zone?: ZoneOffset;
   /**

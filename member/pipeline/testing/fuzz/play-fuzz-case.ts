@@ -65,8 +65,7 @@ function start(
   snapshot: ReturnType<PipelineRun['snapshot']>,
 ): ReturnType<PipelineDefinition['start']> {
   const environment = world.environment('task');
-  const watch = functions.watch(environment);
-  return definition.start(environment, { dbrps, snapshot, ...(watch === undefined ? {} : { watch }) });
+  return definition.start(environment, { dbrps, snapshot, watch: functions.watch(environment) });
 }
 
 function checkFormat(text: string): void {
