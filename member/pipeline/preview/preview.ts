@@ -34,7 +34,6 @@ import { PreviewWorld } from './world.ts';
 export function preview(input: PreviewInput, nowMs: () => Millis, zone: TimeZone = localZone()): PreviewOutcome {
   const limits = { ...defaultLimits, ...input.limits };
   const bounds = new Bounds(limits, nowMs);
-  const isStill = input.clock === 'still';
   const defined = define(input, limits, zone);
   if (!defined.ok) return defined.error;
   const definition = defined.value;
@@ -46,16 +45,30 @@ export function preview(input: PreviewInput, nowMs: () => Millis, zone: TimeZone
   const world = new PreviewWorld({
     taskId: input.taskId ?? 'preview',
     server: input.server ?? { hostname: 'localhost', clusterId: '', serverId: '' },
-    startNs: isStill ? input.wallNs : (sample.value.startNs ?? input.wallNs),
+    startNs: input.clock === 'still' ? input.wallNs : (sample.value.startNs ?? input.wallNs),
     zone,
     limits,
     bounds,
     watcher,
     curves,
   });
-  const played = play(definition, dbrps, world, sample.value, { bounds, isStill, input });
-  if (!played.ok) return refusal('script', played.error);
-  return { ...shown(definition, played.value, sample.value, world, watcher), curves: curves.shown() };
+  const started = definition.start(world.environmentOf(''), { dbrps, watch: world });
+  if (!started.ok) return refusal('script', started.error);
+  const run = started.value;
+  const { played, notes } = play(run, world, sample.value, bounds, input);
+  return {
+    kind: 'shown',
+    type: definition.type,
+    dot: run.dot('attributes'),
+    nodes: run.stats().nodes.map((stats) => watcher.nodeOf(stats)),
+    alerts: world.alerts,
+    cutAlerts: world.cutAlerts,
+    curves: curves.shown(),
+    taskError: run.error(),
+    played,
+    isComplete: notes.length === 0,
+    notes,
+  };
 }
 
 function define(
@@ -110,112 +123,41 @@ function refusal(of: PreviewRefusal['of'], message: string, line = 0, char = 0):
   return { kind: 'refused', of, message, line, char };
 }
 
-interface Played {
-  readonly run: PipelineRun;
-  readonly points: number;
-  readonly note: PreviewNote | null;
-}
-
-interface PlayOptions {
-  readonly bounds: Bounds;
-  readonly isStill: boolean;
-  readonly input: PreviewInput;
-}
-
-/** Runs the task on the sample. If the task can't start, returns the same error as a real task would. */
+/** Runs the task on the sample, until the sample ends, a limit is reached or the run fails. */
 function play(
-  definition: PipelineDefinition,
-  dbrps: readonly Dbrp[],
+  run: PipelineRun,
   world: PreviewWorld,
   sample: Sample,
-  options: PlayOptions,
-): Result<Played, string> {
-  const started = definition.start(world.environmentOf(''), { dbrps, watch: world });
-  if (!started.ok) return started;
-  const run = started.value;
-  const player = new Player(run, world, options.bounds);
-  let points = 0;
+  bounds: Bounds,
+  { clock, restNs = 0n, ending }: PreviewInput,
+): Pick<PreviewShown, 'played' | 'notes'> {
+  let played = 0;
   try {
-    player.settle();
+    world.answerAll();
     for (const slice of sample.slices) {
-      options.bounds.look();
+      bounds.look();
       if (run.error() !== null) break;
-      if (!options.isStill) player.advanceTo(slice.timeNs);
-      points += slice.points;
+      if (clock !== 'still') world.advanceTo(slice.timeNs, run);
+      played += slice.points;
       if (slice.load.kind === 'write') run.write(slice.load.body);
       else run.collectBatch(slice.load.query, slice.load.batch);
-      player.settle();
+      world.answerAll();
     }
-    player.advanceTo(world.wallNs + (options.input.restNs ?? 0n));
-    if (options.input.ending !== 'open') player.close();
-    return ok({ run, points, note: null });
+    world.advanceTo(world.wallNs + restNs, run);
+    if (ending !== 'open') {
+      run.finish();
+      world.answerAll();
+      run.close();
+      world.answerAll();
+    }
+    return { played, notes: sample.notes };
   } catch (error) {
     // If an assertion fails in a node, or a string gets too long, the error is shown together with the results so far.
-    const failure: PreviewNote = { kind: 'failure', text: `stopped: the run failed: ${String(error)}` };
-    return ok({ run, points, note: error instanceof PreviewEnded ? error.note : failure });
+    const { kind, text }: PreviewNote =
+      error instanceof PreviewEnded
+        ? error.note
+        : { kind: 'failure', text: `stopped: the run failed: ${String(error)}` };
+    const progress = played < sample.size ? `; ${played} of ${sample.size} were played` : '';
+    return { played, notes: [...sample.notes, { kind, text: text + progress }] };
   }
-}
-
-class Player {
-  private readonly run: PipelineRun;
-  private readonly world: PreviewWorld;
-  private readonly bounds: Bounds;
-  private readonly startNs: bigint;
-
-  constructor(run: PipelineRun, world: PreviewWorld, bounds: Bounds) {
-    this.run = run;
-    this.world = world;
-    this.bounds = bounds;
-    this.startNs = world.wallNs;
-  }
-
-  /** If `wallNs` is in the future, advances the clock to that time and runs everything that becomes due. */
-  advanceTo(wallNs: bigint): void {
-    const { run, world, bounds } = this;
-    const end = Number(wallNs - this.startNs) / 1e6;
-    for (let due = run.nextDeadline(); due <= end; due = run.nextDeadline()) {
-      world.nowMs = Math.max(world.nowMs, due);
-      bounds.spend(1);
-      run.wake(world.nowMs);
-      this.settle();
-    }
-    world.nowMs = Math.max(world.nowMs, end);
-  }
-
-  settle(): void {
-    this.world.answerAll();
-  }
-
-  close(): void {
-    this.run.finish();
-    this.settle();
-    this.run.close();
-    this.settle();
-  }
-}
-
-function shown(
-  definition: PipelineDefinition,
-  { run, points, note }: Played,
-  sample: Sample,
-  world: PreviewWorld,
-  watcher: Watcher,
-): Omit<PreviewShown, 'curves'> {
-  const notes = [...sample.notes];
-  if (note !== null) {
-    const isEarly = points < sample.size;
-    notes.push(isEarly ? { ...note, text: `${note.text}; ${points} of ${sample.size} were played` } : note);
-  }
-  return {
-    kind: 'shown',
-    type: definition.type,
-    dot: run.dot('attributes'),
-    nodes: run.stats().nodes.map((stats) => watcher.nodeOf(stats)),
-    alerts: world.alerts,
-    cutAlerts: world.cutAlerts,
-    taskError: run.error(),
-    played: points,
-    isComplete: notes.length === 0,
-    notes,
-  };
 }

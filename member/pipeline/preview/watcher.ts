@@ -93,23 +93,9 @@ export class Watcher {
   }
 
   nodeOf({ name, kind, values }: NodeStats): PreviewNode {
-    const { provides, emitted, points, batches, cutPoints, cutBatches, lastError, sent, cutSent } = this.seenOf(name);
+    const { keptPoints: _kept, ...seen } = this.seenOf(name);
     const { errors = 0, ...stats } = values;
-    return {
-      name,
-      kind,
-      provides,
-      emitted,
-      points,
-      batches,
-      cutPoints,
-      cutBatches,
-      errors,
-      lastError,
-      sent,
-      cutSent,
-      stats,
-    };
+    return { name, kind, ...seen, errors, stats };
   }
 
   cut(text: string): string {

@@ -7,7 +7,7 @@ import type { Millis } from '../../base/deadline.ts';
 import { ok } from '../../base/result.ts';
 import type { TimeZone } from '../../base/time-zone.ts';
 import type { AlertPort, PipelineEnvironment, ServerInfo } from '../environment.ts';
-import type { RunWatch } from '../run.ts';
+import type { PipelineRun, RunWatch } from '../run.ts';
 import type { Bounds } from './bounds.ts';
 import type { Curves } from './curves.ts';
 import { effectPorts } from './effects.ts';
@@ -30,7 +30,7 @@ export interface WorldOptions {
 export class PreviewWorld implements RunWatch {
   readonly alerts: PreviewAlert[] = [];
   cutAlerts = 0;
-  nowMs: Millis = 0;
+  private nowMs: Millis = 0;
   private readonly options: WorldOptions;
   private readonly handlers = new Map<string, readonly HandlerSpec[]>();
   private readonly events = new Map<string, Map<string, EventState>>();
@@ -68,6 +68,18 @@ export class PreviewWorld implements RunWatch {
       timingInterval: Number.MAX_SAFE_INTEGER,
       lambdaBackEnd: 'closures',
     };
+  }
+
+  /** If `wallNs` is in the future, advances the clock to that time and runs everything that becomes due. */
+  advanceTo(wallNs: bigint, run: PipelineRun): void {
+    const end = Number(wallNs - this.options.startNs) / 1e6;
+    for (let due = run.nextDeadline(); due <= end; due = run.nextDeadline()) {
+      this.nowMs = Math.max(this.nowMs, due);
+      this.options.bounds.spend(1);
+      run.wake(this.nowMs);
+      this.answerAll();
+    }
+    this.nowMs = Math.max(this.nowMs, end);
   }
 
   /** Delivers all pending responses to the nodes. If a node reacts with a new request, that request is answered too. */
