@@ -16,7 +16,8 @@ import { isObject } from '../../base/shape.ts';
 import { hasValue, timeNs } from '../../influx/block.ts';
 import type { Block } from '../../influx/block.ts';
 import { LineProtocolParser } from '../../influx/line-protocol/parse.ts';
-import type { QueryResult, ResultRow, ResultValue } from '../../influx/result.ts';
+import type { QueryResult } from '../../influx/result.ts';
+import { queryResultJson } from '../../influx/result-json.ts';
 import { formatRfc3339 } from '../../base/rfc3339.ts';
 import type { LogValue } from '../environment.ts';
 import { definePipeline } from '../define.ts';
@@ -64,7 +65,6 @@ class Talk {
   private run: PipelineRun | undefined;
   private isHolding = false;
   private hasToldFailure = false;
-  private told = { posts: 0, publications: 0, writes: 0, loopbacks: 0, logs: 0 };
 
   say({ command, body }: Exchange): readonly string[] {
     const [verb = '', argument = ''] = command.split(' ');
@@ -144,40 +144,34 @@ class Talk {
     return [...edges.map(({ parent, child, collected }) => `${parent} -> ${child} ${collected}`), ...notable];
   }
 
+  /** Takes everything that the task has sent since the last command, and returns it as lines. */
   private news(): readonly string[] {
     const { posts, publications, writes, loopbacks, logs } = this.world;
     const lines = [
       ...publications
-        .slice(this.told.publications)
+        .splice(0)
         .map(
           ({ topic, event, level, message, timeNs, durationNs }) =>
             `event ${topic} ${event} ${level} at ${timeText(timeNs)} after ${formatGoDuration(durationNs)}: ${message}`,
         ),
-      ...posts.slice(this.told.posts).flatMap(({ label, body }) => postLines(label, body)),
-      ...writes.slice(this.told.writes).flatMap(({ cluster, database, retentionPolicy, precision, lines: text }) => [
+      ...posts.splice(0).flatMap(({ label, body }) => postLines(label, body)),
+      ...writes.splice(0).flatMap(({ cluster, database, retentionPolicy, precision, lines: text }) => [
         `influx ${[cluster, database, retentionPolicy, precision].map((part) => part || '-').join(' ')}`,
         ...text
           .trimEnd()
           .split('\n')
           .map((line) => `  ${line}`),
       ]),
-      ...loopbacks.slice(this.told.loopbacks).flatMap(({ blocks }) => blocks.flatMap(writtenBack)),
+      ...loopbacks.splice(0).flatMap(({ blocks }) => blocks.flatMap(writtenBack)),
       // Skip "alert triggered" entries, because the events that a topic receives are printed separately.
       ...logs
-        .slice(this.told.logs)
+        .splice(0)
         .filter(({ message }) => message !== 'alert triggered')
         .map(({ level, message, node, fields, tags, values }) => {
           const pairs = [...fields, ...Object.entries(tags ?? {}), ...Object.entries(values ?? {})];
           return `log ${level} ${node}: ${message}${pairs.map(([key, value]) => ` ${key}=${logText(value)}`).join('')}`;
         }),
     ];
-    this.told = {
-      posts: posts.length,
-      publications: publications.length,
-      writes: writes.length,
-      loopbacks: loopbacks.length,
-      logs: logs.length,
-    };
     const failure = this.run?.error() ?? null;
     if (failure === null || this.hasToldFailure) return lines;
     this.hasToldFailure = true;
@@ -190,7 +184,9 @@ function writtenBack(block: Block): readonly string[] {
   const points = Array.from({ length: block.length }, (_, row) => {
     const held = fields.filter(({ column }) => hasValue(column, row));
     const time = formatRfc3339(timeNs(seconds[row] ?? 0, nanos[row] ?? 0));
-    const cells = [time, ...held.map(({ column }) => cellValue(column.values[row] ?? null))];
+    const cells = [time, ...held.map(({ column }) => column.values[row] ?? null)].map((cell) =>
+      typeof cell === 'bigint' ? Number(cell) : cell,
+    );
     return rowLine(name, tagTable.at(tagIds[row] ?? 0).toRecord(), ['time', ...held.map((field) => field.name)], cells);
   });
   return [`loopback ${database} ${retentionPolicy}`, ...points];
@@ -199,18 +195,15 @@ function writtenBack(block: Block): readonly string[] {
 const everyNodeCounts = new Set(['avg_exec_time_ns', 'collected', 'emitted']);
 
 function postLines(label: string, body: unknown): readonly string[] {
-  if (isObject(body) && Array.isArray(body['series'])) {
-    return [
-      `post ${label}`,
-      ...body['series'].flatMap((series: unknown) => (isObject(series) ? postedRows(series) : [])),
-    ];
-  }
+  if (isObject(body) && Array.isArray(body['series'])) return [`post ${label}`, ...body['series'].flatMap(seriesLines)];
   if (isObject(body) && typeof body['level'] === 'string')
     return [`post ${label} ${String(body['id'])} ${body['level']}`];
   return [`post ${label} ${JSON.stringify(body)}`];
 }
 
-function postedRows({ name, tags, columns, values }: Readonly<Record<string, unknown>>): readonly string[] {
+function seriesLines(series: unknown): readonly string[] {
+  if (!isObject(series)) return [JSON.stringify(series)];
+  const { name, tags, columns, values } = series;
   const names = Array.isArray(columns) ? columns.map(String) : [];
   const rows: unknown[] = Array.isArray(values) ? values : [];
   return rows.map((row) => {
@@ -221,16 +214,8 @@ function postedRows({ name, tags, columns, values }: Readonly<Record<string, unk
 
 function resultLines(result: QueryResult | undefined): readonly string[] {
   if (result === undefined) return ['no such output'];
-  return (result.series ?? []).flatMap((row) => (row === null ? ['null'] : keptRows(row)));
-}
-
-function keptRows({ name, tags, columns, values }: ResultRow): readonly string[] {
-  return values.map((cells) => rowLine(name, tags, columns, cells.map(cellValue)));
-}
-
-function cellValue(value: ResultValue): unknown {
-  if (typeof value === 'bigint') return Number(value);
-  return typeof value === 'object' && value !== null ? formatRfc3339(value.timeNs) : value;
+  const { series }: { series: unknown[] | null } = JSON.parse(queryResultJson(result));
+  return (series ?? []).flatMap(seriesLines);
 }
 
 /** Formats a row like `  cpu,host=a 00:00:10 v=1`, omitting the 1970 date. */

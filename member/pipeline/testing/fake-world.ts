@@ -4,9 +4,9 @@
  */
 import { Inhibitors } from '../../alerts/inhibitors.ts';
 import type { EventState } from '../../alerts/alerts-io.ts';
+import { eventJson } from '../../alerts/event-json.ts';
 import type { HandlerSpec } from '../../alerts/event.ts';
-import type { DataValue, Level, Publication } from '../../alerts/publication.ts';
-import { formatRfc3339 } from '../../base/rfc3339.ts';
+import type { Level, Publication } from '../../alerts/publication.ts';
 import { err, ok } from '../../base/result.ts';
 import { utc, type TimeZone } from '../../base/time-zone.ts';
 import type { WriteBody } from '../../influx/block.ts';
@@ -203,32 +203,8 @@ export class FakeWorld {
 }
 
 function eventBody(publication: Publication, previousLevel: Level): unknown {
-  const { event, message, details, timeNs, durationNs, level, series, recoverable } = publication;
-  return jsonOf(
-    JSON.stringify({
-      id: event,
-      message,
-      details,
-      time: formatRfc3339(timeNs),
-      duration: Number(durationNs),
-      level,
-      data: {
-        series: series.map((row) => ({
-          ...(row.name === '' ? {} : { name: row.name }),
-          ...(Object.keys(row.tags).length === 0 ? {} : { tags: row.tags }),
-          ...(row.columns.length === 0 ? {} : { columns: row.columns }),
-          ...(row.values.length === 0 ? {} : { values: row.values.map((values) => values.map(dataJson)) }),
-        })),
-      },
-      previousLevel,
-      recoverable,
-    }),
-  );
-}
-
-function dataJson(value: DataValue, column: number): unknown {
-  if (typeof value !== 'bigint') return value;
-  return column === 0 ? formatRfc3339(value) : Number(value);
+  const json = eventJson({ ...publication, id: publication.event, previousLevel });
+  return jsonOf(json.ok ? json.value : json.error);
 }
 
 function jsonOf(text: string): unknown {

@@ -1,6 +1,6 @@
 /** Replays a case recorded with Kapacitor 1.5.4, using one pipeline in memory. */
-import { formatRfc3339 } from '../../base/rfc3339.ts';
-import type { QueryResult, ResultRow, ResultValue } from '../../influx/result.ts';
+import type { QueryResult } from '../../influx/result.ts';
+import { queryResultJson } from '../../influx/result-json.ts';
 import { LineProtocolParser } from '../../influx/line-protocol/parse.ts';
 import { definePipeline } from '../define.ts';
 import type { Dbrp } from '../definition.ts';
@@ -169,21 +169,5 @@ function dotShape(dot: string): string {
 }
 
 function queryJson(result: QueryResult | undefined): unknown {
-  return result === undefined
-    ? undefined
-    : { series: result.series?.map((row) => (row === null ? null : rowJson(row))) ?? null };
-}
-
-function rowJson(row: ResultRow): unknown {
-  return {
-    ...(row.name === '' ? {} : { name: row.name }),
-    ...(Object.keys(row.tags).length === 0 ? {} : { tags: row.tags }),
-    ...(row.columns.length === 0 ? {} : { columns: row.columns }),
-    ...(row.values.length === 0 ? {} : { values: row.values.map((values) => values.map(valueJson)) }),
-  };
-}
-
-function valueJson(value: ResultValue): unknown {
-  if (typeof value === 'bigint') return Number(value);
-  return typeof value === 'object' && value !== null ? formatRfc3339(value.timeNs) : value;
+  return result === undefined ? undefined : JSON.parse(queryResultJson(result));
 }
