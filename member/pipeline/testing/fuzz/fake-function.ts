@@ -7,12 +7,12 @@ import type { Millis } from '../../../base/deadline.ts';
 import { never } from '../../../base/deadline.ts';
 import { FrameReader } from '../../nodes/udf/frame-reader.ts';
 import type { UdfConnection, UdfReceiver } from '../../nodes/udf/udf-port.ts';
+import type { FakeWorld } from '../fake-world.ts';
 import { changedMark, changedPoint } from './fuzz-change.ts';
 import type { Change } from './fuzz-change.ts';
 import type { Deed, UnaskedMessage } from './fuzz-deed.ts';
-import { infosOf, quirkOf } from './fuzz-function.ts';
+import { infosOf, optionTypes, quirkOf } from './fuzz-function.ts';
 import type { FuzzFunction, Moment } from './fuzz-function.ts';
-import type { EdgeKind } from './fuzz-nodes.ts';
 import { batchText, groupOf, groupOfBatch, pointText } from './point-text.ts';
 import { emptyMark, emptyPoint, readRequest, ResponseWriter } from '../../nodes/udf/testing/function-messages.ts';
 import type {
@@ -30,16 +30,6 @@ const usualGathering = 5;
  * UDFs would multiply the points without limit.
  */
 const mostMade = 2000;
-const optionTypes = ['BOOL', 'INT', 'DOUBLE', 'STRING', 'DURATION'];
-
-/** The services that the fake UDF needs from its environment. */
-export interface FunctionWorld {
-  nowMs(): Millis;
-  wallNs(): bigint;
-  later(work: () => void): void;
-  /** Called for each message that the UDF understood. */
-  heard(message: Uint8Array): void;
-}
 
 export class FakeFunction implements UdfConnection {
   readonly timeoutMs: Millis;
@@ -59,7 +49,9 @@ export class FakeFunction implements UdfConnection {
   kept: Uint8Array | undefined;
   nextTakeMs: Millis = never;
   private readonly own: FuzzFunction;
-  private readonly world: FunctionWorld;
+  private readonly world: FakeWorld;
+  /** Called for each message that the UDF understood. */
+  private readonly onMessage: (message: Uint8Array) => void;
   private readonly receiver: UdfReceiver;
   private readonly frames = new FrameReader();
   private readonly writer = new ResponseWriter();
@@ -90,10 +82,11 @@ export class FakeFunction implements UdfConnection {
   private lastPoint = emptyPoint();
   private lastMark = emptyMark();
 
-  constructor(own: FuzzFunction, world: FunctionWorld, receiver: UdfReceiver) {
+  constructor(own: FuzzFunction, world: FakeWorld, receiver: UdfReceiver, onMessage: (message: Uint8Array) => void) {
     this.own = own;
     this.world = world;
     this.receiver = receiver;
+    this.onMessage = onMessage;
     this.timeoutMs = quirkOf(own, 'timeout')?.ms ?? usualTimeoutMs;
     this.isTidy = quirkOf(own, 'does') === undefined;
     this.makes = quirkOf(own, 'makes')?.points ?? [[]];
@@ -105,10 +98,6 @@ export class FakeFunction implements UdfConnection {
       if (unreachable === undefined) receiver.opened();
       else this.leaveNow(unreachable.error);
     });
-  }
-
-  get wants(): EdgeKind {
-    return this.own.wants;
   }
 
   /** True once the UDF has read all its input and all its output has been delivered. */
@@ -163,7 +152,7 @@ export class FakeFunction implements UdfConnection {
     if (this.isDeaf || this.isClosed || this.isLeaving || (this.waitingBytes === 0 && !this.hasInputEnded)) return;
     const slow = quirkOf(this.own, 'slow');
     if (slow !== undefined) {
-      if (this.nextTakeMs === never) this.nextTakeMs = this.world.nowMs() + slow.everyMs;
+      if (this.nextTakeMs === never) this.nextTakeMs = this.world.nowMs + slow.everyMs;
       return;
     }
     if (this.isToTake) return;
@@ -197,7 +186,7 @@ export class FakeFunction implements UdfConnection {
   private hear(frame: Uint8Array<ArrayBuffer>): boolean {
     const request = readRequest(frame);
     assert(request.kind !== 'info', 'a running task does not request the description of its function');
-    this.world.heard(frame);
+    this.onMessage(frame);
     this.doDeeds(request.kind);
     this.answer(request);
     return !this.isLeaving && !this.isDeaf;
@@ -217,7 +206,7 @@ export class FakeFunction implements UdfConnection {
         this.answerOutcome('restore');
         return;
       case 'keepalive':
-        assert(request.timeNs <= this.world.wallNs(), "a keepalive's time must not be in the future");
+        assert(request.timeNs <= this.world.wallNs, "a keepalive's time must not be in the future");
         if (!this.ignores('keepalive')) this.writer.keepalive(request.timeNs);
         return;
       case 'snapshot':

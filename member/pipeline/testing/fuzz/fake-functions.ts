@@ -9,7 +9,6 @@ import type { PipelineEnvironment } from '../../environment.ts';
 import type { RunStats, RunWatch } from '../../run.ts';
 import type { FakeWorld } from '../fake-world.ts';
 import { FakeFunction } from './fake-function.ts';
-import type { FunctionWorld } from './fake-function.ts';
 import type { FuzzFunction, Quirk } from './fuzz-function.ts';
 import { RunRecord } from './run-record.ts';
 
@@ -37,7 +36,9 @@ export class FakeFunctions implements UdfPort {
   open(name: string, receiver: UdfReceiver): Result<UdfConnection, string> {
     const own = this.functions.find((known) => known.name === name);
     if (own === undefined) return err(`no such UDF ${name}`);
-    const opened = new FakeFunction(own, this.worldOfFunctions(), receiver);
+    const opened = new FakeFunction(own, this.world, receiver, (message) => {
+      for (const byte of message) this.digest = Math.imul(this.digest ^ byte, 0x01000193);
+    });
     this.connections.push(opened);
     return ok(opened);
   }
@@ -95,18 +96,6 @@ export class FakeFunctions implements UdfPort {
       const given = record.of(edges.find(({ child }) => child === name)?.parent ?? '');
       checkPrefix(heard, given, isThrough, `the function of ${name} must receive its node's input`);
     }
-  }
-
-  private worldOfFunctions(): FunctionWorld {
-    const { world } = this;
-    return {
-      nowMs: () => world.nowMs,
-      wallNs: () => world.wallNs,
-      later: (work) => world.later(work),
-      heard: (message) => {
-        for (const byte of message) this.digest = Math.imul(this.digest ^ byte, 0x01000193);
-      },
-    };
   }
 }
 

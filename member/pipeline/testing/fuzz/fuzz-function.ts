@@ -79,7 +79,8 @@ const names = ['average', 'detect', 'forward', 'mirror'];
 const oddNames = ['window', 'toString', 'größe'];
 const optionNames = ['field', 'size', 'period', 'as', 'Model', 'quiet'];
 const oddOptionNames = ['__proto__', 'constructor', 'größe', '', 'not a name', 'stats'];
-const optionTypes: readonly UdfOptionType[] = ['BOOL', 'INT', 'DOUBLE', 'STRING', 'DURATION'];
+/** In the order of their numbers in the protocol. */
+export const optionTypes: readonly UdfOptionType[] = ['BOOL', 'INT', 'DOUBLE', 'STRING', 'DURATION'];
 
 /** Generates the UDFs for a fuzzing case. Most cases have none. */
 export function randomFunctions(draw: Draw): readonly FuzzFunction[] {

@@ -45,46 +45,27 @@ function anyLambda(draw: Draw): string {
 
 const maybe = (draw: Draw, text: () => string, probability = 0.3): string | false => draw.chance(probability) && text();
 
+type Argument = (draw: Draw) => string;
+
+/** A node for an InfluxQL function, such as `|mean('v')`. */
+function influxql(name: string, gives: NodeShape['gives'], ...args: readonly Argument[]): NodeShape {
+  return {
+    name,
+    gives,
+    call: ({ draw }) => args.map((argument) => argument(draw)).join(', '),
+    properties: ({ draw }) => [
+      maybe(draw, () => `.as(${value.freshName(draw)})`),
+      maybe(draw, () => '.usePointTimes()', 0.2),
+    ],
+  };
+}
+
 const oneField = 'count distinct mean median mode spread sum first last min max stddev'
   .split(' ')
-  .map((name): NodeShape => ({
-    name,
-    gives: name === 'distinct' ? 'batch' : 'stream',
-    call: ({ draw }) => value.fieldName(draw),
-    properties: influxqlProperties,
-  }));
+  .map((name) => influxql(name, name === 'distinct' ? 'batch' : 'stream', value.fieldName));
 
-function influxqlProperties({ draw }: Place): readonly (string | false)[] {
-  return [maybe(draw, () => `.as(${value.freshName(draw)})`), maybe(draw, () => '.usePointTimes()', 0.2)];
-}
-
-function transformation(name: string, more: (draw: Draw) => string): NodeShape {
-  return {
-    name,
-    gives: 'same',
-    call: ({ draw }) => value.fieldName(draw) + more(draw),
-    properties: influxqlProperties,
-  };
-}
-
-function extremes(name: string): NodeShape {
-  return {
-    name,
-    gives: 'batch',
-    call: ({ draw }) =>
-      [value.int(draw), value.fieldName(draw), ...draw.list(0, 2, () => value.tagName(draw))].join(', '),
-    properties: influxqlProperties,
-  };
-}
-
-function holtWinters(name: string): NodeShape {
-  return {
-    name,
-    gives: 'batch',
-    call: ({ draw }) => [value.fieldName(draw), value.int(draw), value.int(draw), value.duration(draw)].join(', '),
-    properties: influxqlProperties,
-  };
-}
+const fieldAndTags: Argument = (draw) =>
+  [value.fieldName(draw), ...draw.list(0, 2, () => value.tagName(draw))].join(', ');
 
 function autoscale(name: string, own: (draw: Draw) => readonly string[]): NodeShape {
   return {
@@ -106,7 +87,6 @@ function autoscale(name: string, own: (draw: Draw) => readonly string[]): NodeSh
 
 const others = ({ draw, others: names, arity }: Place): string =>
   draw.list(arity, arity, () => draw.pick(names)).join(', ');
-const twice = (draw: Draw, make: () => string, most: number): string => draw.list(1, most, make).join(', ');
 
 /** Generates an `.as(…)` call with `count` names, or occasionally one too many or one too few. */
 function namesOf(draw: Draw, names: readonly string[], count: number): string {
@@ -136,7 +116,7 @@ export const nodeShapes: readonly NodeShape[] = [
     call: ({ draw }) => value.dimensions(draw),
     properties: ({ draw }) => [
       maybe(draw, () => '.byMeasurement()', 0.2),
-      maybe(draw, () => `.exclude(${twice(draw, () => value.tagName(draw), 2)})`, 0.05),
+      maybe(draw, () => `.exclude(${draw.list(1, 2, () => value.tagName(draw)).join(', ')})`, 0.05),
     ],
   },
   {
@@ -160,20 +140,15 @@ export const nodeShapes: readonly NodeShape[] = [
           ],
   },
   ...oneField,
-  {
-    name: 'percentile',
-    gives: 'stream',
-    call: ({ draw }) => `${value.fieldName(draw)}, ${value.float(draw)}`,
-    properties: influxqlProperties,
-  },
-  extremes('top'),
-  extremes('bottom'),
-  transformation('elapsed', (draw) => `, ${value.duration(draw)}`),
-  transformation('difference', () => ''),
-  transformation('cumulativeSum', () => ''),
-  transformation('movingAverage', (draw) => `, ${value.int(draw)}`),
-  holtWinters('holtWinters'),
-  holtWinters('holtWintersWithFit'),
+  influxql('percentile', 'stream', value.fieldName, value.float),
+  influxql('top', 'batch', value.int, fieldAndTags),
+  influxql('bottom', 'batch', value.int, fieldAndTags),
+  influxql('elapsed', 'same', value.fieldName, value.duration),
+  influxql('difference', 'same', value.fieldName),
+  influxql('cumulativeSum', 'same', value.fieldName),
+  influxql('movingAverage', 'same', value.fieldName, value.int),
+  influxql('holtWinters', 'batch', value.fieldName, value.int, value.int, value.duration),
+  influxql('holtWintersWithFit', 'batch', value.fieldName, value.int, value.int, value.duration),
   {
     name: 'alert',
     gives: 'same',
