@@ -80,13 +80,13 @@ class Parser {
     if (token.text !== 'SELECT' || token.kind !== 'keyword')
       throw this.unexpected(token, ['SELECT', ...otherStatements]);
     const fields = this.list(() => this.field());
-    const into = this.takeKeyword('INTO') ? this.target() : undefined;
-    this.expectKeyword('FROM');
+    const into = this.take('INTO') ? this.target() : undefined;
+    this.expect('FROM');
     const statement: SelectStatement = {
       fields,
       into,
       sources: this.list(() => this.source()),
-      condition: this.takeKeyword('WHERE') ? this.expression() : undefined,
+      condition: this.take('WHERE') ? this.expression() : undefined,
       dimensions: this.dimensions(),
       fill: this.fill(),
       order: this.order(),
@@ -110,13 +110,13 @@ class Parser {
         `invalid operator ${compared} in SELECT clause at ${place}; operator is intended for WHERE clause`,
       );
     }
-    return { expression, alias: this.takeKeyword('AS') ? this.identifier() : '' };
+    return { expression, alias: this.take('AS') ? this.identifier() : '' };
   }
 
   private target(): Measurement {
     const names = this.segments();
     if (names.length < 3 && this.take(':')) {
-      this.expectKeyword('MEASUREMENT');
+      this.expect('MEASUREMENT');
       names.push('');
     }
     return measurementOf(names, undefined);
@@ -130,8 +130,8 @@ class Parser {
   }
 
   private dimensions(): readonly Expression[] {
-    if (!this.takeKeyword('GROUP')) return [];
-    this.expectKeyword('BY');
+    if (!this.take('GROUP')) return [];
+    this.expect('BY');
     return this.list(() => this.regex() ?? this.expression());
   }
 
@@ -150,22 +150,22 @@ class Parser {
   }
 
   private order(): SelectStatement['order'] {
-    if (!this.takeKeyword('ORDER')) return undefined;
-    this.expectKeyword('BY');
+    if (!this.take('ORDER')) return undefined;
+    this.expect('BY');
     let name = '';
     const token = this.peek();
     if (token.kind === 'identifier') name = this.identifier();
     else if (token.text !== 'ASC' && token.text !== 'DESC')
       throw this.unexpected(this.next(), ['identifier', 'ASC', 'DESC']);
-    const isDescending = this.takeKeyword('DESC');
-    if (!isDescending) this.takeKeyword('ASC');
+    const isDescending = this.take('DESC');
+    if (!isDescending) this.take('ASC');
     if ((name !== '' && name !== 'time') || this.peek().text === ',')
       throw new SyntaxRefusal('only ORDER BY time supported at this time');
     return { name, isAscending: !isDescending };
   }
 
   private count(keyword: string): number {
-    if (!this.takeKeyword(keyword)) return 0;
+    if (!this.take(keyword)) return 0;
     const token = this.next();
     if (token.text === '-' && scanToken(this.text, token.end).kind === 'integer')
       throw new SyntaxRefusal(`${keyword} must be >= 0 at ${this.placeOf(token.start)}`);
@@ -208,11 +208,9 @@ class Parser {
       case 'string':
         return { kind: 'string', value: token.text };
       case 'number':
-        return { kind: 'number', value: Number(token.text) };
       case 'integer':
-        return this.integer(token, '');
       case 'duration':
-        return { kind: 'duration', valueNs: parseDuration(token.text) ?? 0n };
+        return this.numeric(token, '');
       case 'keyword':
         return this.keywordOperand(token);
       default:
@@ -240,13 +238,9 @@ class Parser {
     }
     if (token.text === '-' || token.text === '+') {
       const number = scanToken(this.text, this.at);
-      const sign = token.text === '-' ? '-' : '';
       if (number.kind === 'integer' || number.kind === 'number' || number.kind === 'duration') {
         this.at = number.end;
-        if (number.kind === 'integer') return this.integer(number, sign);
-        if (number.kind === 'number') return { kind: 'number', value: Number(sign + number.text) };
-        const ns = parseDuration(number.text) ?? 0n;
-        return { kind: 'duration', valueNs: sign === '' ? ns : -ns };
+        return this.numeric(number, token.text === '-' ? '-' : '');
       }
     }
     if (token.text === '/' && token.kind === 'symbol') {
@@ -257,8 +251,11 @@ class Parser {
     throw this.unexpected(token, valueKinds);
   }
 
-  private integer(token: Token, sign: '' | '-'): Expression {
-    const value = BigInt(`${sign}${token.text}`);
+  private numeric(token: Token, sign: '' | '-'): Expression {
+    const text = sign + token.text;
+    if (token.kind === 'number') return { kind: 'number', value: Number(text) };
+    if (token.kind === 'duration') return { kind: 'duration', valueNs: parseDuration(text) ?? 0n };
+    const value = BigInt(text);
     if (BigInt.asIntN(64, value) !== value)
       throw new SyntaxRefusal(`unable to parse integer at ${this.placeOf(token.start)}`);
     return { kind: 'integer', value };
@@ -326,9 +323,10 @@ class Parser {
     return token;
   }
 
-  private take(symbol: string): boolean {
+  /** Consumes the symbol or keyword if it comes next. */
+  private take(wanted: string): boolean {
     const token = this.peek();
-    if (token.kind !== 'symbol' || token.text !== symbol) return false;
+    if ((token.kind !== 'symbol' && token.kind !== 'keyword') || token.text !== wanted) return false;
     this.at = token.end;
     return true;
   }
@@ -338,19 +336,8 @@ class Parser {
     return skipBlank(this.text, this.at) === this.at && this.take(symbol);
   }
 
-  private expect(symbol: string): void {
-    if (!this.take(symbol)) throw this.unexpected(this.next(), [symbol]);
-  }
-
-  private takeKeyword(keyword: string): boolean {
-    const token = this.peek();
-    if (token.kind !== 'keyword' || token.text !== keyword) return false;
-    this.at = token.end;
-    return true;
-  }
-
-  private expectKeyword(keyword: string): void {
-    if (!this.takeKeyword(keyword)) throw this.unexpected(this.next(), [keyword]);
+  private expect(wanted: string): void {
+    if (!this.take(wanted)) throw this.unexpected(this.next(), [wanted]);
   }
 
   private unexpected(found: Token, expected: readonly string[]): SyntaxRefusal {
@@ -384,12 +371,7 @@ function operatorOf({ kind, text }: Token): Operator | undefined {
 /** Finds an operator that returns a boolean, such as `=` or `AND`. These aren't allowed in the list after SELECT. */
 function comparison(expression: Expression): Operator | undefined {
   if (expression.kind === 'paren') return comparison(expression.inner);
-  if (expression.kind === 'call') {
-    for (const arg of expression.args) {
-      const found = comparison(arg);
-      if (found !== undefined) return found;
-    }
-  }
+  if (expression.kind === 'call') return expression.args.map(comparison).find((found) => found !== undefined);
   if (expression.kind !== 'binary') return undefined;
   if (precedence[expression.operator] <= 3) return expression.operator;
   return comparison(expression.left) ?? comparison(expression.right);

@@ -49,12 +49,12 @@ export interface SelectStatement {
   readonly seriesOffset: number;
 }
 
-/** Calls `visit` for an expression and all expressions inside it. */
-export function walkExpression(expression: Expression, visit: (part: Expression) => void): void {
-  visit(expression);
-  if (expression.kind === 'binary') {
-    walkExpression(expression.left, visit);
-    walkExpression(expression.right, visit);
-  } else if (expression.kind === 'paren') walkExpression(expression.inner, visit);
-  else if (expression.kind === 'call') for (const arg of expression.args) walkExpression(arg, visit);
+/** The operands of an expression from left to right, without operators and parentheses. A call is one operand. */
+export function operandsOf(expression: Expression, found: Expression[] = []): readonly Expression[] {
+  if (expression.kind === 'paren') operandsOf(expression.inner, found);
+  else if (expression.kind === 'binary') {
+    operandsOf(expression.left, found);
+    operandsOf(expression.right, found);
+  } else found.push(expression);
+  return found;
 }

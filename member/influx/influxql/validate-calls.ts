@@ -1,6 +1,6 @@
 /** Validates the combination of functions in a SELECT, and their arguments. Error messages match Kapacitor 1.5.4. */
 import { printExpression } from './print.ts';
-import type { Expression, SelectStatement } from './tree.ts';
+import { operandsOf, type Expression, type SelectStatement } from './tree.ts';
 
 type CallExpression = Extract<Expression, { readonly kind: 'call' }>;
 type Problem = string | undefined;
@@ -59,9 +59,7 @@ function distinctProblem({ fields }: SelectStatement): Problem {
 
 /** Returns only the outermost calls, not nested ones. */
 function outerCalls(expression: Expression): readonly CallExpression[] {
-  if (expression.kind === 'call') return [expression];
-  if (expression.kind === 'paren') return outerCalls(expression.inner);
-  return expression.kind === 'binary' ? [...outerCalls(expression.left), ...outerCalls(expression.right)] : [];
+  return operandsOf(expression).filter((operand) => operand.kind === 'call');
 }
 
 function problemOf(call: CallExpression, statement: SelectStatement): Problem {

@@ -1,5 +1,5 @@
 import type { Expression, SelectStatement } from './tree.ts';
-import { walkExpression } from './tree.ts';
+import { operandsOf } from './tree.ts';
 import { callProblem } from './validate-calls.ts';
 
 /** Validates the statement as a whole. Error messages match Kapacitor 1.5.4. */
@@ -7,34 +7,21 @@ export function validateSelect(statement: SelectStatement): string | undefined {
   const names = statement.fields.flatMap((field) => namesIn(field.expression));
   if (names.length === 1 && names[0] === 'time') return 'at least 1 non-time field must be queried';
   for (const { expression } of statement.fields) {
-    if (expression.kind === 'binary' && mixesCallsAndFields(expression))
+    if (expression.kind === 'binary' && hasOperand(expression, 'call') && hasOperand(expression, 'reference'))
       return 'binary expressions cannot mix aggregates and raw fields';
   }
   return dimensionProblem(statement.dimensions) ?? callProblem(statement) ?? intervalProblem(statement);
 }
 
 function namesIn(expression: Expression): readonly string[] {
-  const names: string[] = [];
-  walkExpression(expression, (part) => {
-    if (part.kind === 'reference') names.push(part.name);
+  return operandsOf(expression).flatMap((operand) => {
+    if (operand.kind === 'call') return operand.args.flatMap(namesIn);
+    return operand.kind === 'reference' ? [operand.name] : [];
   });
-  return names;
 }
 
-function mixesCallsAndFields(expression: Expression): boolean {
-  let hasCalls = false;
-  let hasFields = false;
-  const visit = (part: Expression): void => {
-    if (part.kind === 'call') hasCalls = true;
-    else if (part.kind === 'reference') hasFields = true;
-    else if (part.kind === 'paren') visit(part.inner);
-    else if (part.kind === 'binary') {
-      visit(part.left);
-      visit(part.right);
-    }
-  };
-  visit(expression);
-  return hasCalls && hasFields;
+function hasOperand(expression: Expression, wanted: Expression['kind']): boolean {
+  return operandsOf(expression).some(({ kind }) => kind === wanted);
 }
 
 function dimensionProblem(dimensions: readonly Expression[]): string | undefined {
@@ -65,11 +52,7 @@ function offsetProblem(offset: Expression | undefined): string | undefined {
 
 function intervalProblem({ fields, dimensions, condition }: SelectStatement): string | undefined {
   if (!dimensions.some((dimension) => dimension.kind === 'call')) return undefined;
-  let hasCalls = false;
-  for (const { expression } of fields)
-    walkExpression(expression, (part) => {
-      if (part.kind === 'call') hasCalls = true;
-    });
+  const hasCalls = fields.some(({ expression }) => hasOperand(expression, 'call'));
   if (!hasCalls) return 'GROUP BY requires at least one aggregate function';
   const isTimed = condition !== undefined && namesIn(condition).includes('time');
   return isTimed ? undefined : 'aggregate functions with GROUP BY time require a WHERE time clause';
