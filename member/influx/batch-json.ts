@@ -20,21 +20,19 @@ export function formatBatch(batch: QueriedBatch): string {
   const group = keys.length === 0 ? (byName ? name : '') : byName ? `${name}\n${pairs}` : pairs;
   const batchTags = sorted(tags);
   const sortedFields = fields.toSorted((a, b) => byteOrder(a.name, b.name));
+  const points = timesNs.map((time, index) => ({
+    fields: fieldsAt(sortedFields, index),
+    tags: pointTags === undefined ? (keys.length === 0 ? null : batchTags) : sorted(pointTags[index] ?? {}),
+    time: formatRfc3339(time),
+  }));
+  // Go omits empty values, and `JSON.stringify` omits undefined ones.
   const text = JSON.stringify({
-    ...(name === '' ? {} : { name }),
+    name: name === '' ? undefined : name,
     tmax: timeNs === null ? zeroTime : formatRfc3339(timeNs),
-    ...(group === '' ? {} : { group }),
-    ...(byName ? { byname: true } : {}),
-    ...(keys.length === 0 ? {} : { tags: batchTags }),
-    ...(timesNs.length === 0
-      ? {}
-      : {
-          points: timesNs.map((time, index) => ({
-            fields: fieldsAt(sortedFields, index),
-            tags: pointTags === undefined ? (keys.length === 0 ? null : batchTags) : sorted(pointTags[index] ?? {}),
-            time: formatRfc3339(time),
-          })),
-        }),
+    group: group === '' ? undefined : group,
+    byname: byName ? true : undefined,
+    tags: keys.length === 0 ? undefined : batchTags,
+    points: points.length === 0 ? undefined : points,
   });
   return `${text.replace(escaped, (c) => `\\u${c.charCodeAt(0).toString(16).padStart(4, '0')}`)}\n`;
 }
@@ -44,11 +42,7 @@ export function formatBatch(batch: QueriedBatch): string {
  * way.
  */
 function sorted(tags: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
-  return Object.fromEntries(
-    Object.keys(tags)
-      .sort(byteOrder)
-      .map((key) => [key, tags[key] ?? '']),
-  );
+  return Object.fromEntries(Object.entries(tags).sort(([a], [b]) => byteOrder(a, b)));
 }
 
 function fieldsAt(fields: readonly QueriedField[], index: number): Readonly<Record<string, QueriedValue>> {

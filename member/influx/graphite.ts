@@ -46,7 +46,7 @@ export function createGraphiteReader(settings: GraphiteSettings): Result<Graphit
     if (filter === '') fallback = template;
     else insert(root, filter.split('.'), template);
   }
-  return ok(new GraphiteReader({ root, fallback, tags: tags.value, separator: settings.separator }));
+  return ok(new GraphiteReader(root, fallback, tags.value, settings.separator));
 }
 
 export class GraphiteReader {
@@ -55,16 +55,11 @@ export class GraphiteReader {
   readonly #tags: Tags;
   readonly #separator: string;
 
-  constructor(parts: {
-    readonly root: FilterNode;
-    readonly fallback: Template;
-    readonly tags: Tags;
-    readonly separator: string;
-  }) {
-    this.#root = parts.root;
-    this.#fallback = parts.fallback;
-    this.#tags = parts.tags;
-    this.#separator = parts.separator;
+  constructor(root: FilterNode, fallback: Template, tags: Tags, separator: string) {
+    this.#root = root;
+    this.#fallback = fallback;
+    this.#tags = tags;
+    this.#separator = separator;
   }
 
   /**

@@ -18,7 +18,7 @@ import type { ColumnBuilder } from '../column-builder.ts';
 import type { Measurement } from './measurement.ts';
 import { RecentTexts } from './recent-texts.ts';
 import { areSame, viewOf } from './same-bytes.ts';
-import { booleanOf, canonicalInt } from './scan-value.ts';
+import { booleanOf } from './scan-value.ts';
 import { lineEnd, scanLine } from './scan-line.ts';
 import type { ScannedLine } from './scan-line.ts';
 import { defaultTime } from './scan-time.ts';
@@ -540,11 +540,8 @@ function indexIn(buffer: Uint8Array, byte: number, start: number, end: number): 
 function put(builder: BlockBuilder, field: number, type: FieldType, value: FieldValue): boolean {
   const column = builder.column(field, type);
   if (column === undefined) return false;
-  if (typeof value === 'bigint') {
-    const canonical = canonicalInt(value);
-    if (typeof canonical === 'bigint') column.setBigint(builder.rows, canonical);
-    else column.setNumber(builder.rows, canonical);
-  } else if (typeof value === 'number') column.setNumber(builder.rows, value);
+  if (typeof value === 'bigint') column.setBigint(builder.rows, value);
+  else if (typeof value === 'number') column.setNumber(builder.rows, value);
   else column.setCell(builder.rows, value);
   return true;
 }

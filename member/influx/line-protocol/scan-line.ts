@@ -131,28 +131,23 @@ function scanTags(line: Uint8Array, start: number): Result<{ end: number; starts
     if (i <= maxKeyLength) starts.push(i);
     const first = line[i];
     if (first === undefined || first === space || first === comma || first === equals) return err('missing tag key');
-    do i++;
-    while (
-      i < line.length &&
-      !isUnescaped(line, i, space) &&
-      !isUnescaped(line, i, comma) &&
-      !isUnescaped(line, i, equals)
-    );
+    i = nextSeparator(line, i + 1);
     if (line[i] !== equals) return err('missing tag value');
     i++;
     if (i >= line.length || line[i] === comma || line[i] === space) return err('missing tag value');
-    do i++;
-    while (
-      i < line.length &&
-      !isUnescaped(line, i, equals) &&
-      !isUnescaped(line, i, comma) &&
-      !isUnescaped(line, i, space)
-    );
+    i = nextSeparator(line, i + 1);
     if (i >= line.length) return err('missing fields');
     if (line[i] === equals) return err('invalid tag format');
     if (line[i] === space) return ok({ end: i, starts });
     i++;
   }
+}
+
+/** The index of the next unescaped space, comma or equals sign, or the line's length if there is none. */
+function nextSeparator(line: Uint8Array, from: number): number {
+  for (let i = from; i < line.length; i++)
+    if (isUnescaped(line, i, space) || isUnescaped(line, i, comma) || isUnescaped(line, i, equals)) return i;
+  return line.length;
 }
 
 /** Validates the fields as 1.5.4 does. The values are read in a second pass, which has different rules. */

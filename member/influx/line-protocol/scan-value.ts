@@ -88,7 +88,7 @@ export function readValue(bytes: Uint8Array): { type: FieldType; value: FieldVal
 }
 
 /** Returns a number if the integer is safe, otherwise a bigint. */
-export function canonicalInt(value: bigint): number | bigint {
+function canonicalInt(value: bigint): number | bigint {
   const number = Number(value);
   return Number.isSafeInteger(number) ? number : value;
 }

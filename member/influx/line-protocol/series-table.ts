@@ -170,12 +170,9 @@ function spread(hash: number): number {
 
 export const hashStart = 0x811c9dc5 | 0;
 
-export function hashStep(hash: number, byte: number): number {
-  return Math.imul(hash ^ byte, 0x01000193);
-}
-
+/** FNV-1a. The fast path in `parse.ts` computes the same hash inline. */
 export function hashOf(bytes: Uint8Array): number {
   let hash = hashStart;
-  for (const byte of bytes) hash = hashStep(hash, byte);
+  for (const byte of bytes) hash = Math.imul(hash ^ byte, 0x01000193);
   return hash;
 }
