@@ -1,23 +1,10 @@
 /** Checks arguments for methods and fields. Error messages match those from Go's `reflect` package. */
 import { err, ok } from '../../base/result.ts';
 import type { Result } from '../../base/result.ts';
+import { goTypes } from '../text/go-types.ts';
 import type { ArgType } from './describe.ts';
 import { goTypeOf } from './value.ts';
 import type { ScriptValue } from './value.ts';
-
-const goTypes: Readonly<Record<ArgType, string>> = {
-  string: 'string',
-  int: 'int64',
-  float: 'float64',
-  bool: 'bool',
-  duration: 'time.Duration',
-  lambda: '*ast.LambdaNode',
-  regex: '*regexp.Regexp',
-  star: '*ast.StarNode',
-  list: '[]interface {}',
-  any: 'interface {}',
-  node: 'pipeline.Node',
-};
 
 export interface Parameters {
   readonly args: readonly ArgType[];

@@ -1,4 +1,5 @@
 import { formatGoDuration } from '../../base/duration.ts';
+import { goTypes } from '../text/go-types.ts';
 import { formatFloatShort } from '../text/number.ts';
 import { formatExpression } from '../syntax/printer.ts';
 import type { CallNode, LambdaNode, ReferenceNode } from '../syntax/node.ts';
@@ -27,11 +28,9 @@ export type ScriptValue =
   | { readonly type: 'function'; readonly value: CallNode }
   | { readonly type: 'nil' };
 
-export type ScriptValueType = ScriptValue['type'];
-
 /** The type name as Go's reflection reports it. Many error messages include it. */
 export function goTypeOf(value: ScriptValue): string {
-  return value.type === 'object' ? value.value.definition.goType : goTypeNames[value.type];
+  return value.type === 'object' ? value.value.definition.goType : goTypes[value.type];
 }
 
 /** The value as Go prints it with `%v`. */
@@ -61,18 +60,3 @@ export function goTextOf(value: ScriptValue): string {
       return goTypeOf(value);
   }
 }
-
-const goTypeNames: Readonly<Record<Exclude<ScriptValueType, 'object'>, string>> = {
-  bool: 'bool',
-  int: 'int64',
-  float: 'float64',
-  string: 'string',
-  duration: 'time.Duration',
-  regex: '*regexp.Regexp',
-  lambda: '*ast.LambdaNode',
-  list: '[]interface {}',
-  star: '*ast.StarNode',
-  reference: '*ast.ReferenceNode',
-  function: 'tick.unboundFunc',
-  nil: '<nil>',
-};

@@ -1,12 +1,12 @@
 import { err, ok } from '../../base/result.ts';
 import type { Result } from '../../base/result.ts';
 import { goQuote } from '../../base/go-quote.ts';
+import { goTypes } from '../text/go-types.ts';
 import type { ValueType } from './column.ts';
 import { mismatch, resultOf, textOf, typeName } from './expression.ts';
 import type { Expression, ExpressionType } from './expression.ts';
 import { functionLibrary } from './functions/library.ts';
 import type { Signature } from './functions/library.ts';
-import { goTypeOfCell } from './functions/refusal.ts';
 import { operationOf } from './operations.ts';
 import { apply, canAnyFail, fail } from './typed.ts';
 import type { Typed } from './typed.ts';
@@ -202,7 +202,9 @@ class Typing {
           }
         : apply(kernel, sides, prefix);
     if (typed.type === wanted) return typed;
-    return fail(wanted, `${prefix}expression returned unexpected type ${unnamed.get(typed.type) ?? '<nil>'}`, [typed]);
+    // 1.5.4 names only these three types here.
+    const name = ['bool', 'int', 'float'].includes(typed.type) ? goTypes[typed.type] : '<nil>';
+    return fail(wanted, `${prefix}expression returned unexpected type ${name}`, [typed]);
   }
 
   private buildCall({ name, args, slot }: Expression & { kind: 'call' }, wanted: ValueType, prefix: string): Typed {
@@ -250,11 +252,6 @@ function signatureFor(signatures: readonly Signature[], types: readonly Expressi
     ({ args }) => args.length === types.length && args.every((type, index) => type === types[index]),
   );
 }
-
-/** The Go type names for the error "expression returned unexpected type". For any other type, 1.5.4 prints `<nil>`. */
-const unnamed: ReadonlyMap<ValueType, string> = new Map(
-  (['bool', 'int', 'float'] as const).map((type) => [type, goTypeOfCell(type)]),
-);
 
 function guardText(actual: ExpressionType, wanted: ValueType): string {
   return `TypeGuard: expression returned unexpected type ${typeName(actual)}, expected ${typeName(wanted)}`;

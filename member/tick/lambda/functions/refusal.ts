@@ -1,19 +1,9 @@
 /** The error messages that functions report for invalid arguments. They match Kapacitor 1.5.4's exactly. */
+import { goTypes } from '../../text/go-types.ts';
 import type { ValueType } from '../column.ts';
 
-const goNames: Readonly<Record<ValueType, string>> = {
-  float: 'float64',
-  int: 'int64',
-  string: 'string',
-  bool: 'bool',
-  regex: '*regexp.Regexp',
-  time: 'time.Time',
-  duration: 'time.Duration',
-  missing: '*ast.Missing',
-};
-
 export function goTypeOfCell(type: ValueType): string {
-  return goNames[type];
+  return goTypes[type];
 }
 
 const ordinals = ['first', 'second', 'third', 'fourth'];
@@ -37,14 +27,14 @@ export function refusePositions(
     const at = args.findIndex((type, index) => type !== types[index]);
     const [expected, found] = [args[at] ?? 'missing', types[at] ?? 'missing'];
     const where = style.replace('NAME', name).replace('ORDINAL', ordinals[at] ?? '');
-    return `cannot pass ${goNames[found]} ${where}, must be ${isText ? expected : goNames[expected]}`;
+    return `cannot pass ${goTypes[found]} ${where}, must be ${isText ? expected : goTypes[expected]}`;
   };
 }
 
 export function refuseConversion(name: string, target: string): (types: readonly ValueType[]) => string {
   return ([type, ...more]) => {
     if (type === undefined || more.length > 0) return `${name} expects exactly one argument`;
-    return `cannot convert ${goNames[type]} to ${target}`;
+    return `cannot convert ${goTypes[type]} to ${target}`;
   };
 }
 
@@ -52,16 +42,16 @@ export function refuseDuration([type, unit, ...more]: readonly ValueType[]): str
   if (type === undefined || more.length > 0) {
     return 'duration expects one or two arguments duration(value, unit) where unit is optional depending on the type of value.';
   }
-  if (type !== 'int' && type !== 'float') return `cannot convert ${goNames[type]} to duration`;
+  if (type !== 'int' && type !== 'float') return `cannot convert ${goTypes[type]} to duration`;
   return unit === undefined
     ? 'duration expects unit argument for int and float values'
-    : `invalid duration unit type: ${goNames[unit]}`;
+    : `invalid duration unit type: ${goTypes[unit]}`;
 }
 
 export function refuseIf([condition, yes, no, ...more]: readonly ValueType[]): string {
   if (condition === undefined || yes === undefined || no === undefined || more.length > 0)
     return 'if expects exactly three arguments';
   if (condition !== 'bool')
-    return `first argument to if must be a condition with type of bool - got ${goNames[condition]}`;
-  return `Different return types are not supported - second argument is ${goNames[yes]} and third argument is ${goNames[no]}`;
+    return `first argument to if must be a condition with type of bool - got ${goTypes[condition]}`;
+  return `Different return types are not supported - second argument is ${goTypes[yes]} and third argument is ${goTypes[no]}`;
 }
