@@ -30,7 +30,6 @@ function sample(type: ArgType): ArgValues[ArgType] {
 
 const call: Call = {
   name: 'name',
-  position,
   fail: (failure) => ({ failure }),
   panic: (failure) => ({ failure }),
 };

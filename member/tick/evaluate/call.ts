@@ -1,16 +1,14 @@
 /** Calls an object's method or a global function. Error messages match those of Kapacitor 1.5.4. */
-import { err, ok } from '../../base/result.ts';
 import type { Result } from '../../base/result.ts';
-import type { CallKind, CallNode, ScriptError } from '../syntax/node.ts';
+import type { CallKind, CallNode, Position } from '../syntax/node.ts';
+import { Refusal, refusalAt } from '../syntax/refusal.ts';
 import { goQuote } from '../../base/go-quote.ts';
 import { checkArguments, checkField } from './arguments.ts';
-import type { Call, CallOutcome, PropertyDefinition, ScriptFailure, ScriptObject } from './describe.ts';
+import type { Call, CallOutcome, PropertyDefinition, ScriptObject } from './describe.ts';
 import { capitalized, findChainMethod, findProperty } from './describe-lookup.ts';
 import type { RunningScope } from './scope.ts';
 import { goTypeOf } from './value.ts';
 import type { ScriptValue } from './value.ts';
-
-type CallResult = Result<ScriptValue, ScriptError>;
 
 /**
  * Executes the call that `node` describes. `target` is the object to call it on, or undefined for a global function.
@@ -20,43 +18,38 @@ export function makeCall(
   target: ScriptValue | undefined,
   args: readonly ScriptValue[],
   scope: RunningScope,
-): CallResult {
+): ScriptValue {
   const [only] = args;
   // If the only argument is a list, its items become the arguments.
   const spread = args.length === 1 && only?.type === 'list' ? only.value : args;
   const caller = new Caller(node, target);
   if (node.callKind === 'global') return callGlobal(caller, spread, scope);
-  const { value: object, problem } = objectOf(target);
-  if (object === undefined) return caller.refuse(problem);
-  const outcome = callMember(caller, object, spread, scope);
-  return outcome ?? caller.refuse(noMember(node, object, scope));
+  const object = objectOf(target, node.position);
+  const value = callMember(caller, object, spread, scope);
+  if (value === undefined) throw caller.refusal(noMember(node, object, scope));
+  return value;
 }
 
-/** Returns the call's target object, or an error message if the target is not an object. */
-export function objectOf(target: ScriptValue | undefined): { value: ScriptObject | undefined; problem: string } {
-  if (target?.type === 'object') return { value: target.value, problem: '' };
-  if (target === undefined || target.type === 'nil')
-    return { value: undefined, problem: 'object is invalid <nil> of type <nil>' };
-  return { value: undefined, problem: 'cannot get properties of non pointer value' };
+/** Returns the object on the left of a `|`, `.` or `@`. Throws if the value there is not an object. */
+export function objectOf(target: ScriptValue | undefined, position: Position): ScriptObject {
+  if (target?.type === 'object') return target.value;
+  if (target === undefined || target.type === 'nil') throw refusalAt('object is invalid <nil> of type <nil>', position);
+  throw refusalAt('cannot get properties of non pointer value', position);
 }
 
-function callGlobal(caller: Caller, args: readonly ScriptValue[], scope: RunningScope): CallResult {
+function callGlobal(caller: Caller, args: readonly ScriptValue[], scope: RunningScope): ScriptValue {
   const { node, target } = caller;
   if (target !== undefined && target.type !== 'nil')
-    return caller.refuse(`calling global function on object ${goTypeOf(target)}`);
+    throw caller.refusal(`calling global function on object ${goTypeOf(target)}`);
   const callee = scope.globalFunction(node.name);
-  if (callee === undefined) {
-    // If the name is a variable instead of a function, Kapacitor 1.5.4 panics. We return the panic's message as an
-    // error.
-    const shadow = scope.get(node.name);
-    if (!shadow.ok || shadow.value.type === 'nil')
-      return caller.refuse(`no global function ${goQuote(node.name)} defined`);
-    return caller.refusePanic(
-      `reflect: call of reflect.Value.Call on ${shadow.value.type === 'object' ? 'ptr' : goTypeOf(shadow.value)} Value`,
-    );
-  }
-  const plain = checkArguments(callee, args);
-  return plain.ok ? caller.settle(callee.apply(plain.value, caller.call)) : caller.refusePanic(plain.error);
+  if (callee !== undefined)
+    return caller.settle(callee.apply(caller.checked(checkArguments(callee, args)), caller.call));
+  const shadow = scope.get(node.name);
+  if (!shadow.ok || shadow.value.type === 'nil')
+    throw caller.refusal(`no global function ${goQuote(node.name)} defined`);
+  // If the name is a variable instead of a function, Kapacitor 1.5.4 panics. We report the panic's message as an error.
+  const kind = shadow.value.type === 'object' ? 'ptr' : goTypeOf(shadow.value);
+  throw caller.panic(`reflect: call of reflect.Value.Call on ${kind} Value`);
 }
 
 /** Calls a method or sets a property. Returns undefined if the object has none with this name and kind. */
@@ -65,27 +58,19 @@ function callMember(
   object: ScriptObject,
   args: readonly ScriptValue[],
   scope: RunningScope,
-): CallResult | undefined {
-  const { node } = caller;
-  switch (node.callKind) {
-    case 'chain': {
-      const chain = findChainMethod(object, node.name);
-      if (chain === undefined) return undefined;
-      const plain = checkArguments(chain, args);
-      // A chain method that returns nothing results in nil.
-      return plain.ok ? caller.settle(chain.apply(object, plain.value, caller.call)) : caller.refusePanic(plain.error);
-    }
-    case 'property': {
-      const property = findProperty(object, node.name);
-      return property === undefined ? undefined : setProperty(caller, object, property, args);
-    }
-    case 'dynamic': {
-      const dynamic = scope.dynamicMethod(node.name);
-      return dynamic === undefined ? undefined : caller.settle(dynamic.apply(object, args, caller.bareCall));
-    }
-    case 'global':
-      return undefined;
+): ScriptValue | undefined {
+  const { name, callKind } = caller.node;
+  if (callKind === 'chain') {
+    const chain = findChainMethod(object, name);
+    return chain && caller.settle(chain.apply(object, caller.checked(checkArguments(chain, args)), caller.call));
   }
+  if (callKind === 'property') {
+    const property = findProperty(object, name);
+    return property && setProperty(caller, object, property, args);
+  }
+  const dynamic = scope.dynamicMethod(name);
+  // The errors of a dynamic method (`@name()`) don't include the position in the script.
+  return dynamic && caller.settle(dynamic.apply(object, args, { ...caller.call, fail: (failure) => ({ failure }) }));
 }
 
 function setProperty(
@@ -93,24 +78,17 @@ function setProperty(
   object: ScriptObject,
   property: PropertyDefinition,
   args: readonly ScriptValue[],
-): CallResult {
+): ScriptValue {
   const self: ScriptValue = { type: 'object', value: object };
-  if (property.kind === 'method') {
-    const plain = checkArguments(property, args);
-    return plain.ok
-      ? caller.settle(property.apply(object, plain.value, caller.call), self)
-      : caller.refusePanic(plain.error);
-  }
+  if (property.kind === 'method')
+    return caller.settle(property.apply(object, caller.checked(checkArguments(property, args)), caller.call), self);
   const [value, ...more] = args;
-  if (value === undefined || more.length > 0) {
-    return caller.refuse(
+  if (value === undefined || more.length > 0)
+    throw caller.refusal(
       `too many arguments to set property ${capitalized(caller.node.name)} on ${object.definition.goType}`,
     );
-  }
-  const plain = checkField(property.type, value);
-  if (!plain.ok) return caller.refusePanic(plain.error);
-  property.set(object, plain.value);
-  return ok(self);
+  property.set(object, caller.checked(checkField(property.type, value)));
+  return self;
 }
 
 const kindNames: Readonly<Record<CallKind, string>> = {
@@ -145,52 +123,42 @@ class Caller {
   readonly node: CallNode;
   readonly target: ScriptValue | undefined;
   readonly call: Call;
-  /** Like `call`, but `fail` does not add the script position to the error. Used for dynamic methods (`@name()`). */
-  readonly bareCall: Call;
 
   constructor(node: CallNode, target: ScriptValue | undefined) {
     this.node = node;
     this.target = target;
-    const { name, position } = node;
-    const panic = (message: string): ScriptFailure => ({ failure: this.panicText(message) });
-    this.call = { name, position, fail: (message) => ({ failure: this.at(message) }), panic };
-    this.bareCall = { name, position, fail: (message) => ({ failure: message }), panic };
+    this.call = {
+      name: node.name,
+      fail: (message) => ({ failure: this.refusal(message).message }),
+      panic: (message) => ({ failure: this.panic(message).message }),
+    };
   }
 
-  refuse(message: string): Result<never, ScriptError> {
-    return this.failed(this.at(message));
+  refusal(message: string): Refusal {
+    return refusalAt(message, this.node.position);
   }
 
-  refusePanic(message: string): Result<never, ScriptError> {
-    return this.failed(this.panicText(message));
-  }
-
-  /**
-   * Converts a call's outcome to a result. The `without` argument is the fallback value if the call returned nothing.
-   */
-  settle(outcome: CallOutcome, without: ScriptValue = { type: 'nil' }): CallResult {
-    if (outcome === undefined) return ok(without);
-    if ('definition' in outcome) return ok({ type: 'object', value: outcome });
-    return 'failure' in outcome ? this.failed(outcome.failure) : ok(outcome);
-  }
-
-  private at(message: string): string {
-    const { line, char } = this.node.position;
-    return `line ${line} char ${char}: ${message}`;
-  }
-
-  private panicText(message: string): string {
-    if (message.includes('*ast.ReferenceNode') && message.includes('type string')) {
-      return this.at(
+  /** The error that Kapacitor 1.5.4 reports when a call panics with this message. */
+  panic(message: string): Refusal {
+    if (message.includes('*ast.ReferenceNode') && message.includes('type string'))
+      return this.refusal(
         'cannot assign *ast.ReferenceNode to type string, did you use double quotes instead of single quotes?',
       );
-    }
     const target = this.target === undefined ? '<nil>' : goTypeOf(this.target);
-    return this.at(`error calling func ${goQuote(this.node.name)} on obj ${target}: ${message}`);
+    return this.refusal(`error calling func ${goQuote(this.node.name)} on obj ${target}: ${message}`);
   }
 
-  private failed(message: string): Result<never, ScriptError> {
-    const { line, char } = this.node.position;
-    return err({ message, line, char });
+  /** Returns the arguments if they have passed their type check. Otherwise throws the error as a panic. */
+  checked<T>(plain: Result<T, string>): T {
+    if (plain.ok) return plain.value;
+    throw this.panic(plain.error);
+  }
+
+  /** Converts a call's outcome to a value, or throws its error. If the call returned nothing, returns `fallback`. */
+  settle(outcome: CallOutcome, fallback: ScriptValue = { type: 'nil' }): ScriptValue {
+    if (outcome === undefined) return fallback;
+    if ('definition' in outcome) return { type: 'object', value: outcome };
+    if ('failure' in outcome) throw new Refusal(outcome.failure, this.node.position);
+    return outcome;
   }
 }

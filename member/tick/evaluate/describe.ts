@@ -19,7 +19,7 @@
  *     export const windowModule = chainMethod('window', adding(WindowNode), ['Collects points …', '|window() …']);
  */
 import type { HelpTable } from '../../base/help.ts';
-import type { LambdaNode, Position } from '../syntax/node.ts';
+import type { LambdaNode } from '../syntax/node.ts';
 import type { ScriptValue } from './value.ts';
 
 /**
@@ -74,7 +74,6 @@ export type ArgTuple<A extends readonly ArgType[]> = {
 /** The current call, with functions that report an error at its position in the script. */
 export interface Call {
   readonly name: string;
-  readonly position: Position;
   /** Use this for cases in which Kapacitor 1.5.4 returns an error. Format: `line 1 char 2: MESSAGE`. */
   fail(message: string): ScriptFailure;
   /**

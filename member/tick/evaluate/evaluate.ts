@@ -6,10 +6,10 @@
  * an error. The language knows nothing about nodes (they describe themselves through `describe.ts`), clocks or time
  * zones, and it sees points only as columns (`lambda/column.ts`).
  */
-import { err, ok } from '../../base/result.ts';
+import { ok } from '../../base/result.ts';
 import type { Result } from '../../base/result.ts';
 import type { ZoneOffset } from '../lambda/compiled.ts';
-import { evaluateConstant } from '../lambda/constant.ts';
+import { evaluateConstant, type Constant } from '../lambda/constant.ts';
 import type {
   CallNode,
   ChainNode,
@@ -23,12 +23,12 @@ import type {
   TypeDeclarationNode,
   UnaryNode,
 } from '../syntax/node.ts';
+import { attempt, orRefuse, Refusal, refusalAt } from '../syntax/refusal.ts';
 import { goQuote } from '../../base/go-quote.ts';
 import { makeCall, objectOf } from './call.ts';
 import type { Scope, ScriptObject } from './describe.ts';
 import { findProperty } from './describe-lookup.ts';
-import { resolveIdentifiers, resolveLambda } from './resolve.ts';
-import type { Lookup } from './resolve.ts';
+import { resolveIdentifiers } from './resolve.ts';
 import { RunningScope } from './scope.ts';
 import { goTextOf, goTypeOf } from './value.ts';
 import type { ScriptValue } from './value.ts';
@@ -75,7 +75,7 @@ export function evaluate(
 ): Result<Evaluation, ScriptError> {
   const evaluator = new Evaluator(scope, options);
   for (const statement of program.statements) {
-    const done = evaluator.statement(statement);
+    const done = attempt(() => evaluator.statement(statement));
     if (!done.ok && options.skipsErrors !== true) return done;
   }
   return ok({ declared: evaluator.declared, objects: evaluator.objects, last: evaluator.last });
@@ -87,179 +87,131 @@ type Operand =
   | { readonly kind: 'name'; readonly node: IdentifierNode }
   | { readonly kind: 'call'; readonly node: CallNode; readonly args: readonly ScriptValue[] };
 
-type Step<T> = Result<T, ScriptError>;
-
 class Evaluator {
   readonly declared = new Map<string, Var>();
   readonly objects = new Map<ScriptObject, Position>();
   last: ScriptObject | undefined;
   private readonly scope: RunningScope;
   private readonly options: EvaluateOptions;
-  private readonly lookup: Lookup = (name) => this.scope.get(name);
 
   constructor(scope: Scope, options: EvaluateOptions) {
     this.scope = new RunningScope(scope);
     this.options = options;
   }
 
-  statement(statement: StatementNode): Step<undefined> {
+  statement(statement: StatementNode): void {
     this.last = undefined;
-    switch (statement.kind) {
-      case 'comment':
-      case 'dbrp':
-        return ok(undefined);
-      case 'declaration':
-        return this.declare(statement);
-      case 'type-declaration':
-        return this.declareType(statement);
-      default: {
-        const operand = this.operand(statement);
-        if (!operand.ok) return operand;
-        if (operand.value.kind !== 'call') {
-          const value = this.valueOf(operand.value);
-          if (value.ok) this.keepLast(value.value);
-          return ok(undefined);
-        }
-        const called = makeCall(operand.value.node, undefined, operand.value.args, this.scope);
-        return called.ok ? ok(undefined) : called;
-      }
-    }
+    if (statement.kind === 'declaration') this.declare(statement);
+    else if (statement.kind === 'type-declaration') this.declareType(statement);
+    else if (statement.kind === 'identifier') {
+      // A name on its own does nothing, so it is no error if the name is undefined.
+      const value = this.scope.get(statement.name);
+      if (value.ok) this.keepLast(value.value);
+    } else if (statement.kind === 'call') this.argument(statement);
+    else if (statement.kind !== 'comment' && statement.kind !== 'dbrp') this.keepLast(this.value(statement));
   }
 
-  private declare({ name, value, comment, position }: DeclarationNode): Step<undefined> {
+  private declare({ name, value, comment, position }: DeclarationNode): void {
     const operand = this.operand(value);
-    if (!operand.ok) return operand;
     const variable = name.name;
-    if (this.scope.has(variable)) return refuse(position, `attempted to redefine ${variable}, vars are immutable`);
-    const found = this.valueOf(operand.value);
-    if (!found.ok) return found;
-    const type = varTypeOf(found.value);
+    if (this.scope.has(variable)) throw new Refusal(`attempted to redefine ${variable}, vars are immutable`, position);
+    const found = this.valueOf(operand);
+    const type = varTypeOf(found);
     if (type !== undefined)
-      this.declared.set(variable, { type, value: found.value, description: comment?.lines.join('\n') ?? '' });
-    const given = this.given(variable, type, position);
-    if (!given.ok) return given;
-    this.scope.set(variable, given.value ?? found.value);
-    this.keepLast(found.value);
-    return ok(undefined);
+      this.declared.set(variable, { type, value: found, description: comment?.lines.join('\n') ?? '' });
+    this.scope.set(variable, this.given(variable, type, position) ?? found);
+    this.keepLast(found);
   }
 
   private keepLast(value: ScriptValue): void {
     this.last = value.type === 'object' ? value.value : undefined;
   }
 
-  private declareType({ name, type, comment, position }: TypeDeclarationNode): Step<undefined> {
+  private declareType({ name, type, comment, position }: TypeDeclarationNode): void {
     const variable = name.name;
     const declared = varTypes.find((known) => known === type.name);
-    if (declared === undefined) return refuse(position, `invalid var type ${goQuote(type.name)}`);
+    if (declared === undefined) throw new Refusal(`invalid var type ${goQuote(type.name)}`, position);
     this.declared.set(variable, { type: declared, value: undefined, description: comment?.lines.join('\n') ?? '' });
     const given = this.given(variable, declared, position);
-    if (!given.ok) return given;
-    const value = given.value ?? (this.options.ignoreMissingVars === true ? zeroValue(declared, position) : undefined);
-    if (value === undefined) return refuse(position, `missing value for var ${goQuote(variable)}.`);
-    this.scope.set(variable, value);
-    return ok(undefined);
+    if (given === undefined && this.options.ignoreMissingVars !== true)
+      throw new Refusal(`missing value for var ${goQuote(variable)}.`, position);
+    this.scope.set(variable, given ?? zeroValue(declared, position));
   }
 
   /** The value that the caller has supplied for a variable, if any. It must have the variable's type. */
-  private given(name: string, type: VarType | undefined, position: Node['position']): Step<ScriptValue | undefined> {
+  private given(name: string, type: VarType | undefined, position: Position): ScriptValue | undefined {
     const given = this.options.vars?.get(name);
-    if (given === undefined) return ok(undefined);
-    if (given.type === type) return ok(given.value);
+    if (given === undefined || given.type === type) return given?.value;
     const expected = type === undefined ? 'invalid type' : varTypeName(type);
-    return refuse(position, `invalid type supplied for ${name}, got ${varTypeName(given.type)} exp ${expected}`);
+    throw new Refusal(`invalid type supplied for ${name}, got ${varTypeName(given.type)} exp ${expected}`, position);
   }
 
-  private operand(node: Node): Step<Operand> {
-    switch (node.kind) {
-      case 'identifier':
-        return ok({ kind: 'name', node });
-      case 'call': {
-        const args = this.values(node.args);
-        return args.ok ? ok({ kind: 'call', node, args: args.value }) : args;
-      }
-      default: {
-        const value = this.value(node);
-        return value.ok ? ok({ kind: 'value', value: value.value }) : value;
-      }
-    }
+  private operand(node: Node): Operand {
+    if (node.kind === 'identifier') return { kind: 'name', node };
+    if (node.kind === 'call') return { kind: 'call', node, args: node.args.map((arg) => this.argument(arg)) };
+    return { kind: 'value', value: this.value(node) };
   }
 
-  private value(node: Exclude<Node, IdentifierNode | CallNode>): Step<ScriptValue> {
+  private value(node: Exclude<Node, IdentifierNode | CallNode>): ScriptValue {
     switch (node.kind) {
       case 'bool':
-        return ok({ type: 'bool', value: node.value });
+        return { type: 'bool', value: node.value };
       case 'int':
-        return ok({ type: 'int', value: node.value });
-      case 'float':
-        return ok({ type: 'float', value: node.value });
       case 'duration':
-        return ok({ type: 'duration', value: node.value });
+        return { type: node.kind, value: node.value };
+      case 'float':
+        return { type: 'float', value: node.value };
       case 'string':
-        return ok({ type: 'string', value: node.value });
+        return { type: 'string', value: node.value };
       case 'regex':
-        return ok({ type: 'regex', value: node.pattern });
+        return { type: 'regex', value: node.pattern };
       case 'star':
-        return ok({ type: 'star' });
+        return { type: 'star' };
       case 'reference':
-        return ok({ type: 'reference', value: node });
+        return { type: 'reference', value: node };
       case 'lambda': {
-        const lambda = resolveLambda(node, this.lookup);
-        return lambda.ok ? ok({ type: 'lambda', value: lambda.value }) : refuse(node.position, lambda.error);
+        const expression = node.expression && resolveIdentifiers(node.expression, this.scope, node.position);
+        return { type: 'lambda', value: { ...node, expression } };
       }
-      case 'list': {
-        const items = this.values(node.items);
-        return items.ok ? ok({ type: 'list', value: items.value }) : items;
-      }
+      case 'list':
+        return { type: 'list', value: node.items.map((item) => this.argument(item)) };
       case 'unary':
         return this.unary(node);
       case 'binary': {
-        const resolved = resolveIdentifiers(node, this.lookup);
+        const resolved = resolveIdentifiers(node, this.scope, node.position);
         const { now = 0n, zone = (): number => 0 } = this.options;
-        const constant = resolved.ok ? evaluateConstant(resolved.value, now, zone) : resolved;
-        if (!constant.ok) return refuse(node.position, constant.error);
-        return ok(fromConstant(constant.value));
+        return fromConstant(orRefuse(evaluateConstant(resolved, now, zone), node.position));
       }
       case 'chain':
         return this.chain(node);
     }
   }
 
-  /** Evaluates arguments or list items: replaces names with their values, and runs calls. */
-  private values(nodes: readonly Node[]): Step<readonly ScriptValue[]> {
-    const values: ScriptValue[] = [];
-    for (const node of nodes) {
-      const operand = this.operand(node);
-      if (!operand.ok) return operand;
-      const { value: part } = operand;
-      const value = part.kind === 'call' ? makeCall(part.node, undefined, part.args, this.scope) : this.valueOf(part);
-      if (!value.ok) return value;
-      values.push(value.value);
-    }
-    return ok(values);
+  /** Evaluates an argument or a list item: replaces a name with its value, and runs a call. */
+  private argument(node: Node): ScriptValue {
+    const operand = this.operand(node);
+    return operand.kind === 'call'
+      ? makeCall(operand.node, undefined, operand.args, this.scope)
+      : this.valueOf(operand);
   }
 
   /** Returns an operand's value. A call is not executed, but returned as a value of type `function`. */
-  private valueOf(operand: Operand): Step<ScriptValue> {
-    if (operand.kind === 'value') return ok(operand.value);
-    if (operand.kind === 'call') return ok({ type: 'function', value: operand.node });
-    const value = this.lookup(operand.node.name);
-    return value.ok ? value : refuse(operand.node.position, value.error);
+  private valueOf(operand: Operand): ScriptValue {
+    if (operand.kind === 'value') return operand.value;
+    if (operand.kind === 'call') return { type: 'function', value: operand.node };
+    return orRefuse(this.scope.get(operand.node.name), operand.node.position);
   }
 
-  private unary({ operator, operand: inner, position }: UnaryNode): Step<ScriptValue> {
-    const operand = this.operand(inner);
-    if (!operand.ok) return operand;
-    const found = this.valueOf(operand.value);
-    if (!found.ok) return found;
-    const { value } = found;
-    if (operator === '!' && value.type === 'bool') return ok({ type: 'bool', value: !value.value });
-    if (operator === '-' && value.type === 'float') return ok({ type: 'float', value: -value.value });
+  private unary({ operator, operand, position }: UnaryNode): ScriptValue {
+    const value = this.valueOf(this.operand(operand));
+    if (operator === '!' && value.type === 'bool') return { type: 'bool', value: !value.value };
+    if (operator === '-' && value.type === 'float') return { type: 'float', value: -value.value };
     if (operator === '-' && (value.type === 'int' || value.type === 'duration'))
-      return ok({ type: value.type, value: BigInt.asIntN(64, -value.value) });
-    return refuseAt(position, `invalid arugument to '${operator}' ${goTextOf(value)}`);
+      return { type: value.type, value: BigInt.asIntN(64, -value.value) };
+    throw refusalAt(`invalid arugument to '${operator}' ${goTextOf(value)}`, position);
   }
 
-  private chain(start: ChainNode): Step<ScriptValue> {
+  private chain(start: ChainNode): ScriptValue {
     // `a|b()|c()` is parsed as `(a|b())|c()`, so walking down the tree finds the last call first. Collect the calls,
     // then run them in reverse.
     const links: ChainNode[] = [];
@@ -269,62 +221,35 @@ class Evaluator {
       first = first.left;
     }
     let current = this.operand(first);
-    for (const link of links.reverse()) {
-      if (!current.ok) return current;
-      current = this.link(link, current.value);
-    }
-    return current.ok ? this.valueOf(current.value) : current;
+    for (const link of links.reverse()) current = { kind: 'value', value: this.link(link, current) };
+    return this.valueOf(current);
   }
 
-  private link({ right, position }: ChainNode, target: Operand): Step<Operand> {
+  private link({ right, position }: ChainNode, target: Operand): ScriptValue {
     const operand = this.operand(right);
-    if (!operand.ok) return operand;
     // In `x.f(args)`, look up `x` only after evaluating the arguments, because errors in the arguments must be reported
     // first.
     const left = this.valueOf(target);
-    if (!left.ok) return left;
-    if (operand.value.kind === 'call') {
-      const { node, args } = operand.value;
-      const called = makeCall(node, left.value, args, this.scope);
-      if (called.ok && called.value.type === 'object' && !this.objects.has(called.value.value))
-        this.objects.set(called.value.value, node.position);
-      return toOperand(called);
+    if (operand.kind === 'call') {
+      const called = makeCall(operand.node, left, operand.args, this.scope);
+      if (called.type === 'object' && !this.objects.has(called.value))
+        this.objects.set(called.value, operand.node.position);
+      return called;
     }
-    if (operand.value.kind === 'value')
-      return refuseAt(position, `invalid right operand of type ${goTypeOf(operand.value.value)} to '.' operator`);
-    const { value: object, problem } = objectOf(left.value);
-    if (object === undefined) return refuseAt(position, problem);
-    const { name } = operand.value.node;
+    if (operand.kind === 'value')
+      throw refusalAt(`invalid right operand of type ${goTypeOf(operand.value)} to '.' operator`, position);
+    const object = objectOf(left, position);
+    const { name } = operand.node;
     const property = findProperty(object, name);
     // A script can read only properties that store a value (kind `field`). Those implemented as methods are write-only.
-    if (property?.kind !== 'field') return refuseAt(position, `object ${goTypeOf(left.value)} has no property ${name}`);
-    return ok({ kind: 'value', value: property.get(object) });
+    if (property?.kind !== 'field') throw refusalAt(`object ${goTypeOf(left)} has no property ${name}`, position);
+    return property.get(object);
   }
 }
 
-function toOperand(value: Step<ScriptValue>): Step<Operand> {
-  return value.ok ? ok({ kind: 'value', value: value.value }) : value;
-}
-
-/** Converts a constant to a script value. */
-function fromConstant({
-  type,
-  value,
-}: {
-  readonly type: string;
-  readonly value: string | number | bigint | boolean;
-}): ScriptValue {
+function fromConstant({ type, value }: Constant): ScriptValue {
   if (typeof value === 'string') return { type: 'string', value };
   if (typeof value === 'boolean') return { type: 'bool', value };
   if (type === 'int' || type === 'duration') return { type, value: BigInt(value) };
   return { type: 'float', value: Number(value) };
-}
-
-/** Creates an error whose message doesn't mention the position. Use `refuseAt` to prefix it with `line … char …`. */
-function refuse({ line, char }: Node['position'], message: string): Result<never, ScriptError> {
-  return err({ message, line, char });
-}
-
-function refuseAt(position: Node['position'], message: string): Result<never, ScriptError> {
-  return refuse(position, `line ${position.line} char ${position.char}: ${message}`);
 }

@@ -1,4 +1,4 @@
-import { err, ok } from '../../base/result.ts';
+import { err } from '../../base/result.ts';
 import type { Result } from '../../base/result.ts';
 import { binaryOperatorOf, bindingPower } from './operators.ts';
 import { parseLiteral } from './literal.ts';
@@ -6,7 +6,6 @@ import type {
   BinaryNode,
   CallKind,
   CallNode,
-  ChainNode,
   Comment,
   DbrpNode,
   DeclarationNode,
@@ -20,8 +19,8 @@ import type {
   ScriptError,
   StatementNode,
   TypeDeclarationNode,
-  UnaryNode,
 } from './node.ts';
+import { attempt, Refusal } from './refusal.ts';
 import { TokenStream } from './token-stream.ts';
 import type { Token, TokenType } from './token.ts';
 
@@ -39,37 +38,22 @@ const longestScript = 250_000;
 
 /** Parses a whole script. Never throws. Error messages match Kapacitor 1.5.4's exactly. */
 export function parseScript(script: string): Result<Program, ScriptError> {
-  return attempt((parser) => parser.program(), script);
+  return parseWith((parser) => parser.program(), script);
 }
 
 /** Parses the value of a variable of type `lambda`: a bare expression without the `lambda:` prefix. */
 export function parseLambda(expression: string): Result<LambdaNode, ScriptError> {
-  return attempt((parser) => parser.bareLambda(), expression);
+  return parseWith((parser) => parser.bareLambda(), expression);
 }
 
-/** Thrown by the parser for any error, and caught at its entry point. */
-class Refusal extends Error {
-  readonly scriptError: ScriptError;
-
-  constructor(scriptError: ScriptError) {
-    super(scriptError.message);
-    this.scriptError = scriptError;
-  }
-}
-
-function attempt<T>(run: (parser: Parser) => T, script: string): Result<T, ScriptError> {
+function parseWith<T>(run: (parser: Parser) => T, script: string): Result<T, ScriptError> {
   if (script.length > longestScript)
     return err({
       message: `the script has ${script.length} characters: at most ${longestScript} are allowed`,
       line: 1,
       char: 1,
     });
-  try {
-    return ok(run(new Parser(script)));
-  } catch (error) {
-    if (error instanceof Refusal) return err(error.scriptError);
-    throw error;
-  }
+  return attempt(() => run(new Parser(script)));
 }
 
 const afterName: ReadonlySet<TokenType> = new Set(['.', '|', '@', 'var', 'identifier']);
@@ -169,10 +153,7 @@ class Parser {
       const right = isCall
         ? this.call(type === '|' ? 'chain' : type === '.' ? 'property' : 'dynamic')
         : this.identifier();
-      left = this.sized({ kind: 'chain', position, comment, operator: type, left, right } satisfies ChainNode, [
-        left,
-        right,
-      ]);
+      left = this.sized({ kind: 'chain', position, comment, operator: type, left, right }, [left, right]);
     }
   }
 
@@ -184,7 +165,7 @@ class Parser {
   private reference(): ReferenceNode {
     const token = this.expect('reference');
     const node = this.literal(token);
-    if (node.kind !== 'reference') throw new Refusal(this.tokens.unexpected(token, ['reference']));
+    if (node.kind !== 'reference') throw this.tokens.unexpected(token, ['reference']);
     return node;
   }
 
@@ -210,7 +191,7 @@ class Parser {
     this.expect(')');
     const lastArg = args.at(-1);
     const isMultiLine = lastArg !== undefined && this.tokens.hasNewline(position.offset, lastArg.position.offset);
-    return this.sized({ kind: 'call', position, comment, callKind, name, args, isMultiLine } satisfies CallNode, args);
+    return this.sized({ kind: 'call', position, comment, callKind, name, args, isMultiLine }, args);
   }
 
   /** Reads items up to a closing bracket, which is not consumed. A trailing comma is allowed. */
@@ -229,21 +210,21 @@ class Parser {
     const comment = this.tokens.takeComment();
     const items = this.separated(']', () => this.listItem());
     this.expect(']');
-    return this.sized({ kind: 'list', position, comment, items } satisfies ListNode, items);
+    return this.sized({ kind: 'list', position, comment, items }, items);
   }
 
   private listItem(): Node {
     const token = this.tokens.peek();
     if (token.type === 'identifier') return this.identifier();
     if (token.type === 'string' || token.type === 'star') return this.literal(this.tokens.next());
-    throw new Refusal(this.tokens.unexpected(token, ['identifier', 'string', 'star']));
+    throw this.tokens.unexpected(token, ['identifier', 'string', 'star']);
   }
 
   private lambda(): LambdaNode {
     const { position } = this.tokens.next();
     const comment = this.tokens.takeComment();
     const expression = this.operation();
-    return this.sized({ kind: 'lambda', position, comment, expression } satisfies LambdaNode, [expression]);
+    return this.sized({ kind: 'lambda', position, comment, expression }, [expression]);
   }
 
   private operation(): Node {
@@ -308,13 +289,12 @@ class Parser {
         // If the comment before the most recently read token has not been attached to a node in the operand, attach it
         // to the unary node.
         const comment = this.tokens.takeComment();
-        return this.sized(
-          { kind: 'unary', position: token.position, comment, operator: token.type, operand } satisfies UnaryNode,
-          [operand],
-        );
+        return this.sized({ kind: 'unary', position: token.position, comment, operator: token.type, operand }, [
+          operand,
+        ]);
       }
       default:
-        throw new Refusal(this.tokens.unexpected(token, primaryStarts));
+        throw this.tokens.unexpected(token, primaryStarts);
     }
   }
 
@@ -330,12 +310,12 @@ class Parser {
   private literal(token: Token): Node {
     const node = parseLiteral(token, this.tokens.takeComment());
     if (node.ok) return node.value;
-    throw new Refusal({ message: `parser: ${node.error}`, line: token.position.line, char: token.position.char });
+    throw new Refusal(`parser: ${node.error}`, token.position);
   }
 
   private expect(type: TokenType): Token {
     const token = this.tokens.next();
-    if (token.type !== type) throw new Refusal(this.tokens.unexpected(token, [type]));
+    if (token.type !== type) throw this.tokens.unexpected(token, [type]);
     return token;
   }
 
@@ -356,8 +336,7 @@ class Parser {
   }
 
   private refuseDepth({ line, char }: Position): never {
-    throw new Refusal({
-      message: `parser: expression is nested more than ${depthLimit} deep line ${line} char ${char}`,
+    throw new Refusal(`parser: expression is nested more than ${depthLimit} deep line ${line} char ${char}`, {
       line,
       char,
     });

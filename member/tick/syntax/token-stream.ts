@@ -1,6 +1,7 @@
 import { decodeUtf8, encodeUtf8 } from '../text/utf8.ts';
 import { Lexer } from './lexer.ts';
-import type { Comment, Position, ScriptError } from './node.ts';
+import type { Comment, Position } from './node.ts';
+import { Refusal } from './refusal.ts';
 import { tokenName } from './token.ts';
 import type { LexedToken, Token, TokenType } from './token.ts';
 
@@ -55,7 +56,7 @@ export class TokenStream {
     return this.bytes.subarray(from, to).includes(newline);
   }
 
-  unexpected(token: Token, expected: readonly TokenType[]): ScriptError {
+  unexpected(token: Token, expected: readonly TokenType[]): Refusal {
     const { offset, line, char } = token.position;
     const before = Math.max(0, offset - excerptBytes);
     const start = before + this.bytes.subarray(before, offset).lastIndexOf(newline) + 1;
@@ -64,11 +65,8 @@ export class TokenStream {
     const excerpt = decodeUtf8(this.bytes, start, lineEnd < 0 ? after : offset + lineEnd);
     const found = token.type === 'ERR' ? token.text : tokenName(token.type);
     const wanted = expected.map((type) => `"${tokenName(type)}"`).join(',');
-    return {
-      message: `parser: unexpected ${found} line ${line} char ${char} in "${excerpt}". expected: ${wanted}`,
-      line,
-      char,
-    };
+    const message = `parser: unexpected ${found} line ${line} char ${char} in "${excerpt}". expected: ${wanted}`;
+    return new Refusal(message, token.position);
   }
 
   private read(): Token {
