@@ -1,6 +1,5 @@
 import { decodeRune, decodeUtf8 } from '../text/utf8.ts';
 import { goQuoteRune } from '../../base/go-quote.ts';
-import { keywords } from './token.ts';
 import type { LexedToken, TokenType } from './token.ts';
 
 const endOfText = -1;
@@ -22,8 +21,6 @@ const backslash = codeOf('\\');
 const singleQuote = codeOf("'");
 const doubleQuote = codeOf('"');
 const point = codeOf('.');
-const equals = codeOf('=');
-const tilde = codeOf('~');
 const colon = codeOf(':');
 const underscore = codeOf('_');
 
@@ -37,6 +34,10 @@ function isDigit(code: number): boolean {
   return digit.test(String.fromCodePoint(code));
 }
 
+const keywords: readonly TokenType[] = ['AND', 'OR', 'TRUE', 'FALSE', 'var', 'dbrp', 'lambda'];
+/** The operators that may follow a value. Those with two characters come first, so that `<=` is not read as `<`. */
+const operators = ['<=', '>=', '==', '!=', '=~', '!~', '+', '-', '*', '/', '%', '<', '>', '!', '='] as const;
+
 const singleTokens: Readonly<Record<string, TokenType>> = {
   '(': '(',
   '[': '[',
@@ -44,6 +45,8 @@ const singleTokens: Readonly<Record<string, TokenType>> = {
   '|': '|',
   '@': '@',
   ',': ',',
+  '-': '-',
+  '!': '!',
   '*': 'star',
 };
 
@@ -90,44 +93,20 @@ export class Lexer {
 
   /** Reads an operator after a value. Returns undefined, without reading anything, if something else follows. */
   private binaryOperator(): LexedToken | undefined {
-    const code = this.peek();
-    switch (code < 0 ? '' : String.fromCodePoint(code)) {
-      case '+':
-        return this.operator('+', 1);
-      case '-':
-        return this.operator('-', 1);
-      case '*':
-        return this.operator('multiply', 1);
-      case '%':
-        return this.operator('%', 1);
-      case '/':
-        return this.bytes[this.at + 1] === slash ? undefined : this.operator('/', 1);
-      case '<':
-        return this.bytes[this.at + 1] === equals ? this.operator('<=', 2) : this.operator('<', 1);
-      case '>':
-        return this.bytes[this.at + 1] === equals ? this.operator('>=', 2) : this.operator('>', 1);
-      case '!':
-        if (this.bytes[this.at + 1] === equals) return this.operator('!=', 2);
-        return this.bytes[this.at + 1] === tilde ? this.operatorBeforeRegex('!~', 2) : this.operator('!', 1);
-      case '=':
-        if (this.bytes[this.at + 1] === equals) return this.operator('==', 2);
-        return this.bytes[this.at + 1] === tilde ? this.operatorBeforeRegex('=~', 2) : this.operatorBeforeRegex('=', 1);
-      default:
-        return undefined;
+    const ahead = String.fromCharCode(this.bytes[this.at] ?? 0, this.bytes[this.at + 1] ?? 0);
+    const sign = ahead === '//' ? undefined : operators.find((operator) => ahead.startsWith(operator));
+    if (sign === undefined) return undefined;
+    const token = this.operator(sign === '*' ? 'multiply' : sign, sign.length);
+    if (sign === '=' || sign === '=~' || sign === '!~') {
+      this.skipSpaces();
+      this.isBeforeRegex = this.peek() === slash;
     }
+    return token;
   }
 
   private operator(type: TokenType, size: number): LexedToken {
     this.at += size;
     return this.token(type);
-  }
-
-  private operatorBeforeRegex(type: TokenType, size: number): LexedToken {
-    const token = this.operator(type, size);
-    this.start = this.at;
-    this.skipSpaces();
-    this.isBeforeRegex = this.peek() === slash;
-    return token;
   }
 
   private value(): LexedToken {
@@ -139,15 +118,12 @@ export class Lexer {
     const single = singleTokens[character];
     if (single !== undefined) return this.operator(single, 1);
     switch (character) {
-      case '-':
-        return this.operator('-', 1);
-      case '!':
-        return this.operator('!', 1);
       case ')':
         this.isAfterValue = true;
         return this.operator(')', 1);
       case '"':
-        return this.reference();
+        this.isAfterValue = true;
+        return this.enclosed('reference', doubleQuote, 'unterminated field reference');
       case "'":
         return this.string();
       case '/':
@@ -162,7 +138,8 @@ export class Lexer {
     while (isLetter(code) || isDigit(code) || code === underscore) code = this.read();
     this.back(code);
     this.isAfterValue = true;
-    const keyword = keywords.get(this.text());
+    const text = this.text();
+    const keyword = keywords.find((known) => known === text);
     if (keyword === undefined) return this.token('identifier');
     if (keyword !== 'lambda') return this.token(keyword);
     // `lambda:` is a keyword only with its colon. A bare `lambda` is an ordinary name.
@@ -187,19 +164,6 @@ export class Lexer {
         this.back(code);
         this.isAfterValue = true;
         return this.token('number');
-      }
-    }
-  }
-
-  private reference(): LexedToken {
-    this.at += 1;
-    for (;;) {
-      const code = this.read();
-      if (code === endOfText) return this.failed('unterminated field reference');
-      if (code === backslash && this.peek() === doubleQuote) this.at += 1;
-      else if (code === doubleQuote) {
-        this.isAfterValue = true;
-        return this.token('reference');
       }
     }
   }
@@ -233,12 +197,17 @@ export class Lexer {
   }
 
   private regex(): LexedToken {
+    return this.enclosed('regex', slash, 'unterminated regex');
+  }
+
+  /** Reads the text between two delimiters. A backslash escapes the delimiter. */
+  private enclosed(type: TokenType, delimiter: number, unterminated: string): LexedToken {
     this.at += 1;
     for (;;) {
       const code = this.read();
-      if (code === endOfText) return this.failed('unterminated regex');
-      if (code === backslash && this.peek() === slash) this.at += 1;
-      else if (code === slash) return this.token('regex');
+      if (code === endOfText) return this.failed(unterminated);
+      if (code === backslash && this.peek() === delimiter) this.at += 1;
+      else if (code === delimiter) return this.token(type);
     }
   }
 

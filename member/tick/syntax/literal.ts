@@ -3,7 +3,7 @@ import type { Result } from '../../base/result.ts';
 import { checkPattern } from '../text/pattern.ts';
 import { parseDuration } from '../text/duration.ts';
 import { goQuote } from '../../base/go-quote.ts';
-import type { Comment, Node } from './node.ts';
+import type { Comment, Node, Position } from './node.ts';
 import type { Token } from './token.ts';
 
 const int64Max = 2n ** 63n - 1n;
@@ -15,7 +15,7 @@ const int64Max = 2n ** 63n - 1n;
 export function parseLiteral({ type, text, position }: Token, comment: Comment | undefined): Result<Node, string> {
   switch (type) {
     case 'number':
-      return parseNumber({ text, position }, comment);
+      return parseNumber(text, position, comment);
     case 'duration': {
       const value = parseDuration(text);
       return value.ok ? ok({ kind: 'duration', position, comment, value: value.value, literal: text }) : value;
@@ -39,10 +39,7 @@ export function parseLiteral({ type, text, position }: Token, comment: Comment |
   }
 }
 
-function parseNumber(
-  { text, position }: Pick<Token, 'text' | 'position'>,
-  comment: Comment | undefined,
-): Result<Node, string> {
+function parseNumber(text: string, position: Position, comment: Comment | undefined): Result<Node, string> {
   if (text.includes('.')) {
     const value = Number(text);
     return /^[\d.]+$/.test(text) && Number.isFinite(value)

@@ -156,7 +156,7 @@ export interface CommentNode {
   readonly comment: Comment;
 }
 
-export type ExpressionNode =
+export type Node =
   | IntNode
   | FloatNode
   | DurationNode
@@ -173,7 +173,6 @@ export type ExpressionNode =
   | LambdaNode
   | ChainNode;
 
-export type Node = ExpressionNode;
 export type StatementNode = Node | DbrpNode | DeclarationNode | TypeDeclarationNode | CommentNode;
 
 export interface Program {

@@ -61,13 +61,3 @@ export function tokenName(type: TokenType): string {
       return type;
   }
 }
-
-export const keywords: ReadonlyMap<string, TokenType> = new Map([
-  ['AND', 'AND'],
-  ['OR', 'OR'],
-  ['TRUE', 'TRUE'],
-  ['FALSE', 'FALSE'],
-  ['var', 'var'],
-  ['dbrp', 'dbrp'],
-  ['lambda', 'lambda'],
-]);
