@@ -27,8 +27,6 @@ export interface LambdaRun {
 export interface CompiledLambda {
   /** Type of the result. `'missing'` if the evaluation fails for every row. */
   readonly resultType: ValueType;
-  /** Whether the result is a bool. If not, `filter` and `test` are never true. */
-  readonly isPredicate: boolean;
   /**
    * Checks the first `count` rows in `selection`. Writes the rows that satisfy the lambda to the `into` array (which
    * may be `selection` itself), in order, and returns how many there are. Rows that fail are dropped and reported.

@@ -27,20 +27,27 @@ export type Operand = Cell | Pattern;
 /** The function that carries out a `Kernel`'s operation. Its arguments are the operands, then a `KernelContext`. */
 export type KernelFunction = (...operands: readonly (Operand | KernelContext)[]) => Cell;
 
+export type Inline = (operands: readonly string[]) => string;
+
 /** A kernel implements one operation for specific operand types, such as `+` for two floats. */
 export interface Kernel {
   readonly result: ValueType;
   readonly apply: KernelFunction;
   /** Emits the operation as inline JavaScript source. Only for operations that can't fail and keep no state. */
-  readonly inline?: (operands: readonly string[]) => string;
+  readonly inline?: Inline | undefined;
   readonly canFail?: boolean;
   readonly isStateful?: boolean;
 }
 
+/** An operation on operands of specific types, such as `(a: number, b: number) => a + b`. */
+export type Apply = (...operands: never[]) => Cell;
+
+export type Traits = Omit<Kernel, 'result' | 'apply'>;
+
 /**
- * Casts a typed function to a kernel function. This is the only place where operand types are assumed without a check.
- * It is safe because `typing.ts` selects each kernel by its operand types.
+ * Creates a kernel. This is the only place where operand types are assumed without a check. It is safe because
+ * `typing.ts` selects each kernel by its operand types.
  */
-export function kernelFunction(apply: (...operands: never[]) => Cell): KernelFunction {
-  return apply as KernelFunction;
+export function kernel(result: ValueType, apply: Apply, traits: Traits = {}): Kernel {
+  return { result, apply: apply as KernelFunction, ...traits };
 }

@@ -5,21 +5,14 @@ import type { Pattern } from '../text/pattern.ts';
 import type { BinaryOperator } from '../syntax/node.ts';
 import type { Int, ValueType } from './column.ts';
 import { addInt, divideInt, intFromFloat, multiplyInt, remainderInt, subtractInt } from './int64.ts';
-import { kernelFunction } from './kernel.ts';
-import type { Kernel, KernelContext } from './kernel.ts';
+import { kernel } from './kernel.ts';
+import type { Apply, Inline, Kernel, KernelContext } from './kernel.ts';
 
 /** The error for division by zero. Kapacitor 1.5.4 crashes in this case, but we report a normal error. */
 const divideByZero = 'runtime error: integer divide by zero';
 
-type Apply = (...operands: never[]) => string | number | bigint | boolean;
-type Inline = (operands: readonly string[]) => string;
-
 function infix(sign: string): Inline {
   return ([a = '', b = '']) => `(${a} ${sign} ${b})`;
-}
-
-function kernel(result: ValueType, apply: Apply, inline?: Inline): Kernel {
-  return { result, apply: kernelFunction(apply), ...(inline === undefined ? {} : { inline }) };
 }
 
 function checkedDivide(a: Int, b: Int, context: KernelContext): Int {
@@ -63,12 +56,12 @@ const table = new Map<string, Kernel>();
 type Operation = `${ValueType} ${BinaryOperator} ${ValueType}`;
 
 function define(operation: Operation, result: ValueType, apply: Apply, inline?: Inline): void {
-  table.set(operation, kernel(result, apply, inline));
+  table.set(operation, kernel(result, apply, { inline }));
 }
 
 /** Defines an operation that may report an error. */
 function defineFailing(operation: Operation, result: ValueType, apply: Apply): void {
-  table.set(operation, { result, apply: kernelFunction(apply), canFail: true });
+  table.set(operation, kernel(result, apply, { canFail: true }));
 }
 
 // AND and OR are listed here only for type checking. Because they short-circuit, they are evaluated by a separate kind

@@ -93,7 +93,6 @@ values[row] = r; into[kept++] = row;
 return kept;
 };`;
     case 'test':
-      return `return function (columns, row, run) {\n${head}\n${statements}\nreturn ${result};\n};`;
     case 'value':
       return `return function (columns, row, run) {\n${head}\n${statements}\nreturn ${result};\n};`;
   }
@@ -133,7 +132,7 @@ class Emitter {
       case 'missing':
         return 'false';
       case 'fail':
-        for (const part of typed.before) this.statement(this.expression(part));
+        for (const part of typed.before) this.statements.push(`${this.expression(part)};`);
         this.statements.push(`run.onError(row, ${this.constant(typed.message)}); ${this.bail}`);
         return zeroOf(typed.type);
       case 'not':
@@ -189,10 +188,6 @@ class Emitter {
     const name = `t${this.temporaries++}`;
     this.statements.push(`let ${name} = ${source};`);
     return name;
-  }
-
-  private statement(source: string): void {
-    this.statements.push(`${source};`);
   }
 
   private constant(value: Operand): string {

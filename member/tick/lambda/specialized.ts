@@ -34,7 +34,6 @@ export interface TypedForms {
  */
 export abstract class Specialized implements CompiledLambda {
   readonly resultType: ValueType;
-  readonly isPredicate: boolean;
   protected readonly types: readonly ValueType[];
   protected readonly forms: TypedForms;
   protected readonly host: SpecializationHost;
@@ -46,7 +45,6 @@ export abstract class Specialized implements CompiledLambda {
     this.host = host;
     this.context = context;
     this.resultType = forms.value.op === 'fail' ? 'missing' : forms.value.type;
-    this.isPredicate = forms.predicate.op !== 'fail';
   }
 
   abstract readonly filter: CompiledLambda['filter'];
@@ -136,14 +134,8 @@ export class GeneratedLambda extends Specialized {
 
 /** Implements the evaluation loops with closures instead of generated code. */
 export class ClosureLambda extends Specialized {
-  private readonly valueClosure: RowClosure;
-  private readonly predicateClosure: RowClosure;
-
-  constructor(forms: TypedForms, types: readonly ValueType[], host: SpecializationHost, context: KernelContext) {
-    super(forms, types, host, context);
-    this.valueClosure = closureOf(forms.value, context);
-    this.predicateClosure = closureOf(forms.predicate, context);
-  }
+  private readonly valueClosure = closureOf(this.forms.value, this.context);
+  private readonly predicateClosure = closureOf(this.forms.predicate, this.context);
 
   override readonly filter: CompiledLambda['filter'] = (columns, selection, count, into, run) => {
     const isFull = columns.every(({ present }) => present === undefined);

@@ -4,7 +4,6 @@ import { countText, spend, timed, TooMuchWork } from '../../base/work.ts';
 import { nativeTest } from './native-pattern.ts';
 
 export interface Pattern {
-  readonly source: string;
   /** Whether the pattern matches anywhere in the text. */
   test(text: string): boolean;
   /** Like Go's `ReplaceAllString`: `$1` and `${name}` in the replacement refer to groups. */
@@ -41,7 +40,6 @@ function compile(source: string): Pattern | string {
   }
   const test = (text: string): boolean => measured(program, text, () => program.test(text));
   const pattern: Pattern = {
-    source,
     test: nativeTest(source, test) ?? test,
     replaceAll: (text, replacement) => replaceMatches(program, text, replacement),
   };

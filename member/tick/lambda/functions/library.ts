@@ -4,14 +4,13 @@ import type { Pattern } from '../../text/pattern.ts';
 import { utf8Length } from '../../../base/utf8.ts';
 import type { Cell, Int, ValueType } from '../column.ts';
 import { intFromFloat, multiplyInt, secondsOf } from '../int64.ts';
-import { kernelFunction } from '../kernel.ts';
-import type { Kernel, KernelContext } from '../kernel.ts';
+import { kernel } from '../kernel.ts';
+import type { Apply, Kernel, KernelContext, Traits } from '../kernel.ts';
 import { besselJ, besselY } from './bessel.ts';
 import * as conversion from './conversion.ts';
 import { count as countUp, sigma, spread } from './running.ts';
 import { refuseConversion, refuseDuration, refuseIf, refusePositions } from './refusal.ts';
 import * as special from './special.ts';
-import { substring } from './substring.ts';
 import * as text from './text-functions.ts';
 
 export interface Signature {
@@ -31,18 +30,6 @@ export interface FunctionDefinition {
    * signature. Type checking rejects most such calls before this is reached, with a different message.
    */
   refuse(types: readonly ValueType[]): string | undefined;
-}
-
-type Apply = (...operands: never[]) => Cell;
-
-interface Traits {
-  readonly canFail?: boolean;
-  readonly isStateful?: boolean;
-  readonly inline?: (operands: readonly string[]) => string;
-}
-
-function kernel(result: ValueType, apply: Apply, traits: Traits = {}): Kernel {
-  return { result, apply: kernelFunction(apply), ...traits };
 }
 
 const table = new Map<string, FunctionDefinition>();
@@ -186,7 +173,7 @@ defineText(
   'string',
   (a: string, old: string, by: string, n: Int) => text.replace(a, old, by, Number(n)),
 );
-defineText('strSubstring', ['string', 'int', 'int'], 'string', substring, { canFail: true });
+defineText('strSubstring', ['string', 'int', 'int'], 'string', text.substring, { canFail: true });
 defineText('strToLower', ['string'], 'string', text.toLower);
 defineText('strToUpper', ['string'], 'string', text.toUpper);
 defineText('strTrim', twoTexts, 'string', text.trim);
