@@ -43,7 +43,7 @@ export class TagTable {
   readonly #valuesOf: (readonly string[])[] = [];
   /** The `TagSet` objects by ID. They are created lazily, because for most series only the ID is ever used. */
   readonly #sets: (TagSet | undefined)[] = [];
-  /** All distinct key lists. Sets with the same keys share one list. */
+  /** All distinct key lists. */
   readonly #shapes: (readonly string[])[] = [];
   /**
    * Maps each key list, as a single string, to its index in `#shapes`. Used once there are too many lists for a linear

@@ -37,10 +37,7 @@ export interface PipelineEnvironment {
   /** Omitted if there are no user-defined functions. */
   readonly udf?: UdfPort;
   readonly log: (entry: LogEntry) => void;
-  /**
-   * The sampling interval N: every Nth execution of a node is timed. It is the reciprocal of `[stats]
-   * timing-sample-rate`.
-   */
+  /** Every Nth execution of a node is timed. N is 1 divided by `[stats] timing-sample-rate`. */
   readonly timingInterval: number;
   /** Default: `generated`. Use `closures` on a web page whose content security policy forbids generated code. */
   readonly lambdaBackEnd?: 'generated' | 'closures';

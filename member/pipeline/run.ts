@@ -49,10 +49,7 @@ export interface PipelineRun {
   dot(view: DotView): string;
   httpOutputNames(): readonly string[];
   httpOutput(name: string): QueryResult | undefined;
-  /**
-   * Collects the data that `snapshot` returns, then calls `done`. `done` is always called, at the latest when the run
-   * ends.
-   */
+  /** Calls `done` once `snapshot()` is up to date. If the run ends first, `done` is called at that point. */
   prepareSnapshot(done: () => void): void;
   /** The node state that persists across a restart. Null if no node has any. */
   snapshot(): JsonValue | null;

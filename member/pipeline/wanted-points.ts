@@ -1,3 +1,6 @@
+import type { Dbrp } from './definition.ts';
+import type { Block } from '../influx/block.ts';
+
 /**
  * Which points a stream task reads, based on its databases and retention policies (`dbrps`) and on the measurements in
  * its `from` nodes.
@@ -30,5 +33,3 @@ export class WantedPoints {
     return 0;
   }
 }
-import type { Dbrp } from './definition.ts';
-import type { Block } from '../influx/block.ts';

@@ -88,7 +88,7 @@ export class LineProtocolParser {
     this.seriesBytesLimit = options.seriesBytesLimit ?? defaultSeriesBytesLimit;
   }
 
-  /** Number of known series, for statistics. */
+  /** Number of known series. Tests use it to check when the series table is replaced. */
   get seriesCount(): number {
     return this.series.size;
   }

@@ -1,9 +1,7 @@
 /**
  * Runs a script with sample data. Returns every node's points, the alerts, what would be sent, and how much of the
  * sample was processed. A preview has no external effects, so a web worker can run it while the user types. Lambdas are
- * compiled to closures, and the clock follows the sample's timestamps. This module lives in the pipeline layer because
- * it needs the pipeline, alerts and InfluxDB data types, and the page can't import any higher layer (`tasks`,
- * `daemon`).
+ * compiled to closures, and the clock follows the sample's timestamps.
  *
  * A preview never throws, regardless of the script or sample. It finishes within its limits (`PreviewLimits`), although
  * a single step can be interrupted only when a node emits rows. As a last resort, the page can terminate its worker.

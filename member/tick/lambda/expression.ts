@@ -82,7 +82,7 @@ export function prepare(node: Node, rowFunctions: ReadonlySet<string> = new Set(
   return ok({ root: root.value, references: [...references], functions, nestedLambdas });
 }
 
-/** The expression as it appears in messages. */
+/** The expression as it appears in error messages. */
 export function textOf(expression: Expression): string {
   switch (expression.kind) {
     case 'literal':

@@ -1,4 +1,5 @@
 /** Formats and parses floats like Go's `strconv`. */
+import { formatFloatPlain } from '../../base/plain-float.ts';
 
 /**
  * Formats like Go's `%v`: the shortest representation, with an exponent for values of 1e+06 and above, or below 1e-04.
@@ -50,4 +51,3 @@ function scaleExactly(digits: bigint, exponent: number): number {
   const power = exponent + lowestBit;
   return power < -1022 ? Number(rounded) * 2 ** (power + 60) * 2 ** -60 : Number(rounded) * 2 ** power;
 }
-import { formatFloatPlain } from '../../base/plain-float.ts';
