@@ -7,6 +7,11 @@
  * Even then, backtracking can be quadratic in the string's length, so strings longer than `longestText` use RE2 too.
  */
 const longestText = 256;
+/**
+ * Each `?` and each alternation multiplies the number of paths that backtracking may try, so their cost is exponential.
+ * Patterns with more paths than this use RE2.
+ */
+const mostPaths = 100;
 
 /** Returns a matcher that gives the same results as RE2, or undefined if the pattern uses syntax not listed above. */
 export function nativeTest(
@@ -32,6 +37,7 @@ class Translation {
   private readonly characters: readonly string[];
   private at = 0;
   private repetitions = 0;
+  private paths = 1;
 
   constructor(source: string) {
     this.characters = Array.from(source);
@@ -39,7 +45,8 @@ class Translation {
 
   pattern(): string | undefined {
     const translated = this.alternatives();
-    return this.at === this.characters.length && this.repetitions <= 1 ? translated : undefined;
+    const isBounded = this.repetitions <= 1 && this.paths <= mostPaths;
+    return this.at === this.characters.length && isBounded ? translated : undefined;
   }
 
   private alternatives(): string | undefined {
@@ -49,6 +56,7 @@ class Translation {
       if (branch === undefined) return undefined;
       branches.push(branch);
     } while (this.take('|'));
+    this.paths *= branches.length;
     return branches.join('|');
   }
 
@@ -138,6 +146,7 @@ class Translation {
     const next = this.characters[this.at];
     if (next === '*' || next === '+' || next === '?') {
       this.at += 1;
+      if (next === '?') this.paths *= 2;
       // A `?` after a quantifier makes it lazy. RE2 has already rejected any other quantifier in this position.
       this.take('?');
       return next;

@@ -100,6 +100,15 @@ const piece = fc.oneof(
 );
 
 describe('the native engine', () => {
+  it.each([`${'a?'.repeat(40)}${'a'.repeat(40)}`, `${'(a|a)'.repeat(40)}b`, `${'(aa)?'.repeat(40)}b`])(
+    'is not used for a pattern that would backtrack exponentially: %s',
+    (source) => expect(nativeTest(source, () => false)).toBeUndefined(),
+  );
+
+  it('is used for a pattern with a few choices', () => {
+    expect(nativeTest('^(web|db|cache)-?\\d+(\\.local)?$', () => false)?.('db-12')).toBe(true);
+  });
+
   it('gives the same results as RE2 wherever it is used', () => {
     let used = 0;
     fc.assert(
