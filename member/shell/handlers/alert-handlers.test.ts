@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { criticalEvent as event } from '../testing/critical-event.ts';
 import { loadConfig } from '../../config/config.ts';
@@ -32,4 +33,27 @@ test("a stored event that is handled while the member starts is sent with the me
   await first;
   await attempt();
   expect(sent).toEqual(['member-1', 'member-1']);
+});
+
+test('close() waits for a delivery that is in progress', async () => {
+  const loaded = loadConfig({ file: '', dataDirWithoutFile: '/data', environment: {}, flags: {} });
+  if (!loaded.ok) throw new Error(loaded.error);
+  let respond = (): void => undefined;
+  const response = new Promise((resolve) => (respond = () => resolve({ status: 204, headers: {}, body: '' })));
+  const sink = { write: () => undefined, close: () => Promise.resolve() };
+  const handlers = createAlertHandlers({
+    sender: { exchange: () => response } as unknown as HttpSender,
+    config: () => loaded.value.config,
+    memberId: () => 'member-1',
+    apiUrl: 'http://127.0.0.1/kapacitor/v1',
+    logger: createLog({ sink, level: 'error', now: () => 0 }),
+  });
+  const post = { topic: 't', id: 'inbox', kind: 'post', options: { url: 'http://127.0.0.1:1/' }, match: '' };
+  const order: string[] = [];
+  handlers.port.attempt(post, event, null, () => order.push('delivered'));
+  const closed = handlers.close(60_000).then(() => order.push('closed'));
+  await nextTurn();
+  respond();
+  await closed;
+  expect(order).toEqual(['delivered', 'closed']);
 });

@@ -75,6 +75,7 @@ export function createAlertHandlers(options: AlertHandlersOptions): AlertHandler
           // would be blocked until every queued event had failed.
           setImmediate(settle);
         });
+        open.add(attempt);
       },
     },
     test(service, given) {
