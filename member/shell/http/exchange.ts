@@ -1,5 +1,6 @@
 /** A request as a route handler sees it, and the handler's response. Only streaming handlers use the socket. */
 import type { ServerResponse } from 'node:http';
+import type { Result } from '../../base/result.ts';
 import type { GoJson } from './go-json.ts';
 import type { Query } from './query.ts';
 
@@ -52,4 +53,18 @@ export function compact(value: GoJson, status = 200): PlainReply {
 
 export function failure(status: number, error: string): PlainReply {
   return { kind: 'json', status, value: { error }, style: 'pretty' };
+}
+
+/** Why an operation failed: the HTTP status and the message for the response. */
+export interface OperationError {
+  readonly status: number;
+  readonly message: string;
+}
+
+/** Responds with the operation's error, or with what `show` makes of its value (default: 204 No Content). */
+export function replyOf<T>(
+  result: Result<T, OperationError>,
+  show: (value: T) => PlainReply = () => noContent,
+): PlainReply {
+  return result.ok ? show(result.value) : failure(result.error.status, result.error.message);
 }

@@ -5,28 +5,18 @@ import type { StampedObservation } from '../../../base/observation.ts';
 import type { Result } from '../../../base/result.ts';
 import { isWireObject } from '../../../base/wire-value.ts';
 import { basePath } from '../api-server.ts';
-import { failure, json, noContent, type PlainReply } from '../exchange.ts';
+import { failure, json, noContent, replyOf, type Exchange, type OperationError, type PlainReply } from '../exchange.ts';
 import type { GoJson } from '../go-json.ts';
 import { readJson } from '../json-body.ts';
 import { lineBatcher } from '../line-batcher.ts';
 import type { Route } from '../router.ts';
-
-interface OperationError {
-  readonly status: number;
-  readonly message: string;
-}
 
 export interface ClusterApi {
   view(): ClusterView;
   topics(): ClusterTopics;
   add(
     rpcAddress: string,
-  ): Promise<
-    Result<
-      { readonly view: ClusterView; readonly handlersSetAside: readonly string[]; readonly wasAlreadyThere: boolean },
-      OperationError
-    >
-  >;
+  ): Promise<Result<{ readonly view: ClusterView; readonly handlersSetAside: readonly string[] }, OperationError>>;
   remove(id: string): Promise<Result<{ readonly undelivered: number; readonly wasTold: boolean }, OperationError>>;
   /** Rotates the cluster's keys. Returns the members that are not using the new keys yet. */
   rotateKeys(): Promise<Result<readonly string[], OperationError>>;
@@ -56,37 +46,24 @@ export function clusterRoutes(api: ClusterApi): readonly Route[] {
   const cluster = `${basePath}/cluster`;
   return [
     { method: 'GET', pattern: cluster, handle: () => json(viewJson(api.view(), api.warnings())) },
-    {
-      method: 'POST',
-      pattern: `${cluster}/members`,
-      handle: async (exchange) => addMember(await readJson(exchange), api),
-    },
+    { method: 'POST', pattern: `${cluster}/members`, handle: (exchange) => addMember(exchange, api) },
     {
       method: 'DELETE',
       pattern: `${cluster}/members/`,
       handle: async (exchange) => {
         const id = exchange.path.slice(cluster.length + '/members/'.length);
         if (id === '') return failure(400, 'must specify member id on path');
-        const removed = await api.remove(id);
-        if (!removed.ok) return failure(removed.error.status, removed.error.message);
-        const { undelivered, wasTold } = removed.value;
-        return undelivered === 0 && wasTold ? noContent : json({ undelivered, 'was-told': wasTold });
+        return replyOf(await api.remove(id), ({ undelivered, wasTold }) =>
+          undelivered === 0 && wasTold ? noContent : json({ undelivered, 'was-told': wasTold }),
+        );
       },
     },
     {
       method: 'POST',
       pattern: `${cluster}/keys`,
-      handle: async () => {
-        const rotated = await api.rotateKeys();
-        if (!rotated.ok) return failure(rotated.error.status, rotated.error.message);
-        return json({ 'waiting-for': [...rotated.value] });
-      },
+      handle: async () => replyOf(await api.rotateKeys(), (members) => json({ 'waiting-for': members })),
     },
-    {
-      method: 'GET',
-      pattern: `${cluster}/removed`,
-      handle: async () => json({ removed: [...(await api.setAside())] }),
-    },
+    { method: 'GET', pattern: `${cluster}/removed`, handle: async () => json({ removed: await api.setAside() }) },
     { method: 'GET', pattern: `${cluster}/traffic`, handle: () => json({ ...api.traffic() }) },
     { method: 'GET', pattern: `${cluster}/topics`, handle: () => json(topicsJson(api.topics())) },
     {
@@ -106,19 +83,19 @@ export function clusterRoutes(api: ClusterApi): readonly Route[] {
   ];
 }
 
-async function addMember(body: Awaited<ReturnType<typeof readJson>>, api: ClusterApi): Promise<PlainReply> {
+async function addMember(exchange: Exchange, api: ClusterApi): Promise<PlainReply> {
+  const body = await readJson(exchange);
   if (!body.ok) return failure(400, `invalid JSON: ${body.error}`);
   const rpc = isWireObject(body.value) ? body.value['rpc'] : undefined;
   if (typeof rpc !== 'string' || !/^(?:\[[^\]]+\]|[^:\s]+):\d{1,5}$/.test(rpc)) {
     return failure(400, 'rpc must be the host:port of a member\'s RPC service, as in {"rpc":"kapacitor-2:9091"}');
   }
-  const added = await api.add(rpc);
-  if (!added.ok) return failure(added.error.status, added.error.message);
-  const { view, handlersSetAside } = added.value;
-  return json({
-    ...viewJson(view, api.warnings()),
-    ...(handlersSetAside.length === 0 ? {} : { 'handlers-set-aside': [...handlersSetAside] }),
-  });
+  return replyOf(await api.add(rpc), ({ view, handlersSetAside }) =>
+    json({
+      ...viewJson(view, api.warnings()),
+      'handlers-set-aside': handlersSetAside.length === 0 ? undefined : handlersSetAside,
+    }),
+  );
 }
 
 function viewJson(view: ClusterView, warnings: readonly string[]): { readonly [key: string]: GoJson } {
@@ -126,8 +103,8 @@ function viewJson(view: ClusterView, warnings: readonly string[]): { readonly [k
     state: view.state,
     'cluster-id': view['cluster-id'],
     'member-id': view['member-id'],
-    members: view.members.map((member) => ({ ...member, roles: [...member.roles] })),
-    warnings: [...warnings],
+    members: view.members.map((member) => ({ ...member })),
+    warnings,
   };
 }
 

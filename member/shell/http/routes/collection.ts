@@ -3,7 +3,7 @@ import type { Result } from '../../../base/result.ts';
 import type { WireValue } from '../../../base/wire-value.ts';
 import type { ApiError } from '../../../tasks/api-error.ts';
 import { readListQuery, selectPage } from '../../../tasks/list-query.ts';
-import { failure, json, noContent, type Exchange, type PlainReply } from '../exchange.ts';
+import { failure, json, noContent, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
 import type { GoJson } from '../go-json.ts';
 import { readJson } from '../json-body.ts';
 import type { Route } from '../router.ts';
@@ -33,7 +33,7 @@ export function collectionRoutes({ path, kind, list, show, remove, patch }: Coll
     { method: 'GET', pattern: path, handle: list },
     { method: 'GET', pattern, handle: withId(show) },
     ...(patch === undefined ? [] : [{ method: 'PATCH', pattern, handle: withId(patch) } as const]),
-    { method: 'DELETE', pattern, handle: withId(async (id) => replyOf(await remove(id), () => noContent)) },
+    { method: 'DELETE', pattern, handle: withId(async (id) => replyOf(await remove(id))) },
     { method: 'OPTIONS', pattern, handle: () => noContent },
   ];
 }
@@ -47,10 +47,6 @@ export async function workOn<T>(
 ): Promise<PlainReply> {
   const body = await readJson(exchange);
   return body.ok ? replyOf(await work(body.value), show) : failure(400, complaint + body.error);
-}
-
-export function replyOf<T>(result: Result<T, ApiError>, show: (value: T) => PlainReply): PlainReply {
-  return result.ok ? show(result.value) : failure(result.error.status, result.error.message);
 }
 
 /**

@@ -2,7 +2,7 @@
 import type { Result } from '../../../base/result.ts';
 import type { WireValue } from '../../../base/wire-value.ts';
 import { basePath } from '../api-server.ts';
-import { compact, failure, noContent, type Exchange, type PlainReply } from '../exchange.ts';
+import { compact, failure, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
 import type { GoJson } from '../go-json.ts';
 import { readJson } from '../json-body.ts';
 import type { Route } from '../router.ts';
@@ -73,8 +73,7 @@ function get(exchange: Exchange, api: ConfigApi): PlainReply {
 async function post(exchange: Exchange, api: ConfigApi): Promise<PlainReply> {
   const body = await readJson(exchange);
   if (!body.ok) return failure(400, `failed to decode JSON: ${body.error}`);
-  const updated = await api.update(pathOf(exchange), body.value);
-  return updated.ok ? noContent : failure(updated.error.status, updated.error.message);
+  return replyOf(await api.update(pathOf(exchange), body.value));
 }
 
 function pathOf(exchange: Exchange): { readonly section: string; readonly element: string | undefined } {

@@ -5,7 +5,7 @@ import type { AttemptResult, HandlerPort } from '../../../alerts/handler-port.ts
 import { levels, type Level } from '../../../alerts/publication.ts';
 import { isWireObject } from '../../../base/wire-value.ts';
 import { basePath } from '../api-server.ts';
-import { failure, json, type PlainReply } from '../exchange.ts';
+import { failure, json, type Exchange, type PlainReply } from '../exchange.ts';
 import { readJson } from '../json-body.ts';
 import type { Route } from '../router.ts';
 
@@ -19,16 +19,11 @@ export interface HandlerTestApi {
 const limitMs = 10_000;
 
 export function handlerTestRoutes(api: HandlerTestApi): readonly Route[] {
-  return [
-    {
-      method: 'POST',
-      pattern: `${basePath}/cluster/handler-tests`,
-      handle: async (exchange) => run(await readJson(exchange), api),
-    },
-  ];
+  return [{ method: 'POST', pattern: `${basePath}/cluster/handler-tests`, handle: (exchange) => run(exchange, api) }];
 }
 
-async function run(body: Awaited<ReturnType<typeof readJson>>, api: HandlerTestApi): Promise<PlainReply> {
+async function run(exchange: Exchange, api: HandlerTestApi): Promise<PlainReply> {
+  const body = await readJson(exchange);
   if (!body.ok) return failure(400, `invalid JSON: ${body.error}`);
   const given = isWireObject(body.value) ? body.value : {};
   const { topic, handler, level: word = 'CRITICAL' } = given;

@@ -6,11 +6,11 @@ import type { RecordedData } from '../../../tasks/recordings/recorded-data.ts';
 import type { Recording } from '../../../tasks/recordings/recording.ts';
 import { isWireObject, type WireValue } from '../../../base/wire-value.ts';
 import { basePath } from '../api-server.ts';
-import { failure, json, noContent, type Exchange, type PlainReply } from '../exchange.ts';
+import { failure, json, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
 import type { GoJson } from '../go-json.ts';
 import { readJson } from '../json-body.ts';
 import type { Route } from '../router.ts';
-import { collectionRoutes, listPage, replyOf, workOn } from './collection.ts';
+import { collectionRoutes, listPage, workOn } from './collection.ts';
 import { selfLink } from './task-view.ts';
 
 export interface RecordingApi {
@@ -92,5 +92,5 @@ async function stop(exchange: Exchange, api: RecordingApi): Promise<PlainReply> 
   if (!body.ok) return failure(400, body.error);
   const id = isWireObject(body.value) ? body.value['id'] : undefined;
   if (typeof id !== 'string') return failure(400, 'the body must contain a recording id');
-  return replyOf(api.stop(id), () => noContent);
+  return replyOf(api.stop(id));
 }

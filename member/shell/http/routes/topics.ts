@@ -2,6 +2,7 @@
 import type { EventState } from '../../../alerts/alerts-io.ts';
 import type { HandlerSpec, PrepareHandler } from '../../../alerts/event.ts';
 import { levels, type Level } from '../../../alerts/publication.ts';
+import { byteOrder } from '../../../base/byte-order.ts';
 import { formatRfc3339 } from '../../../base/rfc3339.ts';
 import { formatGoDuration } from '../../../base/duration.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
@@ -10,17 +11,12 @@ import { checkHandlerSpec } from '../../../handlers/handlers.ts';
 import { compileGlob } from '../../../base/glob.ts';
 import { isWireObject, plainObject, type WireValue } from '../../../base/wire-value.ts';
 import { basePath } from '../api-server.ts';
-import { failure, json, noContent, type Exchange, type PlainReply } from '../exchange.ts';
+import { failure, json, noContent, replyOf, type Exchange, type OperationError, type PlainReply } from '../exchange.ts';
 import type { GoJson } from '../go-json.ts';
 import { readJson } from '../json-body.ts';
 import { applyJsonPatch } from '../json-patch.ts';
 import type { Route } from '../router.ts';
 import { selfLink } from './task-view.ts';
-
-interface OperationError {
-  readonly status: number;
-  readonly message: string;
-}
 
 interface TopicSummary {
   readonly id: string;
@@ -108,7 +104,7 @@ function get(exchange: Exchange, path: TopicPath, api: TopicApi): PlainReply {
       return listHandlers(exchange, topic, api);
     case 'handler': {
       const spec = api.handlers.get(topic, id);
-      return spec === undefined ? unknownHandler(id) : json(handlerJson(spec));
+      return spec === undefined ? unknownHandler(id) : showHandler(spec);
     }
   }
 }
@@ -127,13 +123,14 @@ function listHandlers(exchange: Exchange, topic: string, api: TopicApi): PlainRe
   const pattern = compileGlob(exchange.query.get('pattern'));
   if (!pattern.ok) return failure(400, `invalid pattern: ${pattern.error}`);
   const specs = api.handlers.list(topic).filter((spec) => pattern.value(spec.id));
-  return json({ link: selfLink(exchange.uri), topic, handlers: [...specs].sort(byId).map(handlerJson) });
+  specs.sort((a, b) => byteOrder(a.id, b.id));
+  return json({ link: selfLink(exchange.uri), topic, handlers: specs.map(handlerJson) });
 }
 
 async function createHandler(exchange: Exchange, topic: string, api: TopicApi): Promise<PlainReply> {
   const body = await readJson(exchange);
   if (!body.ok) return failure(400, `invalid handler json: ${body.error}`);
-  return answer(await createTopicHandler(topic, body.value, api));
+  return replyOf(await createTopicHandler(topic, body.value, api), showHandler);
 }
 
 type HandlerChanges = Pick<TopicApi, 'handlers' | 'prepareHandler'>;
@@ -155,7 +152,7 @@ async function putHandler(exchange: Exchange, path: TopicPath, api: TopicApi): P
   if (api.handlers.get(path.topic, path.id) === undefined) return unknownHandler(path.id);
   const body = await readJson(exchange);
   if (!body.ok) return failure(400, `failed to unmarshal JSON: ${body.error}`);
-  return update(path, body.value, api);
+  return replyOf(await replaceTopicHandler(path, body.value, api), showHandler);
 }
 
 async function patchHandler(exchange: Exchange, path: TopicPath, api: TopicApi): Promise<PlainReply> {
@@ -164,23 +161,13 @@ async function patchHandler(exchange: Exchange, path: TopicPath, api: TopicApi):
   const body = await readJson(exchange);
   if (!body.ok) return failure(400, `invalid patch json: ${body.error}`);
   if (!Array.isArray(body.value)) return failure(400, 'invalid patch json: expected a list of operations');
-  const document: WireValue = {
-    id: held.id,
-    topic: held.topic,
-    kind: held.kind,
-    options: held.options,
-    match: held.match,
-  };
-  const patched = applyJsonPatch(document, body.value);
+  const { id, kind, options, match } = held;
+  const patched = applyJsonPatch({ id, topic: held.topic, kind, options, match }, body.value);
   if (!patched.ok) return failure(400, `failed to apply patch: ${patched.error}`);
   const topic = isWireObject(patched.value) ? patched.value['topic'] : undefined;
   if (topic !== undefined && topic !== path.topic)
     return failure(500, 'failed to update handler: cannot change topic in update');
-  return update(path, patched.value, api);
-}
-
-async function update(path: TopicPath, body: WireValue, api: TopicApi): Promise<PlainReply> {
-  return answer(await replaceTopicHandler(path, body, api));
+  return replyOf(await replaceTopicHandler(path, patched.value, api), showHandler);
 }
 
 export async function replaceTopicHandler(
@@ -195,17 +182,14 @@ export async function replaceTopicHandler(
   return api.handlers.replace(topic, id, spec.value);
 }
 
-async function remove(path: TopicPath, api: TopicApi): Promise<PlainReply> {
-  if (path.part !== 'handler') {
-    api.topics.delete(path.topic);
-    return noContent;
-  }
-  const removed = await api.handlers.delete(path.topic, path.id);
-  return removed.ok ? noContent : failure(removed.error.status, removed.error.message);
+async function remove({ topic, part, id }: TopicPath, api: TopicApi): Promise<PlainReply> {
+  if (part === 'handler') return replyOf(await api.handlers.delete(topic, id));
+  api.topics.delete(topic);
+  return noContent;
 }
 
-function answer(result: Result<HandlerSpec, OperationError>): PlainReply {
-  return result.ok ? json(handlerJson(result.value)) : failure(result.error.status, result.error.message);
+function showHandler(spec: HandlerSpec): PlainReply {
+  return json(handlerJson(spec));
 }
 
 /**
@@ -232,10 +216,6 @@ function levelParameter(text: string): Result<Level, string> {
   const word = text.toUpperCase();
   const level = word === '' ? 'OK' : levels.find((candidate) => candidate.startsWith(word));
   return level === undefined ? err(`unknown alert level '${word}'`) : ok(level);
-}
-
-function byId(a: { readonly id: string }, b: { readonly id: string }): number {
-  return a.id < b.id ? -1 : a.id > b.id ? 1 : 0;
 }
 
 function unknownHandler(id: string): PlainReply {
