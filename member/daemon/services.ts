@@ -54,7 +54,7 @@ import { createAlertPort } from './alert-port.ts';
 import { globalHandlers } from './global-handlers.ts';
 import { createInfluxKeepers, type InfluxKeepers } from '../shell/influx/influx-keepers.ts';
 import { openInputs } from '../shell/intake/inputs.ts';
-import { createIntake, type Intake, type IntakeWay } from '../shell/intake/intake.ts';
+import { Intake, type IntakeWay } from '../shell/intake/intake.ts';
 import { createLanguage } from '../shell/tasks/language.ts';
 import { LiveConfig } from '../shell/config/live-config.ts';
 import { belongingsOf } from './belongings.ts';
@@ -323,7 +323,7 @@ function startTasks(base: Base): Running {
     influx: base.clusters.port,
     deleteInlineTopic: (topic) => member.deleteInlineTopic(topic),
   });
-  const intake = createIntake({
+  const intake = new Intake({
     runner,
     now: systemClock.nowMs,
     received: notices.count,

@@ -5,13 +5,11 @@
 import type { AlertRedirect } from '../../api/private-channel.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { isSectionName, sections, type MemberConfig, type SectionName } from '../../config/config.ts';
-import type { ConfigApi, ConfigElement } from '../http/routes/config.ts';
 import type { Logger } from '../log/log.ts';
 import type { DurableStore } from '../store/lmdb-store.ts';
 import type { WireValue } from '../../base/wire-value.ts';
 import {
   loadOverrides,
-  overridableSections,
   overrideTable,
   planOverride,
   sectionView,
@@ -19,6 +17,14 @@ import {
   type Overrides,
   type UpdateError,
 } from '../../config/overrides/config-overrides.ts';
+
+export type ConfigElement = ReturnType<typeof sectionView>[number];
+
+export interface ConfigPath {
+  readonly section: string;
+  /** The part of the URL after `/config/SECTION/`. Undefined if no slash follows the section's name. */
+  readonly element: string | undefined;
+}
 
 /** Reacts to changes in a section. */
 export interface SectionListener {
@@ -28,13 +34,13 @@ export interface SectionListener {
   readonly apply?: () => void;
 }
 
-export class LiveConfig implements ConfigApi {
+export class LiveConfig {
+  /** The value of the `[config-override] enabled` option. */
   readonly isEnabled: boolean;
-  readonly sections: readonly string[] = overridableSections();
   private base: MemberConfig;
   private readonly store: DurableStore;
   private readonly listeners = new Map<SectionName, SectionListener>();
-  private overrides: Overrides = new Map();
+  private overrides: Overrides;
   private effective: MemberConfig;
   private queue: Promise<unknown> = Promise.resolve();
 
@@ -82,24 +88,20 @@ export class LiveConfig implements ConfigApi {
     this.listeners.set(section, listener);
   }
 
+  /** Undefined if the section does not exist or can't be overridden. */
   section(name: string): readonly ConfigElement[] | undefined {
     return isSectionName(name) && sections[name].overridable ? sectionView(this.effective, name) : undefined;
   }
 
-  update(
-    path: { readonly section: string; readonly element: string | undefined },
-    body: WireValue,
-  ): Promise<Result<void, UpdateError>> {
+  /** Resolves when the change has been stored and is active. */
+  update(path: ConfigPath, body: WireValue): Promise<Result<void, UpdateError>> {
     const result = this.queue.then(() => this.change(path, body));
     // The caller receives the error. It is ignored here so that a failed change does not block the next one.
     this.queue = result.catch(() => undefined);
     return result;
   }
 
-  private async change(
-    path: { readonly section: string; readonly element: string | undefined },
-    body: WireValue,
-  ): Promise<Result<void, UpdateError>> {
+  private async change(path: ConfigPath, body: WireValue): Promise<Result<void, UpdateError>> {
     const state = { base: this.base, current: this.effective, overrides: this.overrides };
     const plan = planOverride(state, path, body);
     if (!plan.ok) return plan;

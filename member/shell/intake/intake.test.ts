@@ -6,7 +6,7 @@ import { TagTable } from '../../influx/tag-table.ts';
 import type { PipelineDefinition } from '../../pipeline/definition.ts';
 import type { PipelineEnvironment } from '../../pipeline/environment.ts';
 import { TaskRunner } from '../../tasks/task-runner.ts';
-import { createIntake, type Intake } from './intake.ts';
+import { Intake } from './intake.ts';
 
 interface Scene {
   readonly intake: Intake;
@@ -68,7 +68,7 @@ function scene(
       null,
     );
   }
-  const intake = createIntake({
+  const intake = new Intake({
     runner,
     now: () => made.clock,
     received: (points) => made.received.push(points),

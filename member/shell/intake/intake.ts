@@ -19,25 +19,6 @@ import { backlogLimit, type TaskRunner } from '../../tasks/task-runner.ts';
  */
 export type IntakeWay = 'write_points' | 'stats';
 
-export interface Intake {
-  /**
-   * Accepts the points of one write. `way` says where they came from (default: `write_points`). Returns a promise that
-   * resolves once all tasks have processed them, or undefined if they already have.
-   */
-  readonly accept: (body: WriteBody, db: string, rp: string, way?: IntakeWay) => Promise<void> | undefined;
-  /**
-   * Accepts points that a task writes back, all for one database and retention policy. May be called while a task is
-   * executing.
-   */
-  readonly loopBack: (body: WriteBody) => Result<void, string>;
-  /** The total number of points received so far from the given source. */
-  readonly arrived: (way: IntakeWay) => number;
-  /** The number of write bodies that are queued for delivery to tasks. */
-  readonly waiting: number;
-  /** Resolves when the queues are empty or the timeout expires. */
-  readonly drained: (limitMs: number) => Promise<void>;
-}
-
 export interface IntakeOptions {
   readonly runner: TaskRunner;
   /** Monotonic milliseconds. */
@@ -72,11 +53,7 @@ interface Waiting {
   readonly done: () => void;
 }
 
-export function createIntake(options: IntakeOptions): Intake {
-  return new TaskIntake(options);
-}
-
-class TaskIntake implements Intake {
+export class Intake {
   private readonly options: IntakeOptions;
   private readonly outside: Waiting[] = [];
   private readonly returning: Waiting[] = [];
@@ -91,10 +68,15 @@ class TaskIntake implements Intake {
     this.options = options;
   }
 
+  /** The number of write bodies that are queued for delivery to tasks. */
   get waiting(): number {
     return this.outside.length + this.returning.length;
   }
 
+  /**
+   * Accepts the points of one write. Returns a promise that resolves once all tasks have processed them, or undefined
+   * if they already have.
+   */
   readonly accept = (
     body: WriteBody,
     db: string,
@@ -103,7 +85,13 @@ class TaskIntake implements Intake {
   ): Promise<void> | undefined => {
     if (body.rowCount === 0) return undefined;
     this.note(body, db, rp, way);
-    const entry: Waiting = { body, targets: this.targets(db, rp), hops: 0, next: 0, done: () => undefined };
+    const entry: Waiting = {
+      body,
+      targets: this.options.runner.targets(db, rp),
+      hops: 0,
+      next: 0,
+      done: () => undefined,
+    };
     const until = this.options.now() + sliceMs;
     if (this.outside.length === 0 && !this.isHeld() && this.deliver(entry, until)) {
       if (this.returning.length > 0) this.work(until);
@@ -116,6 +104,7 @@ class TaskIntake implements Intake {
     });
   };
 
+  /** Accepts points that a task writes back, all for one database and retention policy. Safe to call from a task. */
   readonly loopBack = (body: WriteBody): Result<void, string> => {
     const [block] = body.blocks;
     if (block === undefined || body.rowCount === 0) return ok(undefined);
@@ -124,7 +113,7 @@ class TaskIntake implements Intake {
     if (refusal !== undefined) return err(refusal);
     const { database, retentionPolicy } = block;
     this.note(body, database, retentionPolicy, 'write_points');
-    const targets = this.targets(database, retentionPolicy);
+    const targets = this.options.runner.targets(database, retentionPolicy);
     if (targets.length === 0) return ok(undefined);
     this.returning.push({ body, targets, hops, next: 0, done: () => undefined });
     this.returningRows += body.rowCount;
@@ -132,12 +121,14 @@ class TaskIntake implements Intake {
     return ok(undefined);
   };
 
+  /** Resolves when the queues are empty or the timeout expires. */
   readonly drained = async (limitMs: number): Promise<void> => {
     const until = this.options.now() + limitMs;
     while (this.waiting > 0 && this.options.now() < until)
       await new Promise((resolve) => setTimeout(resolve, backlogPollMs));
   };
 
+  /** The total number of points received so far from the given source. */
   readonly arrived = (way: IntakeWay): number => this.arrivals[way];
 
   private note(body: WriteBody, db: string, rp: string, way: IntakeWay): void {
@@ -145,10 +136,6 @@ class TaskIntake implements Intake {
     this.options.runner.countIngress(body, db, rp);
     this.options.received(body.rowCount, db, rp);
     this.options.tap(body);
-  }
-
-  private targets(db: string, rp: string): readonly string[] {
-    return this.options.runner.targets(db, rp);
   }
 
   private refusal(hops: number): string | undefined {
@@ -184,7 +171,7 @@ class TaskIntake implements Intake {
       if (this.options.now() >= until) break;
     }
     if (this.nextQueue(isBackedUp).length > 0) this.schedule();
-    else if (this.returning.length > 0) this.scheduleLater();
+    else if (this.returning.length > 0) this.schedule(backlogPollMs);
     this.options.settled();
   };
 
@@ -198,23 +185,16 @@ class TaskIntake implements Intake {
     return this.isOutsideNext ? outside : returning;
   }
 
-  private schedule(): void {
+  /** Continues on the next turn of the event loop, or after `delayMs` if the tasks' backlog must shrink first. */
+  private schedule(delayMs = 0): void {
     if (this.isScheduled) return;
     this.isScheduled = true;
-    setImmediate(() => {
+    const resume = (): void => {
       this.isScheduled = false;
       this.work(this.options.now() + sliceMs);
-    });
-  }
-
-  /** Retries after a short delay. Used when the tasks' backlog is too large to deliver anything. */
-  private scheduleLater(): void {
-    if (this.isScheduled) return;
-    this.isScheduled = true;
-    setTimeout(() => {
-      this.isScheduled = false;
-      this.work(this.options.now() + sliceMs);
-    }, backlogPollMs);
+    };
+    if (delayMs === 0) setImmediate(resume);
+    else setTimeout(resume, delayMs);
   }
 
   private isBackedUp(): boolean {

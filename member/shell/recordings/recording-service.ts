@@ -24,7 +24,6 @@ import { ended, type Recording } from '../../tasks/recordings/recording.ts';
 import { StreamRecording } from '../../tasks/recordings/stream-recording.ts';
 import type { Task } from '../../tasks/task.ts';
 import type { WireValue } from '../../base/wire-value.ts';
-import type { RecordingApi } from '../http/routes/recordings.ts';
 import type { Logger } from '../log/log.ts';
 import { pointsOf } from './feed.ts';
 import { placedAnswer, plannedBatches, WorkFailure, type QueryPort } from './query-source.ts';
@@ -49,7 +48,7 @@ interface Tap {
   readonly complete: () => void;
 }
 
-export class RecordingService implements RecordingApi {
+export class RecordingService {
   private readonly options: RecordingServiceOptions;
   private readonly taps = new Map<string, Tap>();
 
@@ -77,6 +76,7 @@ export class RecordingService implements RecordingApi {
     }
   }
 
+  /** Newest first. */
   list(): readonly Recording[] {
     return this.options.table.list();
   }
@@ -131,6 +131,7 @@ export class RecordingService implements RecordingApi {
     return this.begin(id, 'stream', () => this.options.files.writeStream(id, texts));
   }
 
+  /** Stops a stream recording early. */
   stop(id: string): Result<void, ApiError> {
     const tap = this.taps.get(id);
     if (tap === undefined) return err(notFound(`no stream is being recorded as ${id}`));
@@ -139,6 +140,7 @@ export class RecordingService implements RecordingApi {
     return ok(undefined);
   }
 
+  /** Returns at most `limit` points. For a stream recording that is still running, returns only the counts so far. */
   async data(id: string, limit: number): Promise<Result<RecordedData, ApiError>> {
     const recording = this.options.table.get(id);
     if (recording === undefined) return err(notFound('no recording exists'));

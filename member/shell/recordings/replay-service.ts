@@ -20,7 +20,6 @@ import { ended, type Recording, type Replay } from '../../tasks/recordings/recor
 import type { Task } from '../../tasks/task.ts';
 import type { TaskRunner } from '../../tasks/task-runner.ts';
 import type { WireValue } from '../../base/wire-value.ts';
-import type { ReplayApi } from '../http/routes/replays.ts';
 import type { Logger } from '../log/log.ts';
 import { batchesOf, feedBatches, feedPoints, pointsOf, type Pace, type RecordedPoint } from './feed.ts';
 import { Cancelled, PrivateRun, type RunTimer } from './private-run.ts';
@@ -49,7 +48,7 @@ export interface ReplayServiceOptions {
 
 type Feed = (run: PrivateRun, pace: Pace) => Promise<void>;
 
-export class ReplayService implements ReplayApi {
+export class ReplayService {
   private readonly options: ReplayServiceOptions;
   private readonly runs = new Map<string, PrivateRun>();
   private readonly working = new Set<Promise<void>>();
@@ -59,6 +58,7 @@ export class ReplayService implements ReplayApi {
     this.options = options;
   }
 
+  /** Newest first. */
   list(): readonly Replay[] {
     return this.options.table.list();
   }

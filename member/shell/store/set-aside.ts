@@ -10,16 +10,11 @@ import { err, ok, type Result } from '../../base/result.ts';
 import type { JsonValue } from '../../base/store.ts';
 import { makePrivateFolder, privateFileMode } from '../files/private-files.ts';
 
-export interface SetAside {
-  /** The data is durable when `done` is called. */
-  write(name: string, content: JsonValue, done: (result: Result<void, string>) => void): void;
-}
-
-export function createSetAside(dataDir: string): SetAside {
-  const folder = join(dataDir, 'removed');
+export function createSetAside(dataDir: string) {
   return {
-    write(name, content, done) {
-      void writeDurably(folder, name, content).then(done);
+    /** The data is durable when `done` is called. */
+    write(name: string, content: JsonValue, done: (result: Result<void, string>) => void): void {
+      void writeDurably(join(dataDir, 'removed'), name, content).then(done);
     },
   };
 }

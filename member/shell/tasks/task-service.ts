@@ -3,6 +3,7 @@
  * memory, and then the affected tasks are stopped or started. An acknowledged change is on disk, and a rejected one has
  * no effect. If a task fails to start or stops on its own, its error is recorded.
  */
+import type { TaskObservation } from '../../base/observation.ts';
 import { errorStack } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { JsonValue } from '../../base/store.ts';
@@ -31,7 +32,7 @@ export interface TaskServiceOptions {
   readonly newId: () => string;
   readonly environmentOf: (task: Task) => PipelineEnvironment;
   readonly logger: Logger;
-  readonly observe: (observation: TaskNotice) => void;
+  readonly observe: (observation: TaskObservation) => void;
   /**
    * Called after an enabled task has been deleted, so that the topics created automatically for its alert nodes can be
    * deleted too.
@@ -40,10 +41,6 @@ export interface TaskServiceOptions {
   /** Called after tasks have started or stopped, so that the timer that wakes the tasks can be rescheduled. */
   readonly settled: () => void;
 }
-
-export type TaskNotice =
-  | { readonly kind: 'task-started' | 'task-stopped'; readonly task: string }
-  | { readonly kind: 'task-failed'; readonly task: string; readonly error: string };
 
 type Planned = Result<CatalogChange | undefined, ApiError>;
 

@@ -1,22 +1,15 @@
 /** The system's clocks, in the units that the member's cores use. */
 import type { Millis } from '../../base/deadline.ts';
-import { localZone, type TimeZone } from '../../base/time-zone.ts';
+import { localZone } from '../../base/time-zone.ts';
 import { zoneNames } from './zone-names.ts';
 
-export interface SystemClock {
+export const systemClock = {
   /** Monotonic milliseconds. This clock keeps advancing while the process is frozen. */
-  readonly nowMs: () => Millis;
+  nowMs: (): Millis => performance.now(),
   /** Milliseconds since 1970. May jump. */
-  readonly wallMs: () => number;
+  wallMs: (): number => Date.now(),
   /** Nanoseconds since 1970, but with only millisecond precision. */
-  readonly wallNs: () => bigint;
+  wallNs: (): bigint => BigInt(Date.now()) * 1_000_000n,
   /** The machine's time zone, or the one set in the TZ variable. */
-  readonly zone: TimeZone;
-}
-
-export const systemClock: SystemClock = {
-  nowMs: () => performance.now(),
-  wallMs: () => Date.now(),
-  wallNs: () => BigInt(Date.now()) * 1_000_000n,
   zone: localZone(zoneNames),
-};
+} as const;

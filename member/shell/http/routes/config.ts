@@ -1,63 +1,40 @@
 /** `/config`: changes sections of the configuration at run time (http-api.md#configuration-overrides). */
-import type { Result } from '../../../base/result.ts';
-import type { WireValue } from '../../../base/wire-value.ts';
+import { overridableSections } from '../../../config/overrides/config-overrides.ts';
+import type { ConfigElement, ConfigPath, LiveConfig } from '../../config/live-config.ts';
 import { basePath } from '../api-server.ts';
-import { compact, failure, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
+import { compact, failure, replyOf, type Exchange, type Handler, type PlainReply } from '../exchange.ts';
 import type { GoJson } from '../go-json.ts';
 import { readJson } from '../json-body.ts';
 import type { Route } from '../router.ts';
 import { selfLink } from './task-view.ts';
 
-export interface ConfigElement {
-  /** The element's name. Empty if the section is not a list. */
-  readonly element: string;
-  readonly options: Readonly<Record<string, WireValue>>;
-  readonly redacted: readonly string[];
-}
-
-export interface ConfigApi {
-  /** The value of the `[config-override] enabled` option. */
-  readonly isEnabled: boolean;
-  readonly sections: readonly string[];
-  /** Undefined if the section does not exist or can't be overridden. */
-  section(name: string): readonly ConfigElement[] | undefined;
-  /**
-   * Resolves when the change has been stored and is active. `element` is the part of the URL after `/config/SECTION/`.
-   * It is undefined if no slash follows the section's name.
-   */
-  update(
-    path: { readonly section: string; readonly element: string | undefined },
-    body: WireValue,
-  ): Promise<Result<void, { readonly status: 400 | 500; readonly message: string }>>;
-}
-
 const configPath = `${basePath}/config`;
 
-export function configRoutes(api: ConfigApi): readonly Route[] {
+export function configRoutes(config: LiveConfig): readonly Route[] {
   const guarded =
-    (handle: (exchange: Exchange) => PlainReply | Promise<PlainReply>) =>
-    (exchange: Exchange): PlainReply | Promise<PlainReply> =>
-      api.isEnabled ? handle(exchange) : failure(403, 'config override service is not enabled');
+    (handle: Handler): Handler =>
+    (exchange) =>
+      config.isEnabled ? handle(exchange) : failure(403, 'config override service is not enabled');
   return [
-    { method: 'GET', pattern: configPath, handle: guarded(() => allSections(api)) },
-    { method: 'GET', pattern: `${configPath}/`, handle: guarded((exchange) => get(exchange, api)) },
-    { method: 'POST', pattern: `${configPath}/`, handle: guarded((exchange) => post(exchange, api)) },
+    { method: 'GET', pattern: configPath, handle: guarded(() => allSections(config)) },
+    { method: 'GET', pattern: `${configPath}/`, handle: guarded((exchange) => get(exchange, config)) },
+    { method: 'POST', pattern: `${configPath}/`, handle: guarded((exchange) => post(exchange, config)) },
   ];
 }
 
-function allSections(api: ConfigApi): PlainReply {
+function allSections(config: LiveConfig): PlainReply {
   const shown: Record<string, GoJson> = {};
-  for (const name of [...api.sections].sort()) {
-    const elements = api.section(name) ?? [];
+  for (const name of overridableSections().toSorted()) {
+    const elements = config.section(name) ?? [];
     if (elements.length > 0) shown[name] = sectionJson(name, elements);
   }
   return compact({ link: selfLink(configPath), sections: shown });
 }
 
-function get(exchange: Exchange, api: ConfigApi): PlainReply {
+function get(exchange: Exchange, config: LiveConfig): PlainReply {
   const { section, element } = pathOf(exchange);
   if (section === '') return failure(400, "section not specified, do you have an extra trailing '/'?");
-  const elements = api.section(section);
+  const elements = config.section(section);
   if (element === undefined) {
     // As in 1.5.4, a `[[list]]` section with no elements is reported as unknown.
     return elements === undefined || elements.length === 0
@@ -70,13 +47,13 @@ function get(exchange: Exchange, api: ConfigApi): PlainReply {
     : compact(elementJson(section, found));
 }
 
-async function post(exchange: Exchange, api: ConfigApi): Promise<PlainReply> {
+async function post(exchange: Exchange, config: LiveConfig): Promise<PlainReply> {
   const body = await readJson(exchange);
   if (!body.ok) return failure(400, `failed to decode JSON: ${body.error}`);
-  return replyOf(await api.update(pathOf(exchange), body.value));
+  return replyOf(await config.update(pathOf(exchange), body.value));
 }
 
-function pathOf(exchange: Exchange): { readonly section: string; readonly element: string | undefined } {
+function pathOf(exchange: Exchange): ConfigPath {
   const rest = exchange.path.slice(configPath.length + 1);
   const slash = rest.indexOf('/');
   return slash < 0

@@ -2,9 +2,9 @@
 import { formatRfc3339 } from '../../../base/rfc3339.ts';
 import type { Result } from '../../../base/result.ts';
 import type { ApiError } from '../../../tasks/api-error.ts';
-import type { RecordedData } from '../../../tasks/recordings/recorded-data.ts';
 import type { Recording } from '../../../tasks/recordings/recording.ts';
 import { isWireObject, type WireValue } from '../../../base/wire-value.ts';
+import type { RecordingService } from '../../recordings/recording-service.ts';
 import { basePath } from '../api-server.ts';
 import { failure, json, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
 import type { GoJson } from '../go-json.ts';
@@ -13,25 +13,10 @@ import type { Route } from '../router.ts';
 import { collectionRoutes, listPage, workOn } from './collection.ts';
 import { selfLink } from './task-view.ts';
 
-export interface RecordingApi {
-  /** Newest first. */
-  list(): readonly Recording[];
-  get(id: string): Recording | undefined;
-  recordStream(body: WireValue): Promise<Result<Recording, ApiError>>;
-  recordBatch(body: WireValue): Promise<Result<Recording, ApiError>>;
-  recordQuery(body: WireValue): Promise<Result<Recording, ApiError>>;
-  recordPoints(body: WireValue): Promise<Result<Recording, ApiError>>;
-  /** Stops a stream recording early. */
-  stop(id: string): Result<void, ApiError>;
-  /** Returns at most `limit` points. For a stream recording that is still running, returns only the counts so far. */
-  data(id: string, limit: number): Promise<Result<RecordedData, ApiError>>;
-  remove(id: string): Promise<Result<void, ApiError>>;
-}
-
 const path = `${basePath}/recordings`;
 const fields = ['link', 'id', 'type', 'size', 'date', 'error', 'status', 'progress'];
 
-export function recordingRoutes(api: RecordingApi): readonly Route[] {
+export function recordingRoutes(api: RecordingService): readonly Route[] {
   const post = (kind: string, begin: (body: WireValue) => Promise<Result<Recording, ApiError>>): Route => ({
     method: 'POST',
     pattern: `${path}/${kind}`,
@@ -56,11 +41,11 @@ export function recordingRoutes(api: RecordingApi): readonly Route[] {
 
 function recordingView(recording: Recording): Readonly<Record<string, GoJson>> {
   const { id, type, size, dateNs, error, status, progress } = recording;
-  const link = selfLink(`/kapacitor/v1/recordings/${id}`);
+  const link = selfLink(`${path}/${id}`);
   return { link, id, type, size, date: formatRfc3339(dateNs), error, status, progress };
 }
 
-async function show(id: string, exchange: Exchange, api: RecordingApi): Promise<PlainReply> {
+async function show(id: string, exchange: Exchange, api: RecordingService): Promise<PlainReply> {
   if (id.endsWith('/data')) return showData(id.slice(0, -'/data'.length), exchange, api);
   const recording = api.get(id);
   // As in 1.5.4, an unknown recording causes a server error.
@@ -70,7 +55,7 @@ async function show(id: string, exchange: Exchange, api: RecordingApi): Promise<
 
 const defaultLimit = 100_000;
 
-async function showData(id: string, { query }: Exchange, api: RecordingApi): Promise<PlainReply> {
+async function showData(id: string, { query }: Exchange, api: RecordingService): Promise<PlainReply> {
   const limit = query.get('limit');
   if (!/^\d{0,9}$/.test(limit)) return failure(400, `limit must be a number of points, not ${JSON.stringify(limit)}`);
   const data = await api.data(id, limit === '' ? defaultLimit : Number(limit));
@@ -87,7 +72,7 @@ async function showData(id: string, { query }: Exchange, api: RecordingApi): Pro
   });
 }
 
-async function stop(exchange: Exchange, api: RecordingApi): Promise<PlainReply> {
+async function stop(exchange: Exchange, api: RecordingService): Promise<PlainReply> {
   const body = await readJson(exchange);
   if (!body.ok) return failure(400, body.error);
   const id = isWireObject(body.value) ? body.value['id'] : undefined;

@@ -5,11 +5,10 @@
 import { formatRfc3339 } from '../../../base/rfc3339.ts';
 import type { Result } from '../../../base/result.ts';
 import { queryResultJson } from '../../../influx/result-json.ts';
-import type { QueryResult } from '../../../influx/result.ts';
 import type { ApiError } from '../../../tasks/api-error.ts';
 import type { Replay } from '../../../tasks/recordings/recording.ts';
-import type { TaskRunner } from '../../../tasks/task-runner.ts';
 import type { WireValue } from '../../../base/wire-value.ts';
+import type { ReplayService } from '../../recordings/replay-service.ts';
 import { basePath } from '../api-server.ts';
 import { failure, json, type PlainReply } from '../exchange.ts';
 import type { GoJson } from '../go-json.ts';
@@ -17,22 +16,10 @@ import type { Route } from '../router.ts';
 import { collectionRoutes, listPage, workOn } from './collection.ts';
 import { selfLink, statsView } from './task-view.ts';
 
-export interface ReplayApi {
-  /** Newest first. */
-  list(): readonly Replay[];
-  get(id: string): Replay | undefined;
-  running(id: string): { readonly task: string; readonly runner: TaskRunner } | undefined;
-  output(id: string, name: string): QueryResult | undefined;
-  replay(body: WireValue): Promise<Result<Replay, ApiError>>;
-  replayBatch(body: WireValue): Promise<Result<Replay, ApiError>>;
-  replayQuery(body: WireValue): Promise<Result<Replay, ApiError>>;
-  remove(id: string): Promise<Result<void, ApiError>>;
-}
-
 const path = `${basePath}/replays`;
 const fields = ['link', 'id', 'recording', 'task', 'recording-time', 'clock', 'date', 'error', 'status', 'progress'];
 
-export function replayRoutes(api: ReplayApi): readonly Route[] {
+export function replayRoutes(api: ReplayService): readonly Route[] {
   const post = (pattern: string, begin: (body: WireValue) => Promise<Result<Replay, ApiError>>): Route => ({
     method: 'POST',
     pattern,
@@ -56,7 +43,7 @@ export function replayRoutes(api: ReplayApi): readonly Route[] {
 function replayView(replay: Replay): Readonly<Record<string, GoJson>> {
   const { id, task, recording, hasRecordingTime, clock, dateNs, error, status, progress, stats } = replay;
   return {
-    link: selfLink(`/kapacitor/v1/replays/${id}`),
+    link: selfLink(`${path}/${id}`),
     id,
     task,
     recording,
@@ -70,7 +57,7 @@ function replayView(replay: Replay): Readonly<Record<string, GoJson>> {
   };
 }
 
-function show(id: string, api: ReplayApi): PlainReply {
+function show(id: string, api: ReplayService): PlainReply {
   const slash = id.indexOf('/');
   if (slash > 0) {
     const output = api.output(id.slice(0, slash), id.slice(slash + 1));
