@@ -33,32 +33,18 @@ export interface Router {
 }
 
 export function createRouter(routes: readonly Route[]): Router {
-  const tables = new Map<string, { exact: Map<string, Route>; prefixes: Route[] }>();
-  for (const route of routes) {
-    let table = tables.get(route.method);
-    if (table === undefined) {
-      table = { exact: new Map(), prefixes: [] };
-      tables.set(route.method, table);
-    }
-    table.exact.set(route.pattern, route);
-    if (route.pattern.endsWith('/')) table.prefixes.push(route);
-  }
-  for (const { prefixes } of tables.values()) prefixes.sort((a, b) => b.pattern.length - a.pattern.length);
-
+  // An exact match is also the longest possible one, so the first match in this order is the best.
+  const longestFirst = routes.toSorted((a, b) => b.pattern.length - a.pattern.length);
   return {
-    find(method, path) {
-      const table = tables.get(method);
-      if (table === undefined) return undefined;
-      return table.exact.get(path) ?? table.prefixes.find((route) => path.startsWith(route.pattern));
-    },
+    find: (method, path) => longestFirst.find((route) => route.method === method && matches(route.pattern, path)),
     list() {
       const listed = new Map<string, string[]>();
-      for (const route of routes) {
-        const known = listed.get(route.pattern);
-        if (known === undefined) listed.set(route.pattern, [route.method]);
-        else known.push(route.method);
-      }
+      for (const { pattern, method } of routes) listed.set(pattern, [...(listed.get(pattern) ?? []), method]);
       return listed;
     },
   };
+}
+
+function matches(pattern: string, path: string): boolean {
+  return pattern === path || (pattern.endsWith('/') && path.startsWith(pattern));
 }

@@ -20,11 +20,6 @@ export interface TestedServices {
   readonly handlers: Pick<AlertHandlers, 'test'>;
 }
 
-interface Outcome {
-  readonly success: boolean;
-  readonly message: string;
-}
-
 export function createServiceTests(config: () => MemberConfig, services: TestedServices): ServiceTestApi {
   const { clusters, scaling, handlers } = services;
   return {
@@ -39,16 +34,12 @@ export function createServiceTests(config: () => MemberConfig, services: TestedS
           return testScaling(service, text(options, 'id'), scaling);
         case 'scraper':
           // This test does nothing, as in 1.5.4.
-          return { success: true, message: '' };
+          return null;
         default: {
           const tested = alertServices.get(service);
-          if (tested === undefined)
-            return {
-              success: false,
-              message: `discoverer ${JSON.stringify(options['id'])} is not enabled or does not exist`,
-            };
-          const error = await handlers.test(tested, plainObject(options));
-          return { success: error === null, message: error ?? '' };
+          return tested === undefined
+            ? unavailable('discoverer', options['id'])
+            : handlers.test(tested, plainObject(options));
         }
       }
     },
@@ -59,26 +50,28 @@ export function createServiceTests(config: () => MemberConfig, services: TestedS
  * Tests the connection to InfluxDB. `cluster` is the name of an `[[influxdb]]` entry. An empty name is rejected, as in
  * 1.5.4.
  */
-async function testInflux(cluster: string, clusters: InfluxClusters): Promise<Outcome> {
+async function testInflux(cluster: string, clusters: InfluxClusters): Promise<string | null> {
   const client = clusters.client(cluster);
-  if (cluster === '' || !client.ok)
-    return { success: false, message: `cluster ${JSON.stringify(cluster)} is not enabled or does not exist` };
+  if (cluster === '' || !client.ok) return unavailable('cluster', cluster);
   const answer = await client.value.ping(timeoutMs);
-  return answer.ok ? { success: true, message: '' } : { success: false, message: answer.error };
+  return answer.ok ? null : answer.error;
 }
 
 /** Tests the connection to a Kubernetes, Swarm or EC2 cluster. The error messages match those of Kapacitor 1.5.4. */
-async function testScaling(system: ScalingSystem, id: string, scaling: ScalingClusters): Promise<Outcome> {
+async function testScaling(system: ScalingSystem, id: string, scaling: ScalingClusters): Promise<string | null> {
   const client = scaling.client(system, id);
-  if (!client.ok) {
-    const refusal = client.error.endsWith(notKnown)
-      ? client.error.slice(0, -notKnown.length)
-      : `failed to get client: ${client.error}`;
-    const message = system === 'ec2' ? `discoverer ${JSON.stringify(id)} is not enabled or does not exist` : refusal;
-    return { success: false, message };
+  if (client.ok) {
+    const tested = await client.value.test();
+    return tested.ok ? null : tested.error;
   }
-  const tested = await client.value.test();
-  return { success: tested.ok, message: tested.ok ? '' : tested.error };
+  if (system === 'ec2') return unavailable('discoverer', id);
+  return client.error.endsWith(notKnown)
+    ? client.error.slice(0, -notKnown.length)
+    : `failed to get client: ${client.error}`;
+}
+
+function unavailable(kind: string, name: unknown): string {
+  return `${kind} ${JSON.stringify(name)} is not enabled or does not exist`;
 }
 
 const notKnown = ', cannot get client';

@@ -4,7 +4,6 @@ import { isAtLeast, type LogEvent, type LogLevel } from './log-event.ts';
 import { jsonLine, logfmtLine } from './log-text.ts';
 
 export interface LogSession {
-  readonly form: 'json' | 'logfmt';
   readonly contentType: string;
   /** Formats the event as a log line. Undefined if the event does not match the session's filters. */
   line(event: LogEvent): string | undefined;
@@ -30,7 +29,6 @@ export function openLogSession(
   }
   const isJson = accept === 'application/json';
   return ok({
-    form: isJson ? 'json' : 'logfmt',
     contentType: isJson ? 'application/json' : 'application/logfmt',
     line(event) {
       if (!isAtLeast(event.level, floor)) return undefined;

@@ -8,7 +8,7 @@ import type { GoJson } from '../go-json.ts';
 import { readJson } from '../json-body.ts';
 import type { Route } from '../router.ts';
 
-type Work<T> = (body: WireValue) => Promise<Result<T, ApiError>>;
+export type Work<T> = (body: WireValue) => Promise<Result<T, ApiError>>;
 
 interface Collection {
   readonly path: string;

@@ -68,10 +68,7 @@ export function healthRoutes(api: HealthApi): readonly Route[] {
       needsNoLogin: true,
       handle: () => {
         const reasons = api.problems();
-        return json(
-          { status: reasons.length === 0 ? 'pass' : 'fail', reasons: [...reasons] },
-          reasons.length === 0 ? 200 : 503,
-        );
+        return reasons.length === 0 ? json({ status: 'pass', reasons }) : json({ status: 'fail', reasons }, 503);
       },
     },
     {

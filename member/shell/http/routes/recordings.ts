@@ -1,23 +1,21 @@
 /** `/recordings` (http-api.md#recordings). */
 import { formatRfc3339 } from '../../../base/rfc3339.ts';
-import type { Result } from '../../../base/result.ts';
-import type { ApiError } from '../../../tasks/api-error.ts';
 import type { Recording } from '../../../tasks/recordings/recording.ts';
-import { isWireObject, type WireValue } from '../../../base/wire-value.ts';
+import { isWireObject } from '../../../base/wire-value.ts';
 import type { RecordingService } from '../../recordings/recording-service.ts';
 import { basePath } from '../api-server.ts';
 import { failure, json, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
 import type { GoJson } from '../go-json.ts';
 import { readJson } from '../json-body.ts';
 import type { Route } from '../router.ts';
-import { collectionRoutes, listPage, workOn } from './collection.ts';
+import { collectionRoutes, listPage, workOn, type Work } from './collection.ts';
 import { selfLink } from './task-view.ts';
 
 const path = `${basePath}/recordings`;
 const fields = ['link', 'id', 'type', 'size', 'date', 'error', 'status', 'progress'];
 
 export function recordingRoutes(api: RecordingService): readonly Route[] {
-  const post = (kind: string, begin: (body: WireValue) => Promise<Result<Recording, ApiError>>): Route => ({
+  const post = (kind: string, begin: Work<Recording>): Route => ({
     method: 'POST',
     pattern: `${path}/${kind}`,
     handle: (exchange) => workOn(exchange, begin, (recording) => json(recordingView(recording), 201)),

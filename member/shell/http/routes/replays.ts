@@ -3,24 +3,21 @@
  * replay's path, so they don't mix with those of the live task.
  */
 import { formatRfc3339 } from '../../../base/rfc3339.ts';
-import type { Result } from '../../../base/result.ts';
 import { queryResultJson } from '../../../influx/result-json.ts';
-import type { ApiError } from '../../../tasks/api-error.ts';
 import type { Replay } from '../../../tasks/recordings/recording.ts';
-import type { WireValue } from '../../../base/wire-value.ts';
 import type { ReplayService } from '../../recordings/replay-service.ts';
 import { basePath } from '../api-server.ts';
 import { failure, json, type PlainReply } from '../exchange.ts';
 import type { GoJson } from '../go-json.ts';
 import type { Route } from '../router.ts';
-import { collectionRoutes, listPage, workOn } from './collection.ts';
+import { collectionRoutes, listPage, workOn, type Work } from './collection.ts';
 import { selfLink, statsView } from './task-view.ts';
 
 const path = `${basePath}/replays`;
 const fields = ['link', 'id', 'recording', 'task', 'recording-time', 'clock', 'date', 'error', 'status', 'progress'];
 
 export function replayRoutes(api: ReplayService): readonly Route[] {
-  const post = (pattern: string, begin: (body: WireValue) => Promise<Result<Replay, ApiError>>): Route => ({
+  const post = (pattern: string, begin: Work<Replay>): Route => ({
     method: 'POST',
     pattern,
     handle: (exchange) => workOn(exchange, begin, (replay) => json(replayView(replay), 201)),

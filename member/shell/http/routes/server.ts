@@ -18,16 +18,7 @@ export function serverRoutes(api: ServerApi): readonly Route[] {
   return [
     { method: 'GET', pattern: `${basePath}/ping`, isForEverybody: true, handle: () => noContent },
     { method: 'HEAD', pattern: `${basePath}/ping`, isForEverybody: true, handle: () => noContent },
-    {
-      method: 'GET',
-      pattern: `${basePath}/:routes`,
-      handle: () =>
-        json(
-          Object.fromEntries(
-            [...allRoutes(api)].sort(([a], [b]) => (a < b ? -1 : 1)).map(([pattern, verbs]) => [pattern, [...verbs]]),
-          ),
-        ),
-    },
+    { method: 'GET', pattern: `${basePath}/:routes`, handle: () => json(allRoutes(api)) },
     {
       method: 'POST',
       pattern: `${basePath}/loglevel`,
@@ -49,6 +40,7 @@ export function serverRoutes(api: ServerApi): readonly Route[] {
  * Lists the routes plus two catch-all patterns: `/` for unknown paths, which return 404, and `/kapacitor/v1preview/`,
  * which the server rewrites to `v1`. Both are listed with every HTTP method.
  */
-function allRoutes(api: ServerApi): readonly (readonly [string, readonly string[]])[] {
-  return [...api.routes(), ['/', methods], [`${previewPath}/`, methods]];
+function allRoutes(api: ServerApi): Record<string, readonly string[]> {
+  const routes = [...api.routes(), ['/', methods] as const, [`${previewPath}/`, methods] as const];
+  return Object.fromEntries(routes.sort(([a], [b]) => (a < b ? -1 : 1)));
 }

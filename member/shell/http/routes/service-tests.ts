@@ -1,5 +1,6 @@
 /** `/service-tests`: tests a configured service (http-api.md#storage-and-service-tests). */
 import type { MemberConfig } from '../../../config/config.ts';
+import { ownOf } from '../../../base/own-members.ts';
 import { compileGlob } from '../../../base/glob.ts';
 import { alertServices } from '../../../handlers/registry.ts';
 import { isWireObject } from '../../../base/wire-value.ts';
@@ -13,8 +14,8 @@ import { selfLink } from './task-view.ts';
 
 export interface ServiceTestApi {
   config(): MemberConfig;
-  /** Runs the test for a known service. The caller ensures that every option has a value of the correct type. */
-  run(service: string, options: TestDefaults): Promise<{ readonly success: boolean; readonly message: string }>;
+  /** Tests a known service with validated options. Returns null on success, otherwise the error message. */
+  run(service: string, options: TestDefaults): Promise<string | null>;
 }
 
 const testsPath = `${basePath}/service-tests`;
@@ -52,7 +53,7 @@ async function named(
 ): Promise<PlainReply> {
   const name = exchange.path.slice(testsPath.length + 1).replace(/\/$/, '');
   if (name === '') return failure(400, 'must provide service name');
-  const options = new Map(Object.entries(serviceTestOptions(api.config()))).get(name);
+  const options = ownOf(serviceTestOptions(api.config()), name);
   return options === undefined ? failure(404, `service ${JSON.stringify(name)} not found`) : answer(name, options);
 }
 
@@ -67,8 +68,8 @@ async function run(exchange: Exchange, name: string, defaults: TestDefaults, api
   const wrong = wrongTestOption(defaults, given);
   if (wrong !== null) return failure(400, `failed to decode JSON body: ${wrong}`);
   const chosen = Object.entries(given).filter(([, value]) => value !== null);
-  const { success, message } = await api.run(name, { ...defaults, ...Object.fromEntries(chosen) });
-  return compact({ success, message });
+  const error = await api.run(name, { ...defaults, ...Object.fromEntries(chosen) });
+  return compact({ success: error === null, message: error ?? '' });
 }
 
 function serviceJson(name: string, options: TestDefaults): GoJson {

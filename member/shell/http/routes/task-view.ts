@@ -160,15 +160,8 @@ function shownScript(
  */
 function declaredVars(vars: ReadonlyMap<string, Var>, printer: ScriptPrinter): GoJson {
   const view: Record<string, GoJson> = {};
-  for (const name of [...vars.keys()].sort(byteOrder)) {
-    const variable = vars.get(name);
-    if (variable === undefined) continue;
-    view[name] = {
-      type: variable.type,
-      value: variable.value === undefined ? null : valueView(variable.value, printer),
-      description: variable.description,
-    };
-  }
+  for (const [name, { type, value, description }] of [...vars].sort(([a], [b]) => byteOrder(a, b)))
+    view[name] = { type, value: value === undefined ? null : valueView(value, printer), description };
   return view;
 }
 

@@ -12,7 +12,7 @@ import { failure, json, type Exchange, type PlainReply } from '../exchange.ts';
 import type { GoJson } from '../go-json.ts';
 import type { Query } from '../query.ts';
 import type { Route } from '../router.ts';
-import { collectionRoutes, listPage, workOn } from './collection.ts';
+import { collectionRoutes, listPage, workOn, type Work } from './collection.ts';
 import {
   taskField,
   taskFields,
@@ -46,45 +46,35 @@ const defaults: ViewOptions = { scriptFormat: 'formatted', dotView: 'attributes'
 export type RunningReplay = (id: string) => { readonly task: string; readonly runner: TaskRunner } | undefined;
 
 export function taskRoutes(api: TaskApi, runningReplay: RunningReplay): readonly Route[] {
+  const [tasks, templates] = [`${basePath}/tasks`, `${basePath}/templates`];
+  // A change returns the ID to show in the response, because it may have renamed the task or template.
+  const changeTask = (exchange: Exchange, work: Work<string>): Promise<PlainReply> =>
+    workOn(exchange, work, (id) => showTask(id, api), 'invalid JSON: ');
+  const changeTemplate = (exchange: Exchange, work: Work<string>): Promise<PlainReply> =>
+    workOn(exchange, work, (id) => showTemplate(id, api), 'invalid JSON: ');
   return [
-    ...scriptRoutes(`${basePath}/tasks`, 'task', {
+    ...collectionRoutes({
+      path: tasks,
+      kind: 'task',
       list: (exchange) => listTasks(exchange, api),
       show: (id, exchange) => getTask(exchange, id, api, runningReplay),
-      create: (body) => api.createTask(body),
-      patch: (id, body) => api.patchTask(id, body),
+      patch: (id, exchange) => changeTask(exchange, (body) => api.patchTask(id, body)),
       remove: (id) => api.deleteTask(id),
-      changed: (id) => showTask(id, api),
     }),
-    ...scriptRoutes(`${basePath}/templates`, 'template', {
+    { method: 'POST', pattern: tasks, handle: (exchange) => changeTask(exchange, (body) => api.createTask(body)) },
+    ...collectionRoutes({
+      path: templates,
+      kind: 'template',
       list: (exchange) => listTemplates(exchange, api),
       show: (id, exchange) => getTemplate(exchange, id, api),
-      create: (body) => api.createTemplate(body),
-      patch: (id, body) => api.patchTemplate(id, body),
+      patch: (id, exchange) => changeTemplate(exchange, (body) => api.patchTemplate(id, body)),
       remove: (id) => api.deleteTemplate(id),
-      changed: (id) => showTemplate(id, api),
     }),
-  ];
-}
-
-type Changed = Promise<Result<string, ApiError>>;
-
-function scriptRoutes(
-  path: string,
-  kind: string,
-  of: Pick<Parameters<typeof collectionRoutes>[0], 'list' | 'show' | 'remove'> & {
-    readonly create: (body: WireValue) => Changed;
-    readonly patch: (id: string, body: WireValue) => Changed;
-    /** Builds the response after a task or template has changed. The change may have given it a new ID. */
-    readonly changed: (id: string) => PlainReply;
-  },
-): readonly Route[] {
-  const change = (exchange: Exchange, work: (body: WireValue) => Changed): Promise<PlainReply> =>
-    workOn(exchange, work, of.changed, 'invalid JSON: ');
-  const { list, show, remove } = of;
-  const patch = (id: string, exchange: Exchange): Promise<PlainReply> => change(exchange, (body) => of.patch(id, body));
-  return [
-    ...collectionRoutes({ path, kind, list, show, remove, patch }),
-    { method: 'POST', pattern: path, handle: (exchange) => change(exchange, of.create) },
+    {
+      method: 'POST',
+      pattern: templates,
+      handle: (exchange) => changeTemplate(exchange, (body) => api.createTemplate(body)),
+    },
   ];
 }
 
