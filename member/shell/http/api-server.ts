@@ -4,8 +4,11 @@
  * respond, write the access log.
  */
 import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
 import { createServer, type IncomingMessage, type Server, type ServerOptions, type ServerResponse } from 'node:http';
+import { createServer as createSecureServer } from 'node:https';
 import { Socket, type AddressInfo } from 'node:net';
+import type { SecureContextOptions } from 'node:tls';
 import { gzipSync } from 'node:zlib';
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
@@ -14,15 +17,15 @@ import type { Logger } from '../log/log.ts';
 import { cleanPath, decodePath } from './clean-path.ts';
 import { ClientLimits, endUnread } from './client-limits.ts';
 import { nameForLog } from './credentials.ts';
-import { failure, type Exchange, type PlainReply } from './exchange.ts';
+import { compact, failure, type Exchange, type PlainReply } from './exchange.ts';
 import { compactJson, prettyJson } from './go-json.ts';
 import { refusal, type GuardSettings } from './guard.ts';
-import { formatHostPort, listenFailure, type ListenAddress } from './listen-address.ts';
+import { listenFailure, type ListenAddress } from './listen-address.ts';
 import { splitConnections, type LaneSplitter } from './lane-splitter.ts';
 import { ownerChallenge, ownerRefusal, type OwnerGate } from './owner-gate.ts';
 import { parseQuery, withoutPassword, type Query } from './query.ts';
 import { BodyError, readBody } from './read-body.ts';
-import type { Route, Router } from './router.ts';
+import type { Router } from './router.ts';
 import type { LaneOutcome } from './write-lane.ts';
 import type { Admission } from '../users/admission.ts';
 import type { Refusal } from '../users/permissions.ts';
@@ -58,12 +61,7 @@ export interface ApiServerOptions {
   readonly ownerGate?: OwnerGate;
   /** How long a request or response may go without progress. Default: 30 s. */
   readonly patienceMs?: number;
-  readonly tls?: {
-    readonly cert: Buffer;
-    readonly key: Buffer;
-    readonly ciphers?: string;
-    readonly minVersion?: 'TLSv1.2' | 'TLSv1.3';
-  };
+  readonly tls?: Pick<SecureContextOptions, 'cert' | 'key' | 'ciphers' | 'minVersion'>;
 }
 
 export interface ApiServer {
@@ -75,9 +73,12 @@ export interface ApiServer {
   close(limitMs: number): Promise<void>;
 }
 
-const corsMethods = 'DELETE, GET, OPTIONS, POST, PATCH';
-const corsHeaders =
-  'Accept, Accept-Encoding, Authorization, Content-Length, Content-Type, X-CSRF-Token, X-HTTP-Method-Override';
+const corsHeaders = [
+  'Access-Control-Allow-Methods',
+  'DELETE, GET, OPTIONS, POST, PATCH',
+  'Access-Control-Allow-Headers',
+  'Accept, Accept-Encoding, Authorization, Content-Length, Content-Type, X-CSRF-Token, X-HTTP-Method-Override',
+];
 const jsonType = 'application/json; charset=utf-8';
 
 export async function openApiServer(
@@ -91,7 +92,7 @@ export async function openApiServer(
     isReady = true;
   });
   const listener = (request: IncomingMessage, response: ServerResponse): void => {
-    const served = (): Promise<void> => serve(request, response, { requestId: randomUUID(), streams, limits, options });
+    const served = (): Promise<void> => serve(request, response, { streams, limits, options });
     (isReady ? served() : options.ready.then(served)).catch((error: unknown) =>
       answerFailure(error, request, response, options),
     );
@@ -103,7 +104,7 @@ export async function openApiServer(
   const server =
     options.tls === undefined
       ? createServer(serverOptions, listener)
-      : await secureServer(options.tls, serverOptions, listener);
+      : createSecureServer({ ...serverOptions, ...options.tls }, listener);
   server.timeout = patienceMs;
   server.on('timeout', endUnread);
   server.on('clientError', (_error, socket) => {
@@ -116,17 +117,12 @@ export async function openApiServer(
     else socket.destroy();
   });
 
-  const lane = openLane(server, options, { limits, isReady: () => isReady });
-  const failed = await new Promise<NodeJS.ErrnoException | undefined>((resolve) => {
-    server.once('error', resolve);
-    const ready = (): void => {
-      server.off('error', resolve);
-      resolve(undefined);
-    };
-    if (address.host === '') server.listen(address.port, ready);
-    else server.listen(address.port, address.host, ready);
-  });
-  if (failed !== undefined) return err(listenFailure(failed, 'tcp', formatHostPort(address.host, address.port)));
+  const lane = openLane(server, options, limits, () => isReady);
+  try {
+    await once(server.listen(address.port, address.host === '' ? undefined : address.host), 'listening');
+  } catch (error) {
+    return err(listenFailure(error as NodeJS.ErrnoException, 'tcp', address));
+  }
   const bound = server.address() as AddressInfo;
   return ok({
     address: { host: bound.address, port: bound.port },
@@ -144,17 +140,18 @@ export async function openApiServer(
 function openLane(
   server: Server,
   options: ApiServerOptions,
-  state: { readonly limits: ClientLimits; readonly isReady: () => boolean },
+  limits: ClientLimits,
+  isReady: () => boolean,
 ): LaneSplitter | undefined {
   const { takeWrite } = options;
   if (takeWrite === undefined || options.isAccessLogged || options.admit !== undefined || options.tls !== undefined)
     return undefined;
   const rest = createAnswerRest(options);
   return splitConnections(server, {
-    limits: state.limits,
+    limits,
     // The fast path can skip the Host and Origin checks. Writes are allowed for any Host, and a request with an Origin
     // header never takes the fast path.
-    take: (queryText, body) => (state.isReady() ? takeWrite(parseQuery(queryText), body) : 'declined'),
+    take: (queryText, body) => (isReady() ? takeWrite(parseQuery(queryText), body) : 'declined'),
     answer: () => `HTTP/1.1 204 No Content\r\nRequest-Id: ${randomUUID()}${rest()}`,
   });
 }
@@ -196,26 +193,8 @@ function answerFailure(
   else {
     // Close the connection instead of waiting for the rest of a body that is not needed.
     if (!request.complete) response.shouldKeepAlive = false;
-    send(response, [], failure(isClients ? error.status : 500, errorText(error)), false);
+    send(response, [], failure(isClients ? error.status : 500, errorText(error)));
   }
-}
-
-async function secureServer(
-  tls: NonNullable<ApiServerOptions['tls']>,
-  options: ServerOptions,
-  listener: (request: IncomingMessage, response: ServerResponse) => void,
-): Promise<Server> {
-  const { createServer: createSecureServer } = await import('node:https');
-  return createSecureServer(
-    {
-      ...options,
-      cert: tls.cert,
-      key: tls.key,
-      ...(tls.ciphers === undefined ? {} : { ciphers: tls.ciphers }),
-      minVersion: tls.minVersion ?? 'TLSv1.2',
-    },
-    listener,
-  );
 }
 
 /** How often to check for idle connections while the server closes. */
@@ -236,81 +215,53 @@ function closeServer(server: Server, streams: ReadonlySet<ServerResponse>, limit
   });
 }
 
-/** The context needed to serve a request. */
+/** What all requests to one server share. */
 interface Serving {
-  readonly requestId: string;
   /** Streaming responses, which must be ended when the server closes. */
   readonly streams: Set<ServerResponse>;
   readonly limits: ClientLimits;
   readonly options: ApiServerOptions;
 }
 
+/** A request's parsed first line, and the response headers that have been collected so far. */
+interface Call extends Pick<Exchange, 'method' | 'path' | 'uri' | 'query'> {
+  readonly requestId: string;
+  readonly headers: string[];
+}
+
 async function serve(request: IncomingMessage, response: ServerResponse, serving: Serving): Promise<void> {
-  const { requestId, options } = serving;
-  const uri = request.url ?? '/';
+  const { options } = serving;
+  const { url: uri = '/', method = 'GET' } = request;
   const mark = uri.indexOf('?');
   const rawPath = decodePath(mark < 0 ? uri : uri.slice(0, mark));
   const queryText = mark < 0 ? '' : uri.slice(mark + 1);
-  const clean = cleanPath(rawPath);
-  if (clean !== rawPath) {
-    redirect(request, response, encodeURI(clean) + (mark < 0 ? '' : `?${queryText}`));
-    return;
-  }
-  const method = request.method ?? 'GET';
-  const query = parseQuery(queryText);
-  const startedAt = options.isAccessLogged ? options.now() : 0;
-  const begunAt = options.isAccessLogged ? performance.now() : 0;
-  if (options.isAccessLogged) {
-    const isRoutine = (): boolean => options.router().find(method, clean)?.isForEverybody === true;
-    logWhenDone(request, response, { requestId, startedAt, begunAt, query, uri, isRoutine, options });
-  }
+  const path = cleanPath(rawPath);
+  if (path !== rawPath) return redirect(request, response, encodeURI(path) + (mark < 0 ? '' : `?${queryText}`));
+  const requestId = randomUUID();
+  const headers = ['Request-Id', requestId];
+  const call: Call = { method, path, uri, query: parseQuery(queryText), requestId, headers };
+  if (options.isAccessLogged) logWhenDone(request, response, call, options);
 
-  const headers: string[] = ['Request-Id', requestId];
-  const origin = request.headers.origin;
-  const site = request.headers['sec-fetch-site'];
-  const refused = refusal(options.guard, {
-    path: clean,
-    host: request.headers.host,
-    origin,
-    site: typeof site === 'string' ? site : undefined,
-  });
+  const { host, origin, 'sec-fetch-site': site } = request.headers;
+  const refused = refusal(options.guard, { path, host, origin, site: typeof site === 'string' ? site : undefined });
   if (refused !== undefined) {
     request.resume();
-    send(response, [...headers, 'X-Kapacitor-Version', options.version], failure(403, refused), false);
-    return;
+    return send(response, [...headers, 'X-Kapacitor-Version', options.version], failure(403, refused));
   }
-  if (origin !== undefined) {
-    headers.push(
-      'Access-Control-Allow-Origin',
-      origin,
-      'Access-Control-Allow-Methods',
-      corsMethods,
-      'Access-Control-Allow-Headers',
-      corsHeaders,
-    );
-  }
+  if (origin !== undefined) headers.push('Access-Control-Allow-Origin', origin, ...corsHeaders);
   if (method === 'OPTIONS') {
     request.resume();
     response.writeHead(200, [...headers, 'Content-Length', '0']).end();
     return;
   }
-  await answer(request, response, { serving, method, path: clean, uri, query, headers });
+  await answer(request, response, call, serving);
 }
 
-interface Arrival {
-  readonly serving: Serving;
-  readonly method: string;
-  readonly path: string;
-  readonly uri: string;
-  readonly query: Query;
-  readonly headers: string[];
-}
-
-async function answer(request: IncomingMessage, response: ServerResponse, arrival: Arrival): Promise<void> {
-  const { method, query, headers, serving } = arrival;
+async function answer(request: IncomingMessage, response: ServerResponse, call: Call, serving: Serving): Promise<void> {
+  const { method, uri, query, headers } = call;
   const { options } = serving;
   headers.push('X-Kapacitor-Version', options.version);
-  let path = arrival.path;
+  let path = call.path;
   let route = options.router().find(method, path);
   if (route === undefined && path.startsWith(`${previewPath}/`)) {
     // A `/v1preview` path falls back to its `/v1` route. 1.5.4 handles that as a second request internally and so sends
@@ -321,8 +272,9 @@ async function answer(request: IncomingMessage, response: ServerResponse, arriva
   }
   if (route?.isForEverybody !== true && (await options.ownerGate?.isOwner(request)) === false) {
     request.resume();
-    return send(response, [...headers, ...ownerChallenge], failure(401, ownerRefusal), false, method);
+    return send(response, [...headers, ...ownerChallenge], failure(401, ownerRefusal));
   }
+  const isGzipped = route?.isPlain !== true && request.headers['accept-encoding']?.includes('gzip') === true;
   const isOpen = route?.needsNoLogin === true || (route?.isDebug === true && options.isPprofEnabled);
   // A request that carries the secret from `[http] owner-secret` needs no login and has every permission. Otherwise, a
   // lab's own calls would fail on members that have user accounts.
@@ -330,89 +282,59 @@ async function answer(request: IncomingMessage, response: ServerResponse, arriva
     const admitted = await options.admit({ method, path, query, authorization: request.headers.authorization });
     if (!admitted.ok) {
       request.resume();
-      send(response, headers, refusedReply(admitted.error), acceptsGzip(request, route), method);
-      return;
+      return send(response, headers, refusedReply(admitted.error), isGzipped);
     }
   }
   if (route === undefined) {
     request.resume();
-    send(response, headers, failure(404, 'Not Found'), acceptsGzip(request, route), method);
-    return;
+    return send(response, headers, failure(404, 'Not Found'), isGzipped);
   }
-  const exchange: Exchange = {
+  const handled = route.handle({
     method,
     path,
-    uri: arrival.uri,
+    uri,
     query,
     header: (name) => {
       const value = request.headers[name];
       return Array.isArray(value) ? value.join(', ') : value;
     },
     body: (limitBytes) => readBody(request, serving.limits, limitBytes),
-  };
-  const handled = route.handle(exchange);
+  });
   const reply = handled instanceof Promise ? await handled : handled;
   if (!request.complete) request.resume();
   if (reply.kind === 'stream') {
     for (let i = 0; i < headers.length; i += 2) response.setHeader(headers[i] ?? '', headers[i + 1] ?? '');
     serving.streams.add(response);
-    try {
-      await reply.write(response);
-    } finally {
-      serving.streams.delete(response);
-    }
-    return;
+    return reply.write(response).finally(() => serving.streams.delete(response));
   }
-  send(response, headers, reply, acceptsGzip(request, route), method);
+  send(response, headers, reply, isGzipped);
   serving.limits.holdAnswer(response);
 }
 
 function refusedReply({ status, message, isPlainText }: Refusal): PlainReply {
   if (isPlainText === true) return { kind: 'text', status, text: `${message}\n` };
-  return { kind: 'json', status, value: { error: message }, style: 'compact' };
+  return compact({ error: message }, status);
 }
 
-function acceptsGzip(request: IncomingMessage, route: Route | undefined): boolean {
-  const accepted = request.headers['accept-encoding'];
-  return route?.isPlain !== true && accepted !== undefined && accepted.includes('gzip');
-}
-
-function send(
-  response: ServerResponse,
-  headers: readonly string[],
-  reply: PlainReply,
-  isGzipped: boolean,
-  method = 'GET',
-): void {
-  if (reply.kind === 'empty') {
-    response.writeHead(reply.status, [...headers, 'Content-Type', jsonType]).end();
-    return;
-  }
-  let body: string | Uint8Array;
-  let contentType = jsonType;
-  switch (reply.kind) {
-    case 'json':
-      body = reply.style === 'pretty' ? prettyJson(reply.value) : `${compactJson(reply.value)}\n`;
-      break;
-    case 'text':
-      body = reply.text;
-      contentType = reply.contentType ?? jsonType;
-      break;
-    case 'bytes':
-      body = reply.bytes;
-      contentType = reply.contentType;
-      break;
-  }
-  const head = [...headers, 'Content-Type', contentType];
+/** Node itself leaves out the body if the request's method is HEAD. */
+function send(response: ServerResponse, headers: readonly string[], reply: PlainReply, isGzipped = false): void {
+  const head = [...headers, 'Content-Type', ('contentType' in reply ? reply.contentType : undefined) ?? jsonType];
+  if (reply.kind === 'empty') return void response.writeHead(reply.status, head).end();
+  let body = bodyOf(reply);
   if (reply.kind === 'bytes' && reply.fileName !== undefined)
     head.push('Content-Disposition', `attachment; filename="${reply.fileName}"`);
   if (isGzipped) {
     body = gzipSync(body);
     head.push('Content-Encoding', 'gzip');
   }
-  head.push('Content-Length', String(typeof body === 'string' ? Buffer.byteLength(body) : body.length));
-  response.writeHead(reply.status, head);
-  response.end(method === 'HEAD' ? undefined : body);
+  head.push('Content-Length', String(Buffer.byteLength(body)));
+  response.writeHead(reply.status, head).end(body);
+}
+
+function bodyOf(reply: Exclude<PlainReply, { readonly kind: 'empty' }>): string | Uint8Array {
+  if (reply.kind === 'json')
+    return reply.style === 'pretty' ? prettyJson(reply.value) : `${compactJson(reply.value)}\n`;
+  return reply.kind === 'text' ? reply.text : reply.bytes;
 }
 
 function redirect(request: IncomingMessage, response: ServerResponse, location: string): void {
@@ -421,49 +343,32 @@ function redirect(request: IncomingMessage, response: ServerResponse, location: 
     response.writeHead(301, ['Location', location, 'Content-Length', '0']).end();
     return;
   }
-  const body = `<a href="${location.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('"', '&#34;')}">Moved Permanently</a>.\n\n`;
-  response.writeHead(301, [
-    'Location',
-    location,
-    'Content-Type',
-    'text/html; charset=utf-8',
-    'Content-Length',
-    String(Buffer.byteLength(body)),
-  ]);
-  response.end(request.method === 'HEAD' ? undefined : body);
-}
-
-interface AccessEntry {
-  readonly requestId: string;
-  /** When the request began, in milliseconds: `startedAt` on the wall clock, `begunAt` on the monotonic clock. */
-  readonly startedAt: number;
-  readonly begunAt: number;
-  readonly query: Query;
-  readonly uri: string;
-  readonly isRoutine: () => boolean;
-  readonly options: ApiServerOptions;
+  const text = `<a href="${location.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('"', '&#34;')}">Moved Permanently</a>.\n\n`;
+  send(response, ['Location', location], { kind: 'text', status: 301, text, contentType: 'text/html; charset=utf-8' });
 }
 
 /** Logs one info line per request after the response has been sent. Passwords in the query are masked. */
-function logWhenDone(request: IncomingMessage, response: ServerResponse, entry: AccessEntry): void {
+function logWhenDone(request: IncomingMessage, response: ServerResponse, call: Call, options: ApiServerOptions): void {
+  const { logger, isInCluster } = options;
+  const [startedAt, monotonicStart] = [options.now(), performance.now()];
+  const isRoutine = (): boolean => options.router().find(call.method, call.path)?.isForEverybody === true;
   const host = request.socket.remoteAddress ?? '';
   response.once('close', () => {
-    const { logger, isInCluster } = entry.options;
     if (!logger.isHeard('info')) return;
-    if (response.statusCode < 300 && isInCluster?.() === true && entry.isRoutine()) return;
+    if (response.statusCode < 300 && isInCluster?.() === true && isRoutine()) return;
     logger.info(
       'http request',
       ['host', host.startsWith('::ffff:') ? host.slice(7) : host],
-      ['username', nameForLog(request.headers.authorization, entry.query)],
-      ['start', localTime(entry.startedAt)],
-      ['method', request.method ?? ''],
-      ['uri', withoutPassword(entry.uri)],
+      ['username', nameForLog(request.headers.authorization, call.query)],
+      ['start', localTime(startedAt)],
+      ['method', call.method],
+      ['uri', withoutPassword(call.uri)],
       ['protocol', `HTTP/${request.httpVersion}`],
       ['status', response.statusCode],
       ['referer', withoutPassword(request.headers.referer ?? '-')],
       ['user-agent', request.headers['user-agent'] ?? '-'],
-      ['request-id', entry.requestId],
-      ['duration', { durationNs: BigInt(Math.round((performance.now() - entry.begunAt) * 1_000_000)) }],
+      ['request-id', call.requestId],
+      ['duration', { durationNs: BigInt(Math.round((performance.now() - monotonicStart) * 1_000_000)) }],
     );
   });
 }

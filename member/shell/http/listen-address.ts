@@ -26,7 +26,11 @@ export function isLoopback(host: string): boolean {
  * Returns the error message for a failure to listen, including the address. Common errors have the same wording as in
  * Go.
  */
-export function listenFailure(error: NodeJS.ErrnoException, kind: 'tcp' | 'udp', address: string): string {
+export function listenFailure(
+  error: NodeJS.ErrnoException,
+  kind: 'tcp' | 'udp',
+  { host, port }: ListenAddress,
+): string {
   const reasons: Readonly<Record<string, string>> = {
     EADDRINUSE: 'address already in use',
     EACCES: 'permission denied',
@@ -34,5 +38,5 @@ export function listenFailure(error: NodeJS.ErrnoException, kind: 'tcp' | 'udp',
     ENOTFOUND: 'no such host',
   };
   const reason = (error.code === undefined ? undefined : reasons[error.code]) ?? error.message;
-  return `listen ${kind} ${address}: bind: ${reason}`;
+  return `listen ${kind} ${formatHostPort(host, port)}: bind: ${reason}`;
 }

@@ -36,8 +36,7 @@ function collect(
   limitBytes: number,
 ): Promise<Buffer> {
   return new Promise((resolve, reject) => {
-    let first: Buffer | undefined;
-    let rest: Buffer[] | undefined;
+    const chunks: Buffer[] = [];
     let size = 0;
     const end = (): void => {
       source.removeListener('data', onData);
@@ -55,15 +54,14 @@ function collect(
         fail(new BodyError('too many requests are sending their bodies at the same time; try again later', 503));
       else {
         size += chunk.length;
-        if (first === undefined) first = chunk;
-        else if (rest === undefined) rest = [first, chunk];
-        else rest.push(chunk);
+        chunks.push(chunk);
       }
     };
     limits.expect(request.socket);
     source.on('data', onData);
     source.on('end', () => {
-      const body = rest === undefined ? (first ?? emptyBody) : Buffer.concat(rest, size);
+      // Most bodies arrive in one chunk, which needs no copy.
+      const body = (chunks.length === 1 ? chunks[0] : undefined) ?? Buffer.concat(chunks, size);
       end();
       resolve(body);
     });
@@ -75,5 +73,3 @@ function collect(
 function tooLarge(limitBytes: number): BodyError {
   return new BodyError(`the request body is larger than ${limitBytes} bytes; send it in several requests`, 413);
 }
-
-const emptyBody = Buffer.alloc(0);

@@ -1,7 +1,7 @@
 /** Reads lines over TCP. If tasks can't keep up, the connection applies backpressure to the sender. */
-import { createServer, type Socket } from 'node:net';
+import { createServer, type AddressInfo, type Socket } from 'node:net';
 import { err, ok, type Result } from '../../base/result.ts';
-import { formatHostPort, listenFailure, type ListenAddress } from '../http/listen-address.ts';
+import { listenFailure, type ListenAddress } from '../http/listen-address.ts';
 import type { PointListener } from '../udp/udp-listener.ts';
 
 /** Maximum line length. No valid line is longer. */
@@ -20,24 +20,16 @@ export function openTcpListener(
     socket.on('error', () => undefined);
     readLines(socket, take);
   });
-  return new Promise((resolve) => {
-    server.once('error', (error) =>
-      resolve(err(listenFailure(error, 'tcp', formatHostPort(address.host, address.port)))),
-    );
-    server.listen(address.port, address.host === '' ? undefined : address.host, () => {
-      const bound = server.address();
-      const port = typeof bound === 'object' && bound !== null ? bound.port : address.port;
-      resolve(
-        ok({
-          port,
-          close: () =>
-            new Promise((done) => {
-              server.close(() => done());
-              for (const socket of sockets) socket.destroy();
-            }),
-        }),
-      );
+  const close = (): Promise<void> =>
+    new Promise((done) => {
+      server.close(() => done());
+      for (const socket of sockets) socket.destroy();
     });
+  return new Promise((resolve) => {
+    server.once('error', (error) => resolve(err(listenFailure(error, 'tcp', address))));
+    server.listen(address.port, address.host === '' ? undefined : address.host, () =>
+      resolve(ok({ port: (server.address() as AddressInfo).port, close })),
+    );
   });
 }
 

@@ -6,7 +6,7 @@ import { createSocket } from 'node:dgram';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { WriteBody } from '../../influx/block.ts';
 import type { LineProtocolParser } from '../../influx/line-protocol/parse.ts';
-import { formatHostPort, listenFailure, type ListenAddress } from '../http/listen-address.ts';
+import { listenFailure, type ListenAddress } from '../http/listen-address.ts';
 import type { Logger } from '../log/log.ts';
 
 export interface UdpListenerOptions {
@@ -49,7 +49,7 @@ export function openUdpListener(
   return new Promise((resolve) => {
     socket.once('error', (error) => {
       socket.close();
-      resolve(err(listenFailure(error, 'udp', formatHostPort(address.host, address.port))));
+      resolve(err(listenFailure(error, 'udp', address)));
     });
     socket.bind(address.port, address.host === '' ? undefined : address.host, () => {
       socket.removeAllListeners('error');
