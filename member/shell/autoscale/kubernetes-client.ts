@@ -1,8 +1,9 @@
 /** Reads and patches the `scale` resource in `extensions/v1beta1` of the Kubernetes API, as Kapacitor 1.5.4 does. */
 import { err, ok, type Result } from '../../base/result.ts';
 import type { ScaledResource } from '../../pipeline/node-ports.ts';
+import { jsonObject } from '../http/json-object.ts';
 import type { ClientTls, HttpSender, OutgoingOutcome } from '../outgoing/http-sender.ts';
-import { askInTurn, below, jsonObject, textBelow, type ScalingClient } from './scaling-client.ts';
+import { askInTurn, below, textBelow, type ScalingClient } from './scaling-client.ts';
 
 export interface KubernetesOptions {
   readonly servers: readonly string[];

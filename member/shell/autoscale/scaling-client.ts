@@ -1,6 +1,5 @@
 /** Code shared by the Kubernetes, Swarm and EC2 clients. */
-import { errorText } from '../../base/error-text.ts';
-import { err, ok, type Result } from '../../base/result.ts';
+import { type Result } from '../../base/result.ts';
 import { isObject } from '../../base/shape.ts';
 import type { ScaledResource } from '../../pipeline/node-ports.ts';
 import type { ClientTls, HttpSender, OutgoingOutcome } from '../outgoing/http-sender.ts';
@@ -51,16 +50,6 @@ export function askInTurn({ servers, headers, tls, sender }: ServersOptions): As
 
 function originOf(server: string): string {
   return /^[A-Za-z][A-Za-z0-9+.-]*:\/\/[^/?#]*/.exec(server)?.[0] ?? server;
-}
-
-/** Parses a response that must be a JSON object. */
-export function jsonObject(text: string): Result<Record<string, unknown>, string> {
-  try {
-    const value: unknown = JSON.parse(text);
-    return isObject(value) ? ok(value) : err('not an object');
-  } catch (error) {
-    return err(errorText(error));
-  }
 }
 
 /** Returns the nested value at this path of keys. Undefined if a key is missing. */

@@ -1,8 +1,9 @@
 /** Scales Docker Swarm services through the Engine API, with the same API version as 1.5.4. */
 import { err, ok, type Result } from '../../base/result.ts';
 import { isObject } from '../../base/shape.ts';
+import { jsonObject } from '../http/json-object.ts';
 import type { ClientTls, HttpSender, OutgoingOutcome } from '../outgoing/http-sender.ts';
-import { askInTurn, below, jsonObject, textBelow, type ScalingClient } from './scaling-client.ts';
+import { askInTurn, below, textBelow, type ScalingClient } from './scaling-client.ts';
 
 export interface SwarmOptions {
   readonly servers: readonly string[];

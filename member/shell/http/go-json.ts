@@ -8,44 +8,29 @@ export type GoJson =
   null | undefined | boolean | number | bigint | string | readonly GoJson[] | { readonly [key: string]: GoJson };
 
 export function compactJson(value: GoJson): string {
+  return encode(value, '');
+}
+
+export function prettyJson(value: GoJson): string {
+  return encode(value, '\n');
+}
+
+/** `lineStart` is a newline plus the current indentation. It is empty for compact JSON. */
+function encode(value: GoJson, lineStart: string): string {
   if (value === null || typeof value !== 'object') return scalar(value);
-  if (isList(value)) return compactList(value);
+  const inner = lineStart === '' ? '' : `${lineStart}    `;
   let text = '';
+  if (isList(value)) {
+    for (const item of value) text += `${text === '' ? '' : ','}${inner}${encode(item, inner)}`;
+    return text === '' ? '[]' : `[${text}${lineStart}]`;
+  }
+  const colon = lineStart === '' ? ':' : ': ';
   for (const key of Object.keys(value)) {
     const member = value[key];
-    if (member === undefined) continue;
-    if (text !== '') text += ',';
-    text += `${jsonText(key)}:${compactJson(member)}`;
+    if (member !== undefined)
+      text += `${text === '' ? '' : ','}${inner}${jsonText(key)}${colon}${encode(member, inner)}`;
   }
-  return `{${text}}`;
-}
-
-function compactList(items: readonly GoJson[]): string {
-  let text = '';
-  for (const item of items) text += text === '' ? compactJson(item) : `,${compactJson(item)}`;
-  return `[${text}]`;
-}
-
-export function prettyJson(value: GoJson, indent = ''): string {
-  if (value === null || typeof value !== 'object') return scalar(value);
-  if (isList(value)) return prettyList(value, indent);
-  const inner = `${indent}    `;
-  let text = '';
-  for (const key of Object.keys(value)) {
-    const member = value[key];
-    if (member === undefined) continue;
-    if (text !== '') text += ',\n';
-    text += `${inner}${jsonText(key)}: ${prettyJson(member, inner)}`;
-  }
-  return text === '' ? '{}' : `{\n${text}\n${indent}}`;
-}
-
-function prettyList(items: readonly GoJson[], indent: string): string {
-  if (items.length === 0) return '[]';
-  const inner = `${indent}    `;
-  let text = '';
-  for (const item of items) text += `${text === '' ? '' : ',\n'}${inner}${prettyJson(item, inner)}`;
-  return `[\n${text}\n${indent}]`;
+  return text === '' ? '{}' : `{${text}${lineStart}}`;
 }
 
 function isList(value: object): value is readonly GoJson[] {

@@ -1,4 +1,6 @@
 /** JSON Patch (RFC 6902) on plain values: add, remove, replace, move, copy, test. Errors are returned as values. */
+import { isDeepStrictEqual } from 'node:util';
+import { ownOf } from '../../base/own-members.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { depthLimit } from './lenient-json.ts';
 import { isWireObject, type WireObject, type WireValue } from '../../base/wire-value.ts';
@@ -45,20 +47,18 @@ function takeRoom(value: WireValue, depth: number, room: Room): boolean {
 }
 
 function applyOperation(document: WireValue, operation: WireObject, room: Room): Result<WireValue, string> {
-  const { op, value } = operation;
+  const { op, value = null } = operation;
   const path = pointer(operation['path']);
   if (path === undefined) return err(`path must be a JSON pointer, such as "/options/url"`);
-  if (op === 'add' || op === 'replace') if (!takeRoom(value ?? null, path.length, room)) return err(tooLarge);
   switch (op) {
     case 'add':
-      return put(document, path, value ?? null, 'add');
     case 'replace':
-      return put(document, path, value ?? null, 'replace');
+      return takeRoom(value, path.length, room) ? put(document, path, value, op) : err(tooLarge);
     case 'remove':
       return remove(document, path);
     case 'test': {
       const found = find(document, path);
-      return found !== undefined && isEqual(found, value ?? null)
+      return found !== undefined && isDeepStrictEqual(found, value)
         ? ok(document)
         : err(`testing value ${JSON.stringify(operation['path'])} failed`);
     }
@@ -90,7 +90,7 @@ function find(document: WireValue, path: readonly string[]): WireValue | undefin
   let at: WireValue | undefined = document;
   for (const key of path) {
     if (Array.isArray(at)) at = at[Number(key)];
-    else if (isWireObject(at)) at = Object.hasOwn(at, key) ? at[key] : undefined;
+    else if (isWireObject(at)) at = ownOf(at, key);
     else return undefined;
   }
   return at;
@@ -106,7 +106,7 @@ function put(
   if (key === undefined) return ok(value);
   if (Array.isArray(document)) return putItem(document, key, rest, value, mode);
   if (!isWireObject(document)) return err(`doc is missing path: /${path.join('/')}`);
-  const held = Object.hasOwn(document, key) ? document[key] : undefined;
+  const held = ownOf(document, key);
   if (held === undefined && (rest.length > 0 || mode === 'replace'))
     return err(`doc is missing path: /${path.join('/')}`);
   const inner = rest.length === 0 ? ok(value) : put(held ?? null, rest, value, mode);
@@ -123,14 +123,9 @@ function putItem(
   const index = key === '-' && mode === 'add' ? list.length : Number(key);
   const last = mode === 'add' && rest.length === 0 ? list.length : list.length - 1;
   if (!Number.isInteger(index) || index < 0 || index > last) return err(`list has no index ${key}`);
-  if (rest.length === 0)
-    return ok(
-      mode === 'add'
-        ? [...list.slice(0, index), value, ...list.slice(index)]
-        : list.map((item, i) => (i === index ? value : item)),
-    );
+  if (rest.length === 0) return ok(list.toSpliced(index, mode === 'add' ? 0 : 1, value));
   const inner = put(list[index] ?? null, rest, value, mode);
-  return inner.ok ? ok(list.map((item, i) => (i === index ? inner.value : item))) : inner;
+  return inner.ok ? ok(list.with(index, inner.value)) : inner;
 }
 
 function remove(document: WireValue, path: readonly string[]): Result<WireValue, string> {
@@ -144,17 +139,4 @@ function remove(document: WireValue, path: readonly string[]): Result<WireValue,
   }
   if (Array.isArray(document)) return ok(document.filter((_item, i) => i !== Number(key)));
   return ok(Object.fromEntries(Object.entries(document ?? {}).filter(([name]) => name !== key)));
-}
-
-function isEqual(a: WireValue, b: WireValue): boolean {
-  if (Array.isArray(a) && Array.isArray(b))
-    return a.length === b.length && a.every((item: WireValue, i) => isEqual(item, b[i] ?? null));
-  if (isWireObject(a) && isWireObject(b)) {
-    const keys = Object.keys(a);
-    return (
-      keys.length === Object.keys(b).length &&
-      keys.every((key) => Object.hasOwn(b, key) && isEqual(a[key] ?? null, b[key] ?? null))
-    );
-  }
-  return a === b;
 }

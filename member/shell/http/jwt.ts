@@ -4,6 +4,7 @@
  */
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import { err, ok, type Result } from '../../base/result.ts';
+import { jsonObject } from './json-object.ts';
 
 const hashes: ReadonlyMap<string, string> = new Map([
   ['HS256', 'sha256'],
@@ -15,21 +16,19 @@ const hashes: ReadonlyMap<string, string> = new Map([
 export function verifyToken(token: string, secret: string, nowMs: number): Result<string, string> {
   if (secret === '') return err('invalid token: [http] shared-secret is not set');
   const segments = token.split('.');
-  const [head, body, signature] = segments;
-  if (segments.length !== 3 || head === undefined || body === undefined || signature === undefined) {
-    return err('invalid token: token contains an invalid number of segments');
-  }
-  const header = decodeSegment(head);
-  const claims = decodeSegment(body);
-  if (header === undefined || claims === undefined) return err('invalid token: segments are not JSON objects');
-  const algorithm = String(header['alg']);
+  if (segments.length !== 3) return err('invalid token: token contains an invalid number of segments');
+  const [head = '', body = '', signature = ''] = segments;
+  const header = jsonObject(Buffer.from(head, 'base64url').toString());
+  const claims = jsonObject(Buffer.from(body, 'base64url').toString());
+  if (!header.ok || !claims.ok) return err('invalid token: segments are not JSON objects');
+  const algorithm = String(header.value['alg']);
   const hash = hashes.get(algorithm);
   if (hash === undefined) return err(`invalid token: unexpected signing method: ${algorithm}`);
   const expected = createHmac(hash, secret).update(`${head}.${body}`).digest();
   const given = Buffer.from(signature, 'base64url');
   if (expected.length !== given.length || !timingSafeEqual(expected, given))
     return err('invalid token: signature is invalid');
-  return checkClaims(claims, nowMs / 1000);
+  return checkClaims(claims.value, nowMs / 1000);
 }
 
 function checkClaims(claims: Readonly<Record<string, unknown>>, now: number): Result<string, string> {
@@ -41,14 +40,4 @@ function checkClaims(claims: Readonly<Record<string, unknown>>, now: number): Re
   if (typeof username !== 'string') return err('username in token must be a string');
   if (username === '') return err('token must contain a username');
   return ok(username);
-}
-
-function decodeSegment(segment: string): Readonly<Record<string, unknown>> | undefined {
-  try {
-    const value: unknown = JSON.parse(Buffer.from(segment, 'base64url').toString('utf8'));
-    return typeof value === 'object' && value !== null ? { ...value } : undefined;
-  } catch (error) {
-    if (error instanceof SyntaxError) return undefined;
-    throw error;
-  }
 }

@@ -2,6 +2,7 @@
  * Reads a request body like Go's streaming decoder. It uses the first JSON value, ignores the rest of the body, and
  * keeps 64-bit integers exact. `JSON.parse` does none of this.
  */
+import { setOwn } from '../../base/own-members.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { WireValue } from '../../base/wire-value.ts';
 
@@ -43,8 +44,7 @@ class Reader {
     if (depth > depthLimit) throw new JsonError(`nested deeper than ${depthLimit} levels`);
     if (++this.values > valueLimit) throw new JsonError(`more than ${valueLimit} values`);
     this.blanks();
-    const c = this.text[this.at];
-    switch (c) {
+    switch (this.text[this.at]) {
       case '{':
         return this.object(depth);
       case '[':
@@ -58,7 +58,7 @@ class Reader {
       case 'n':
         return this.word('null', null);
       default:
-        return this.number(c);
+        return this.number();
     }
   }
 
@@ -72,54 +72,37 @@ class Reader {
     return value;
   }
 
+  /** Skips blanks, and then `character` if it comes next. Returns whether it did. */
+  private skip(character: string): boolean {
+    this.blanks();
+    if (this.text[this.at] !== character) return false;
+    this.at++;
+    return true;
+  }
+
   private object(depth: number): WireValue {
     const members: Record<string, WireValue> = {};
     this.at++;
-    this.blanks();
-    if (this.text[this.at] === '}') {
-      this.at++;
-      return members;
-    }
-    for (;;) {
+    if (this.skip('}')) return members;
+    do {
       this.blanks();
       if (this.text[this.at] !== '"') throw this.unexpected('looking for beginning of object key string');
       const key = this.string();
-      this.blanks();
-      if (this.text[this.at] !== ':') throw this.unexpected('after object key');
-      this.at++;
-      const value = this.value(depth + 1);
-      // A property named __proto__ must not change the prototype.
-      Object.defineProperty(members, key, { value, enumerable: true, configurable: true, writable: true });
-      this.blanks();
-      const next = this.text[this.at];
-      if (next === '}') {
-        this.at++;
-        return members;
-      }
-      if (next !== ',') throw this.unexpected('after object key:value pair');
-      this.at++;
-    }
+      if (!this.skip(':')) throw this.unexpected('after object key');
+      setOwn(members, key, this.value(depth + 1));
+    } while (this.skip(','));
+    if (!this.skip('}')) throw this.unexpected('after object key:value pair');
+    return members;
   }
 
   private list(depth: number): WireValue {
     const items: WireValue[] = [];
     this.at++;
-    this.blanks();
-    if (this.text[this.at] === ']') {
-      this.at++;
-      return items;
-    }
-    for (;;) {
-      items.push(this.value(depth + 1));
-      this.blanks();
-      const next = this.text[this.at];
-      if (next === ']') {
-        this.at++;
-        return items;
-      }
-      if (next !== ',') throw this.unexpected('after array element');
-      this.at++;
-    }
+    if (this.skip(']')) return items;
+    do items.push(this.value(depth + 1));
+    while (this.skip(','));
+    if (!this.skip(']')) throw this.unexpected('after array element');
+    return items;
   }
 
   private string(): string {
@@ -142,13 +125,10 @@ class Reader {
     throw new JsonError('unexpected end of JSON input');
   }
 
-  private number(c: string | undefined): WireValue {
+  private number(): WireValue {
     numberPattern.lastIndex = this.at;
     const match = numberPattern.exec(this.text);
-    if (match === null) {
-      if (c === undefined) throw new JsonError('unexpected end of JSON input');
-      throw this.unexpected('looking for beginning of value');
-    }
+    if (match === null) throw this.unexpected('looking for beginning of value');
     this.at = numberPattern.lastIndex;
     const text = match[0];
     if (match[1] !== undefined || match[2] !== undefined) return Number(text);

@@ -1,3 +1,5 @@
+import { decodePath } from './clean-path.ts';
+
 /**
  * Query parameters, decoded as in Go: `+` is a space. For a repeated key, `get` returns the first value and `all`
  * returns every value.
@@ -14,7 +16,6 @@ const kept = new Map<string, Query>();
 const keptLimit = 32;
 
 export function parseQuery(text: string): Query {
-  if (text === '') return emptyQuery;
   const known = kept.get(text);
   if (known !== undefined) return known;
   const query = readQuery(text);
@@ -47,14 +48,6 @@ export function withoutPassword(uri: string): string {
   return `${uri.slice(0, mark)}?${shown.join('&')}`;
 }
 
-const emptyQuery: Query = { get: () => '', all: () => [], entries: () => [] };
-
 function decode(text: string): string {
-  const blanks = text.includes('+') ? text.replaceAll('+', ' ') : text;
-  if (!blanks.includes('%')) return blanks;
-  try {
-    return decodeURIComponent(blanks);
-  } catch {
-    return blanks;
-  }
+  return decodePath(text.replaceAll('+', ' '));
 }

@@ -1,7 +1,9 @@
 /** Sends queries and writes to one InfluxDB 1.x installation, using the first of its URLs that responds. */
 import type { InfluxFailure } from '../../pipeline/environment.ts';
 import { streamAnswer } from './answer-stream.ts';
+import { isObject } from '../../base/shape.ts';
 import { err, ok, type Result } from '../../base/result.ts';
+import { jsonObject } from '../http/json-object.ts';
 import type { ClientTls, HttpSender, OutgoingOutcome, OutgoingRequest } from '../outgoing/http-sender.ts';
 import { readTls, type TlsPaths } from '../outgoing/read-tls.ts';
 
@@ -149,8 +151,9 @@ function outgoing(
 }
 
 function readAnswer(status: number, body: string): Result<readonly InfluxSeries[], string> {
-  const answer = parse(body);
-  if (status !== 200 || answer === undefined) return err(errorOf(status, body));
+  const parsed = jsonObject(body);
+  if (status !== 200 || !parsed.ok) return err(errorOf(status, body));
+  const answer = parsed.value;
   if (typeof answer['error'] === 'string') return err(answer['error']);
   const series: InfluxSeries[] = [];
   for (const result of listOf(answer['results'])) {
@@ -168,24 +171,13 @@ function readAnswer(status: number, body: string): Result<readonly InfluxSeries[
 }
 
 function errorOf(status: number, body: string): string {
-  const error = parse(body)?.['error'];
+  const parsed = jsonObject(body);
+  const error = parsed.ok ? parsed.value['error'] : undefined;
   return typeof error === 'string' ? error : `invalid response: code ${status}: body: ${body.slice(0, 200).trim()}`;
 }
 
-function parse(body: string): Readonly<Record<string, unknown>> | undefined {
-  try {
-    const value: unknown = JSON.parse(body);
-    return typeof value === 'object' && value !== null ? { ...value } : undefined;
-  } catch (error) {
-    if (error instanceof SyntaxError) return undefined;
-    throw error;
-  }
-}
-
 function listOf(value: unknown): readonly Readonly<Record<string, unknown>>[] {
-  return Array.isArray(value)
-    ? value.filter((item): item is Record<string, unknown> => typeof item === 'object' && item !== null)
-    : [];
+  return Array.isArray(value) ? value.filter(isObject) : [];
 }
 
 /** Quotes an identifier for InfluxQL. */

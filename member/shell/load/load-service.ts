@@ -13,14 +13,15 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import type { HandlerSpec } from '../../alerts/event.ts';
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
-import type { JsonValue, StoreWrite } from '../../base/store.ts';
+import type { StoreWrite } from '../../base/store.ts';
 import { handlerDefinition, taskDefinition, type LoadedHandler } from '../../tasks/load/definition.ts';
 import { filesToLoad, loadFolders, type LoadedFile, type LoadFolder } from '../../tasks/load/loaded-file.ts';
 import { itemKey, itemOfRow, loadTable, rowOfItem, type LoadedItem } from '../../tasks/load/loaded-items.ts';
-import type { WireObject } from '../../base/wire-value.ts';
+import { plainJson, type WireObject } from '../../base/wire-value.ts';
 import type { TaskApi } from '../http/routes/tasks.ts';
 import { createTopicHandler, replaceTopicHandler, type TopicApi } from '../http/routes/topics.ts';
 import type { Logger } from '../log/log.ts';
@@ -324,15 +325,7 @@ function isMissing(error: unknown): boolean {
   return error instanceof Error && 'code' in error && error.code === 'ENOENT';
 }
 
-function isSame(held: HandlerSpec, body: WireObject): boolean {
-  return held.kind === body['kind'] && held.match === body['match'] && textOf(held.options) === textOf(body['options']);
-}
-
-/** Returns the same string for equal values, regardless of property order. */
-function textOf(value: JsonValue | WireObject[string] | undefined): string {
-  return JSON.stringify(value, (_key, member: unknown) => {
-    if (typeof member === 'bigint') return Number(member);
-    if (typeof member !== 'object' || member === null || Array.isArray(member)) return member;
-    return Object.fromEntries(Object.entries(member).toSorted(([a], [b]) => (a < b ? -1 : 1)));
-  });
+function isSame(held: HandlerSpec, { kind, match, options }: WireObject): boolean {
+  if (held.kind !== kind || held.match !== match || options === undefined) return false;
+  return isDeepStrictEqual(held.options, plainJson(options));
 }
