@@ -1,11 +1,10 @@
 /**
  * Reads the values in sideload files in the same way as Kapacitor 1.5.4, which parses YAML 1.1 and converts it to JSON.
  */
-import { parseAllDocuments } from 'yaml';
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { SideloadValue } from '../../pipeline/node-ports.ts';
-import { goTags } from '../yaml/go-tags.ts';
+import { firstDocument } from '../yaml/go-yaml.ts';
 
 export type Values = ReadonlyMap<string, SideloadValue>;
 
@@ -36,16 +35,9 @@ function json(text: string): Result<Values, string> {
   return ok(new Map(Object.entries(parsed).map(([key, value]) => [key, valueOf(value)])));
 }
 
-/** Only the first document is used. */
 function yaml(text: string): Result<Values, string> {
-  const documents = parseAllDocuments(text, {
-    version: '1.1',
-    customTags: goTags,
-    uniqueKeys: false,
-    logLevel: 'silent',
-  });
-  const [first] = documents;
-  if (first === undefined || !('toJS' in first)) return ok(none);
+  const first = firstDocument(text, { uniqueKeys: false });
+  if (first === undefined) return ok(none);
   const [problem] = first.errors;
   if (problem !== undefined) return err(`yaml: ${problem.message.split('\n')[0] ?? ''}`);
   let content: unknown;
@@ -73,20 +65,11 @@ function notJson(value: unknown): string | undefined {
     const name = Number.isNaN(value) ? 'NaN' : value > 0 ? '+Inf' : '-Inf';
     return `json: unsupported value: ${name}`;
   }
-  if (Array.isArray(value)) return firstOf(value, notJson);
+  if (Array.isArray(value)) return value.map(notJson).find(Boolean);
   if (!(value instanceof Map)) return undefined;
   const isScalar = (key: unknown): boolean => ['string', 'number', 'boolean'].includes(typeof key);
-  return firstOf(value, ([key, held]) =>
-    isScalar(key) ? notJson(held) : 'a map key must be a string, a number or a boolean',
-  );
-}
-
-function firstOf<T>(items: Iterable<T>, problem: (item: T) => string | undefined): string | undefined {
-  for (const item of items) {
-    const found = problem(item);
-    if (found !== undefined) return found;
-  }
-  return undefined;
+  const wrongKey = 'a map key must be a string, a number or a boolean';
+  return Array.from(value, ([key, held]) => (isScalar(key) ? notJson(held) : wrongKey)).find(Boolean);
 }
 
 function notAMap(value: unknown): string {

@@ -1,5 +1,10 @@
-/** Interprets YAML scalars according to YAML 1.1, like the library that Kapacitor 1.5.4 uses. */
-import type { ScalarTag, Tags } from 'yaml';
+/** Parses YAML 1.1 like the library that Kapacitor 1.5.4 uses. */
+import { parseAllDocuments, type Document, type ParseOptions, type ScalarTag, type Tags } from 'yaml';
+
+/** Returns the first document in the text, or undefined if there is none. The others are ignored. */
+export function firstDocument(text: string, options: ParseOptions): Document | undefined {
+  return parseAllDocuments(text, { ...options, version: '1.1', customTags: goTags, logLevel: 'silent' })[0];
+}
 
 const notKnownToGo: ReadonlySet<string> = new Set(
   ['omap', 'pairs', 'set', 'timestamp', 'binary'].map((name) => `tag:yaml.org,2002:${name}`),
@@ -9,7 +14,7 @@ const notKnownToGo: ReadonlySet<string> = new Set(
  * Adjusts the YAML tags to match Go's parser: there are no base-60 numbers, dates stay strings, `!!binary` values are
  * decoded to text, and octal numbers may begin with `0o`.
  */
-export function goTags(tags: Tags): Tags {
+function goTags(tags: Tags): Tags {
   const kept = tags.filter((tag) => {
     if (typeof tag === 'string') return true;
     return !notKnownToGo.has(tag.tag ?? '') && !('format' in tag && tag.format === 'TIME');
