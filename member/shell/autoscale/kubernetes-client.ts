@@ -2,15 +2,8 @@
 import { err, ok, type Result } from '../../base/result.ts';
 import type { ScaledResource } from '../../pipeline/node-ports.ts';
 import { jsonObject } from '../http/json-object.ts';
-import type { ClientTls, HttpSender, OutgoingOutcome } from '../outgoing/http-sender.ts';
-import { askInTurn, below, textBelow, type ScalingClient } from './scaling-client.ts';
-
-export interface KubernetesOptions {
-  readonly servers: readonly string[];
-  readonly token: string;
-  readonly tls: ClientTls | undefined;
-  readonly sender: HttpSender;
-}
+import type { OutgoingOutcome } from '../outgoing/http-sender.ts';
+import { askInTurn, below, textBelow, type ScalingClient, type ServersOptions } from './scaling-client.ts';
 
 interface Scale {
   readonly replicas: number;
@@ -21,9 +14,10 @@ interface Scale {
 
 const namespaces = '/apis/extensions/v1beta1/namespaces';
 
-export function createKubernetesClient(options: KubernetesOptions): ScalingClient {
-  const { servers, token, tls, sender } = options;
-  const ask = askInTurn({ servers, headers: { Authorization: `Bearer ${token}` }, tls, sender });
+export function createKubernetesClient(
+  options: Omit<ServersOptions, 'headers'> & { readonly token: string },
+): ScalingClient {
+  const ask = askInTurn({ ...options, headers: { Authorization: `Bearer ${options.token}` } });
 
   const scaleOf = async (resource: ScaledResource): Promise<Result<Scale, string>> => {
     const answer = accepted(await ask({ method: 'GET', path: pathOf(resource) }));

@@ -30,10 +30,13 @@ export interface ServersOptions {
 /** The request timeout, so that an unresponsive server can't block a task forever. Kapacitor 1.5.4 has none. */
 export const timeoutMs = 30_000;
 
-export type Ask = (exchange: Exchange) => Promise<OutgoingOutcome>;
-
 /** Returns a function that sends requests to the servers in round-robin order. */
-export function askInTurn({ servers, headers, tls, sender }: ServersOptions): Ask {
+export function askInTurn({
+  servers,
+  headers,
+  tls,
+  sender,
+}: ServersOptions): (exchange: Exchange) => Promise<OutgoingOutcome> {
   let turn = 0;
   return (exchange) => {
     turn = (turn + 1) % Math.max(1, servers.length);
@@ -43,7 +46,7 @@ export function askInTurn({ servers, headers, tls, sender }: ServersOptions): As
       headers: { ...headers, ...exchange.headers },
       body: exchange.body ?? '',
       timeoutMs,
-      ...(tls === undefined ? {} : { tls }),
+      tls,
     });
   };
 }

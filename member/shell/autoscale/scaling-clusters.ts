@@ -9,7 +9,7 @@ import { createKubernetesClient } from './kubernetes-client.ts';
 import type { ScalingClient } from './scaling-client.ts';
 import { createSwarmClient } from './swarm-client.ts';
 import type { HttpSender } from '../outgoing/http-sender.ts';
-import { readTls } from '../outgoing/read-tls.ts';
+import { readTls, sslOptions } from '../outgoing/read-tls.ts';
 import { systemClock } from '../time/system-clock.ts';
 
 export interface ScalingClusters {
@@ -116,12 +116,7 @@ function fromWithin(
 }
 
 const makeSwarm: Make<'swarm'> = (element, { sender }) => {
-  const tls = readTls({
-    ca: element['ssl-ca'],
-    cert: element['ssl-cert'],
-    key: element['ssl-key'],
-    isInsecure: element['insecure-skip-verify'],
-  });
+  const tls = readTls(sslOptions(element));
   if (!tls.ok) return err(`failed to create swarm client config: ${tls.error}`);
   return ok(createSwarmClient({ servers: element.servers, tls: tls.value, sender }));
 };

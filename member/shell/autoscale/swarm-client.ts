@@ -2,14 +2,8 @@
 import { err, ok, type Result } from '../../base/result.ts';
 import { isObject } from '../../base/shape.ts';
 import { jsonObject } from '../http/json-object.ts';
-import type { ClientTls, HttpSender, OutgoingOutcome } from '../outgoing/http-sender.ts';
-import { askInTurn, below, textBelow, type ScalingClient } from './scaling-client.ts';
-
-export interface SwarmOptions {
-  readonly servers: readonly string[];
-  readonly tls: ClientTls | undefined;
-  readonly sender: HttpSender;
-}
+import type { OutgoingOutcome } from '../outgoing/http-sender.ts';
+import { askInTurn, below, textBelow, type ScalingClient, type ServersOptions } from './scaling-client.ts';
 
 interface Service {
   readonly id: string;
@@ -24,8 +18,8 @@ interface Service {
   readonly replicas: number;
 }
 
-export function createSwarmClient({ servers, tls, sender }: SwarmOptions): ScalingClient {
-  const ask = askInTurn({ servers, headers: {}, tls, sender });
+export function createSwarmClient(options: Omit<ServersOptions, 'headers'>): ScalingClient {
+  const ask = askInTurn({ ...options, headers: {} });
 
   const serviceOf = async (name: string): Promise<Result<Service, string>> => {
     const path = `/v1.30/services/${encodeURIComponent(name)}`;

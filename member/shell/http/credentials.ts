@@ -27,6 +27,11 @@ export function readCredentials(authorization: string | undefined, query: Query)
   return err('unable to parse authentication credentials');
 }
 
+/** The value of an `Authorization` header for basic authentication. */
+export function basicAuthorization(name: string, password: string): string {
+  return `Basic ${Buffer.from(`${name}:${password}`).toString('base64')}`;
+}
+
 /** Undefined if the header does not use basic authentication. */
 function readBasic(authorization: string): { readonly name: string; readonly password: string } | undefined {
   const match = /^basic (.+)$/i.exec(authorization);

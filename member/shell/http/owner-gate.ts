@@ -9,6 +9,7 @@ import { readFile } from 'node:fs/promises';
 import type { IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
 import { isOwnCaller } from '../../base/caller.ts';
+import { basicAuthorization } from './credentials.ts';
 
 export const ownerRefusal =
   "only the user who runs this member may call this, and the system can't confirm that you are that user;  " +
@@ -26,7 +27,7 @@ export class OwnerGate {
   private readonly callers = new WeakMap<Socket, Promise<boolean>>();
 
   constructor(secret: string) {
-    this.credentials = digest(`Basic ${Buffer.from(`lab:${secret}`).toString('base64')}`);
+    this.credentials = digest(basicAuthorization('lab', secret));
   }
 
   /** Whether the request's Authorization header contains `[http] owner-secret`. */

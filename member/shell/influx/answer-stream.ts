@@ -1,7 +1,7 @@
 /** Reads the chunked response to a query line by line, from the first URL that responds. */
 import { setTimeout as delay } from 'node:timers/promises';
+import type { AnswerReceiver } from '../../pipeline/environment.ts';
 import type { HttpSender, OutgoingRequest } from '../outgoing/http-sender.ts';
-import type { AnswerLines } from './influx-client.ts';
 
 export interface AnswerStreamOptions {
   readonly sender: HttpSender;
@@ -10,7 +10,7 @@ export interface AnswerStreamOptions {
   /** Builds the request. Called once for each URL that is tried. */
   readonly request: () => OutgoingRequest;
   readonly nextUrl: () => void;
-  readonly lines: AnswerLines;
+  readonly lines: AnswerReceiver;
   readonly errorOf: (status: number, body: string) => string;
 }
 

@@ -16,7 +16,6 @@ test('queries are sent in the URL, with an empty body', async () => {
   };
   const client = createInfluxClient(
     {
-      name: 'n',
       urls: ['http://i:8086/'],
       username: '',
       password: '',

@@ -1,20 +1,21 @@
 /** Sends queries and writes to one InfluxDB 1.x installation, using the first of its URLs that responds. */
-import type { InfluxFailure } from '../../pipeline/environment.ts';
+import type { AnswerReceiver, InfluxFailure } from '../../pipeline/environment.ts';
 import { streamAnswer } from './answer-stream.ts';
 import { isObject } from '../../base/shape.ts';
 import { err, ok, type Result } from '../../base/result.ts';
+import type { TlsOptions } from '../../handlers/ports.ts';
+import { basicAuthorization } from '../http/credentials.ts';
 import { jsonObject } from '../http/json-object.ts';
 import type { ClientTls, HttpSender, OutgoingOutcome, OutgoingRequest } from '../outgoing/http-sender.ts';
-import { readTls, type TlsPaths } from '../outgoing/read-tls.ts';
+import { readTls } from '../outgoing/read-tls.ts';
 
 export interface InfluxSettings {
-  readonly name: string;
   readonly urls: readonly string[];
   readonly username: string;
   readonly password: string;
   /** Null means no limit. */
   readonly timeoutMs: number | null;
-  readonly tls: TlsPaths;
+  readonly tls: TlsOptions;
 }
 
 /** One series from the first result in InfluxDB's response. Values are JSON as sent by InfluxDB. */
@@ -24,20 +25,12 @@ export interface InfluxSeries {
   readonly values: readonly (readonly unknown[])[];
 }
 
-export interface AnswerLines {
-  line(text: string): void;
-  /** Called once after the last line, but not after a cancellation. */
-  done(error: string | null): void;
-  /** Return false to pause reading the response. */
-  hasRoom?(): boolean;
-}
-
 export interface InfluxClient {
   /**
    * Runs a query with a chunked response, in which each line is a JSON document. Returns a function that cancels the
    * query.
    */
-  select(statement: string, lines: AnswerLines): () => void;
+  select(statement: string, lines: AnswerReceiver): () => void;
   query(statement: string, database?: string): Promise<Result<readonly InfluxSeries[], string>>;
   /** Runs a statement that returns no result. */
   execute(statement: string, done: (failure: InfluxFailure | null) => void): void;
@@ -84,10 +77,8 @@ export function createInfluxClient(settings: InfluxSettings, sender: HttpSender)
         done(answer.ok ? null : { message: answer.error, isTransient: isUnable(outcome.status) });
       });
     },
-    async query(statement, database) {
-      const outcome = await request(
-        queryRequest({ q: statement, ...(database === undefined ? {} : { db: database }) }),
-      );
+    async query(statement, database = '') {
+      const outcome = await request(queryRequest({ q: statement, db: database }));
       return outcome.kind === 'failed' ? err(outcome.reason) : readAnswer(outcome.status, outcome.body);
     },
     write(parameters, lines, done) {
@@ -138,7 +129,7 @@ function outgoing(
   { method, path, contentType, body, timeoutMs: ownTimeoutMs }: Asked,
 ): OutgoingRequest {
   const headers: Record<string, string> = { 'User-Agent': 'KapacitorInfluxDBClient' };
-  if (username !== '') headers['Authorization'] = `Basic ${Buffer.from(`${username}:${password}`).toString('base64')}`;
+  if (username !== '') headers['Authorization'] = basicAuthorization(username, password);
   if (contentType !== undefined) headers['Content-Type'] = contentType;
   return {
     method,
@@ -146,7 +137,7 @@ function outgoing(
     headers,
     body,
     timeoutMs: ownTimeoutMs ?? timeoutMs,
-    ...(tls === undefined ? {} : { tls }),
+    tls,
   };
 }
 

@@ -2,16 +2,10 @@
 import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
+import type { ExecAnswer } from '../../handlers/ports.ts';
 
 /** How much of a program's output to keep: enough for an error message. */
 const keptOutputBytes = 64 * 1024;
-
-export interface CommandEnd {
-  /** How the program failed, such as `exit status 3` or `signal: killed`. Empty on success. */
-  readonly failure: string;
-  /** Standard output and error combined. */
-  readonly output: string;
-}
 
 /**
  * Runs a program and kills it when the timeout expires (null means no timeout). Returns an error if the program could
@@ -22,12 +16,12 @@ export function runCommand(command: {
   readonly args: readonly string[];
   readonly input: string;
   readonly limitMs: number | null;
-}): Promise<Result<CommandEnd, string>> {
+}): Promise<Result<ExecAnswer, string>> {
   const { program, limitMs } = command;
   return new Promise((resolve) => {
     let output = '';
     let timer: NodeJS.Timeout | undefined;
-    const finish = (result: Result<CommandEnd, string>): void => {
+    const finish = (result: Result<ExecAnswer, string>): void => {
       clearTimeout(timer);
       resolve(result);
     };
@@ -77,16 +71,12 @@ export function startProgram(
 
 /** Describes how a program exited, using the same messages as Go: `exit status 3`, `signal: killed`. */
 export function endText(code: number | null, signal: NodeJS.Signals | null): string {
-  return signal === null ? `exit status ${code}` : `signal: ${signalName(signal)}`;
+  return signal === null ? `exit status ${code}` : `signal: ${signalNames[signal] ?? signal}`;
 }
 
-/** Go's name for the signal that terminated a program. */
-function signalName(signal: NodeJS.Signals): string {
-  const names: Readonly<Record<string, string>> = {
-    SIGKILL: 'killed',
-    SIGTERM: 'terminated',
-    SIGINT: 'interrupt',
-    SIGSEGV: 'segmentation fault',
-  };
-  return names[signal] ?? signal;
-}
+const signalNames: Readonly<Record<string, string>> = {
+  SIGKILL: 'killed',
+  SIGTERM: 'terminated',
+  SIGINT: 'interrupt',
+  SIGSEGV: 'segmentation fault',
+};

@@ -1,37 +1,22 @@
 /** Appends to a file for the `log` handler. The file is reopened for each write, so that it can be moved or rotated. */
-import { open } from 'node:fs/promises';
+import { appendFile } from 'node:fs/promises';
 import { errorText } from '../../base/error-text.ts';
+import { err, ok, type Result } from '../../base/result.ts';
+import type { AppendRequest } from '../../handlers/ports.ts';
 
 /** `mode` and the process's umask determine the mode of a new file. Writes to the same path happen in order. */
-export function createFileAppender(): (
-  path: string,
-  text: string,
-  mode: number,
-  done: (error: string | null) => void,
-) => void {
-  const queues = new Map<string, Promise<void>>();
-  return (path, text, mode, done) => {
-    const before = queues.get(path) ?? Promise.resolve();
-    const mine = before.then(async () => {
-      done(await append(path, text, mode));
-    });
-    queues.set(path, mine);
-    void mine.then(() => {
-      if (queues.get(path) === mine) queues.delete(path);
-    });
+export function createFileAppender(): (request: Omit<AppendRequest, 'port'>) => Promise<Result<null, string>> {
+  const latest = new Map<string, Promise<unknown>>();
+  return async ({ path, body, mode }) => {
+    const appended = Promise.resolve(latest.get(path))
+      .then(() => appendFile(path, body, { mode }))
+      .then(
+        () => ok(null),
+        (error: unknown) => err(`failed to append to ${path}: ${errorText(error)}`),
+      );
+    latest.set(path, appended);
+    const result = await appended;
+    if (latest.get(path) === appended) latest.delete(path);
+    return result;
   };
-}
-
-async function append(path: string, text: string, mode: number): Promise<string | null> {
-  try {
-    const file = await open(path, 'a', mode);
-    try {
-      await file.appendFile(text);
-    } finally {
-      await file.close();
-    }
-    return null;
-  } catch (error) {
-    return `failed to append to ${path}: ${errorText(error)}`;
-  }
 }

@@ -23,7 +23,6 @@ export interface OpenHandlerPorts extends HandlerPorts {
 }
 
 export function createHandlerPorts(sender: HttpSender): OpenHandlerPorts {
-  const append = createFileAppender();
   const [mail, mqtt, kafka] = [createMailSender(), createMqttSender(), createKafkaSender()];
   return {
     http: (request, limitMs) => sendHttp(sender, request, limitMs),
@@ -31,11 +30,8 @@ export function createHandlerPorts(sender: HttpSender): OpenHandlerPorts {
       const answer = await sendTcp({ address, text: body, timeoutMs: limitMs ?? usualLimitMs, isAnswered });
       return answer.ok ? ok({ text: answer.value }) : answer;
     },
-    append: ({ path, body, mode }) =>
-      new Promise((resolve) => {
-        append(path, body, mode, (error) => resolve(error === null ? ok(null) : err(error)));
-      }),
-    exec: ({ program, args, input }, limitMs) => runCommand({ program, args, input, limitMs }),
+    append: createFileAppender(),
+    exec: (request, limitMs) => runCommand({ ...request, limitMs }),
     mail: (request, limitMs) => settled(mail.send(request, limitMs ?? usualLimitMs)),
     mqtt: (request, limitMs) => settled(mqtt.send(request, limitMs ?? usualLimitMs)),
     kafka: (request, limitMs) => settled(kafka.send(request, limitMs ?? usualLimitMs)),
@@ -71,7 +67,7 @@ async function sendHttp(
     body,
     timeoutMs: Math.min(timeoutMs ?? Infinity, limitMs ?? usualLimitMs),
     keptBodyBytes: keptAnswerBytes,
-    ...(tls.value === undefined ? {} : { tls: tls.value }),
+    tls: tls.value,
   });
   if (outcome.kind !== 'failed') return ok({ status: outcome.status, body: outcome.body });
   // Strip the query string from the error message, because it may contain a secret key.

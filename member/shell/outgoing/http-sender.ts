@@ -9,7 +9,7 @@ import {
   type IncomingMessage,
   type RequestOptions,
 } from 'node:http';
-import { Agent as HttpsAgent, request as httpsRequest, type AgentOptions as HttpsAgentOptions } from 'node:https';
+import { Agent as HttpsAgent, request as httpsRequest } from 'node:https';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { urlToHttpOptions } from 'node:url';
 import { errorText } from '../../base/error-text.ts';
@@ -23,7 +23,7 @@ export interface OutgoingRequest {
   readonly body: string | Uint8Array;
   /** Milliseconds. Null means no limit. */
   readonly timeoutMs: number | null;
-  readonly tls?: ClientTls;
+  readonly tls?: ClientTls | undefined;
   /**
    * Receives the response body in chunks if the status is 200. The result's body is then empty. The next chunk is read
    * only after the returned promise has resolved.
@@ -77,41 +77,35 @@ interface Target extends RequestOptions {
 
 /**
  * Creates a lookup from URL to `Target`. Recent results are cached, because handlers post to the same URLs repeatedly.
- * For an invalid URL, `of` returns an error message instead.
+ * For an invalid URL, it returns an error message instead.
  */
-function createTargets(environment: Environment): { of(url: string): Target | string } {
+function createTargets(environment: Environment): (url: string) => Target | string {
   let kept = new Map<string, Target>();
-  return {
-    of(url) {
-      const known = kept.get(url);
-      if (known !== undefined) return known;
-      if (!URL.canParse(url)) return `parse ${hidePasswords(url)}: invalid URL`;
-      const parsed = new URL(url);
-      if (parsed.protocol !== 'http:' && parsed.protocol !== 'https:')
-        return `unsupported protocol scheme ${JSON.stringify(parsed.protocol.slice(0, -1))}`;
-      const { protocol, hostname, port, path, auth } = urlToHttpOptions(parsed);
-      const proxy = proxyFor(parsed, environment);
-      const target: Target =
-        proxy !== null && protocol === 'http:'
-          ? {
-              protocol,
-              hostname: proxy.hostname,
-              port: proxy.port,
-              auth,
-              tunnel: null,
-              path: `http://${parsed.host}${path ?? '/'}`,
-              proxyHeaders: { Host: parsed.host, ...proxyHeaders(proxy) },
-            }
-          : { protocol, hostname, port, path, auth, proxyHeaders: {}, tunnel: proxy };
-      if (kept.size === keptTargets) kept = new Map();
-      kept.set(url, target);
-      return target;
-    },
+  return (url) => {
+    const known = kept.get(url);
+    if (known !== undefined) return known;
+    if (!URL.canParse(url)) return `parse ${hidePasswords(url)}: invalid URL`;
+    const parsed = new URL(url);
+    if (parsed.protocol !== 'http:' && parsed.protocol !== 'https:')
+      return `unsupported protocol scheme ${JSON.stringify(parsed.protocol.slice(0, -1))}`;
+    const { protocol, hostname, port, path, auth } = urlToHttpOptions(parsed);
+    const proxy = proxyFor(parsed, environment);
+    const target: Target =
+      proxy !== null && protocol === 'http:'
+        ? {
+            protocol,
+            hostname: proxy.hostname,
+            port: proxy.port,
+            auth,
+            tunnel: null,
+            path: `http://${parsed.host}${path ?? '/'}`,
+            proxyHeaders: { Host: parsed.host, ...proxyHeaders(proxy) },
+          }
+        : { protocol, hostname, port, path, auth, proxyHeaders: {}, tunnel: proxy };
+    if (kept.size === keptTargets) kept = new Map();
+    kept.set(url, target);
+    return target;
   };
-}
-
-function tlsOf(tls: ClientTls | undefined): HttpsAgentOptions {
-  return { rejectUnauthorized: tls?.isInsecure !== true, ca: tls?.ca, cert: tls?.cert, key: tls?.key };
 }
 
 /**
@@ -135,13 +129,21 @@ const usualKeptBytes = 16 * 1024 * 1024;
 /** Creates an HTTP sender that takes its proxy settings from `environment`. */
 export function createHttpSender(environment: Environment = process.env): HttpSender {
   const plain = new HttpAgent({ keepAlive: true });
-  const targets = createTargets(environment);
+  const targetOf = createTargets(environment);
   const secure = new Map<string, HttpsAgent>();
   const newAgent = (tls: ClientTls | undefined, tunnel: Proxy | null, keepAlive: boolean): HttpsAgent => {
-    const options = { keepAlive, ...tlsOf(tls) };
+    const options = {
+      keepAlive,
+      rejectUnauthorized: tls?.isInsecure !== true,
+      ca: tls?.ca,
+      cert: tls?.cert,
+      key: tls?.key,
+    };
     return tunnel === null ? new HttpsAgent(options) : new TunnelAgent(tunnel, options);
   };
-  const agentOf = (tls: ClientTls | undefined, tunnel: Proxy | null): HttpsAgent => {
+  const agentOf = (tls: ClientTls | undefined, { protocol, tunnel }: Target, isRetry: boolean): HttpAgent => {
+    if (protocol === 'http:') return isRetry ? new HttpAgent() : plain;
+    if (isRetry) return newAgent(tls, tunnel, false);
     const key = tls === undefined && tunnel === null ? '' : JSON.stringify([tls, tunnel]);
     let agent = secure.get(key);
     if (agent === undefined) {
@@ -152,23 +154,15 @@ export function createHttpSender(environment: Environment = process.env): HttpSe
   };
 
   const send = (request: OutgoingRequest, done: (outcome: OutgoingOutcome) => void, isRetry = false): void => {
-    const target = targets.of(request.url);
+    const target = targetOf(request.url);
     if (typeof target === 'string') {
       queueMicrotask(() => done({ kind: 'failed', reason: target }));
       return;
     }
     let outgoing: ClientRequest;
     try {
-      outgoing =
-        target.protocol === 'http:'
-          ? httpRequest(optionsOf(request, target, isRetry ? new HttpAgent() : plain))
-          : httpsRequest(
-              optionsOf(
-                request,
-                target,
-                isRetry ? newAgent(request.tls, target.tunnel, false) : agentOf(request.tls, target.tunnel),
-              ),
-            );
+      const options = optionsOf(request, target, agentOf(request.tls, target, isRetry));
+      outgoing = target.protocol === 'http:' ? httpRequest(options) : httpsRequest(options);
     } catch (error) {
       // The runtime rejected a header, so the request was never sent.
       queueMicrotask(() => done({ kind: 'failed', reason: errorText(error) }));

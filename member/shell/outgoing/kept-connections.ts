@@ -2,6 +2,14 @@
  * Persistent connections to servers that accept multiple messages per connection. Each is reused for the next message
  * to the same server with the same settings. It is closed after an idle timeout, or when a message fails.
  */
+import type { DeliveryAnswer } from '../../handlers/ports.ts';
+
+/** Sends messages over persistent connections. */
+export interface KeptSender<Request> {
+  /** Rejects if the server can't be reached. */
+  send(request: Request, limitMs: number): Promise<DeliveryAnswer>;
+  close(): void;
+}
 
 interface Kept<Connection> {
   readonly connection: Promise<Connection>;

@@ -43,13 +43,7 @@ export function keptInflux(port: InfluxPort, { isKept, logger }: Keeping): Influ
 }
 
 export function keptScaling(port: AutoscalePort, { isKept, logger }: Keeping): AutoscalePort {
-  return {
-    cluster(system, id) {
-      const real = isKept() ? null : port.cluster(system, id);
-      if (real !== null) return real;
-      return ok(recordingCluster(logger, system));
-    },
-  };
+  return { cluster: (system, id) => (isKept() ? ok(recordingCluster(logger, system)) : port.cluster(system, id)) };
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Sends mail over SMTP. The library is loaded when the first message is sent. */
-import type { DeliveryAnswer, MailRequest } from '../../handlers/ports.ts';
-import { KeptConnections } from './kept-connections.ts';
+import type { MailRequest } from '../../handlers/ports.ts';
+import { KeptConnections, type KeptSender } from './kept-connections.ts';
 
 const implicitTlsPort = 465;
 const dialLimitMs = 30_000;
@@ -8,13 +8,7 @@ const dialLimitMs = 30_000;
 type Server = Omit<MailRequest['server'], 'idleMs'>;
 type Transport = Awaited<ReturnType<typeof open>>;
 
-export interface MailSender {
-  /** Rejects if the server can't be reached. */
-  send(request: MailRequest, limitMs: number): Promise<DeliveryAnswer>;
-  close(): void;
-}
-
-export function createMailSender(): MailSender {
+export function createMailSender(): KeptSender<MailRequest> {
   const connections = new KeptConnections<Server, Transport>(open, (transport) => transport.close());
   return {
     send: ({ server: { idleMs, ...server }, message }, limitMs) =>

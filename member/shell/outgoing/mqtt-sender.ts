@@ -1,7 +1,7 @@
 /** Sends messages to MQTT brokers. The library is loaded when the first message is sent. */
 import type { MqttClient } from 'mqtt';
 import type { DeliveryAnswer, MqttRequest } from '../../handlers/ports.ts';
-import { KeptConnections } from './kept-connections.ts';
+import { KeptConnections, type KeptSender } from './kept-connections.ts';
 import { tlsSettings } from './read-tls.ts';
 
 const dialLimitMs = 30_000;
@@ -16,13 +16,7 @@ interface Broker {
   readonly lost: Promise<never>;
 }
 
-export interface MqttSender {
-  /** Rejects if the broker can't be reached. */
-  send(request: MqttRequest, limitMs: number): Promise<DeliveryAnswer>;
-  close(): void;
-}
-
-export function createMqttSender(): MqttSender {
+export function createMqttSender(): KeptSender<MqttRequest> {
   const connections = new KeptConnections<MqttRequest['server'], Broker>(open, ({ client }) => client.end(true));
   return {
     send: ({ server, message }, limitMs) =>

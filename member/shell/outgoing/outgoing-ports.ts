@@ -6,8 +6,10 @@ import { err, ok, type Result } from '../../base/result.ts';
 import type { MemberConfig } from '../../config/config.ts';
 import type { Inbox } from '../../handlers/environment.ts';
 import type { HttpPort, InfluxFailure, InfluxPort } from '../../pipeline/environment.ts';
+import { basicAuthorization } from '../http/credentials.ts';
 import { createInfluxClient, type InfluxClient, type InfluxSettings } from '../influx/influx-client.ts';
 import type { HttpSender } from './http-sender.ts';
+import { sslOptions } from './read-tls.ts';
 import { sendTcp } from './tcp-sender.ts';
 import { isThisComputer } from './this-computer.ts';
 
@@ -31,9 +33,7 @@ export function endpointOf(config: MemberConfig, name: string): Endpoint | undef
   const { username, password } = element['basic-auth'];
   const authorization =
     typeof username === 'string' && username !== ''
-      ? {
-          Authorization: `Basic ${Buffer.from(`${username}:${typeof password === 'string' ? password : ''}`).toString('base64')}`,
-        }
+      ? { Authorization: basicAuthorization(username, typeof password === 'string' ? password : '') }
       : {};
   return {
     url: element.url,
@@ -111,39 +111,25 @@ export function createHttpPort(sender: HttpSender, config: () => MemberConfig, m
         queueMicrotask(() => done({ kind: 'failed', reason: 'the endpoint is no longer configured' }));
         return;
       }
-      sender.send(
-        {
-          method: 'POST',
-          url,
-          headers: {
-            'Content-Type': 'application/json',
-            ...endpoint?.headers,
-            ...request.headers,
-            'X-Kapacitor-Member': memberId(),
-          },
-          body: request.body,
-          timeoutMs: request.timeoutNs === 0n ? null : Number(request.timeoutNs / 1_000_000n),
-        },
-        (outcome) =>
-          done(outcome.kind === 'answer' ? { kind: 'answer', status: outcome.status, body: outcome.body } : outcome),
-      );
+      const headers = {
+        'Content-Type': 'application/json',
+        ...endpoint?.headers,
+        ...request.headers,
+        'X-Kapacitor-Member': memberId(),
+      };
+      const timeoutMs = request.timeoutNs === 0n ? null : Number(request.timeoutNs / 1_000_000n);
+      sender.send({ method: 'POST', url, headers, body: request.body, timeoutMs }, done);
     },
   };
 }
 
 function influxSettings(element: MemberConfig['influxdb'][number]): InfluxSettings {
   return {
-    name: element.name,
     urls: element.urls,
     username: element.username,
     password: element.password,
     timeoutMs: element.timeout === 0n ? null : Number(element.timeout / 1_000_000n),
-    tls: {
-      ca: element['ssl-ca'],
-      cert: element['ssl-cert'],
-      key: element['ssl-key'],
-      isInsecure: element['insecure-skip-verify'],
-    },
+    tls: sslOptions(element),
   };
 }
 

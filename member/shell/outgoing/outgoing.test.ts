@@ -4,6 +4,7 @@ import { createServer as createTcpServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
+import { ok } from '../../base/result.ts';
 import { until } from '../testing/until.ts';
 import { runCommand } from './command-runner.ts';
 import { createFileAppender } from './file-appender.ts';
@@ -130,11 +131,9 @@ test('tcp: a missing listener and a malformed address give errors', async () => 
 test('files: lines keep their order, and the mode applies when the file is created', async () => {
   const path = join(folder(), 'alerts.log');
   const append = createFileAppender();
-  const outcomes = await Promise.all(
-    ['a\n', 'b\n', 'c\n'].map((text) => new Promise((resolve) => append(path, text, 0o600, resolve))),
-  );
+  const outcomes = await Promise.all(['a\n', 'b\n', 'c\n'].map((body) => append({ path, body, mode: 0o600 })));
   expect([outcomes, readFileSync(path, 'utf8'), statSync(path).mode & 0o777]).toEqual([
-    [null, null, null],
+    [ok(null), ok(null), ok(null)],
     'a\nb\nc\n',
     0o600,
   ]);
@@ -142,8 +141,8 @@ test('files: lines keep their order, and the mode applies when the file is creat
 
 test('files: a missing folder gives an error', async () => {
   const append = createFileAppender();
-  const error = await new Promise((resolve) => append(join(folder(), 'missing', 'x'), 'a', 0o600, resolve));
-  expect(error).toContain('ENOENT');
+  const result = await append({ path: join(folder(), 'missing', 'x'), body: 'a', mode: 0o600 });
+  expect(result.ok ? '' : result.error).toContain('ENOENT');
 });
 
 test.each<[string, string, number | null, unknown]>([

@@ -1,18 +1,18 @@
 import { readFileSync } from 'node:fs';
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
+import type { MemberConfig } from '../../config/config.ts';
+import type { TlsOptions } from '../../handlers/ports.ts';
 import type { ClientTls } from './http-sender.ts';
 
-/** Paths to certificate files. Empty paths are ignored. */
-export interface TlsPaths {
-  readonly ca: string;
-  readonly cert: string;
-  readonly key: string;
-  readonly isInsecure: boolean;
+/** The TLS options of an `[[influxdb]]` or `[[swarm]]` element. */
+export function sslOptions(element: MemberConfig['influxdb' | 'swarm'][number]): TlsOptions {
+  const { 'ssl-ca': ca, 'ssl-cert': cert, 'ssl-key': key, 'insecure-skip-verify': isInsecure } = element;
+  return { ca, cert, key, isInsecure };
 }
 
 /** Reads the certificate files. Returns undefined if no TLS option is set. */
-export function readTls(paths: TlsPaths): Result<ClientTls | undefined, string> {
+export function readTls(paths: TlsOptions): Result<ClientTls | undefined, string> {
   try {
     const read = (path: string): string => readFileSync(path, 'utf8');
     if (paths.ca === '' && paths.cert === '' && !paths.isInsecure) return ok(undefined);
@@ -31,16 +31,11 @@ export function readTls(paths: TlsPaths): Result<ClientTls | undefined, string> 
  * Reads the certificate files and returns TLS options in the format that Node and the client libraries expect. Throws
  * if a certificate can't be read.
  */
-export function tlsSettings(paths: TlsPaths): TlsSettings {
+export function tlsSettings(
+  paths: TlsOptions,
+): Omit<ClientTls, 'isInsecure'> & { readonly rejectUnauthorized: boolean } {
   const tls = readTls(paths);
   if (!tls.ok) throw new Error(tls.error);
   const { isInsecure = false, ...certificates } = tls.value ?? {};
   return { rejectUnauthorized: !isInsecure, ...certificates };
-}
-
-interface TlsSettings {
-  readonly rejectUnauthorized: boolean;
-  readonly ca?: string;
-  readonly cert?: string;
-  readonly key?: string;
 }

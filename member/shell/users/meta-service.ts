@@ -3,15 +3,17 @@
  * and password hash, and `GET /role` returns role permissions.
  */
 import { err, ok, type Result } from '../../base/result.ts';
+import type { TlsOptions } from '../../handlers/ports.ts';
+import { basicAuthorization } from '../http/credentials.ts';
 import type { HttpSender } from '../outgoing/http-sender.ts';
-import { readTls, type TlsPaths } from '../outgoing/read-tls.ts';
+import { readTls } from '../outgoing/read-tls.ts';
 import { joined, readUsers, rolePermissions, type UserSource } from './user-source.ts';
 
 export interface MetaSettings {
   /** The meta service's address, as `host:port`. */
   readonly address: string;
   readonly usesTls: boolean;
-  readonly tls: TlsPaths;
+  readonly tls: TlsOptions;
   /** The name of an administrator in the meta service. Empty if it requires no credentials. */
   readonly username: string;
   readonly password: string;
@@ -26,7 +28,7 @@ export function openMetaService(settings: MetaSettings, sender: HttpSender): Res
   if (!tls.ok) return err(`[auth] meta-ca, meta-cert or meta-key: ${tls.error}`);
   const { username, password } = settings;
   const headers: Record<string, string> = { Accept: 'application/json' };
-  if (username !== '') headers['Authorization'] = `Basic ${Buffer.from(`${username}:${password}`).toString('base64')}`;
+  if (username !== '') headers['Authorization'] = basicAuthorization(username, password);
 
   /** Sends a GET request. Error messages omit the query parameters, which may contain a password. */
   const get = async (path: string, parameters: Readonly<Record<string, string>>): Promise<Answer> => {
@@ -34,8 +36,7 @@ export function openMetaService(settings: MetaSettings, sender: HttpSender): Res
     const query = new URLSearchParams(parameters).toString();
     let url = `${settings.usesTls ? 'https' : 'http'}://${settings.address}${path}?${query}`;
     for (let redirects = 0; redirects <= mostRedirects; redirects++) {
-      const request = { method: 'GET', url, headers, body: '', timeoutMs, ...(tls.value && { tls: tls.value }) };
-      const outcome = await sender.exchange(request);
+      const outcome = await sender.exchange({ method: 'GET', url, headers, body: '', timeoutMs, tls: tls.value });
       if (outcome.kind === 'failed') return err(`${place}: ${outcome.reason.replace(/^GET \S+:/, `GET ${path}:`)}`);
       if (outcome.status !== 307) return ok(outcome);
       url = outcome.headers['location'] ?? '';
@@ -74,7 +75,4 @@ export function openMetaService(settings: MetaSettings, sender: HttpSender): Res
   });
 }
 
-type Answer = Result<
-  { readonly status: number; readonly body: string; readonly headers: Readonly<Record<string, string>> },
-  string
->;
+type Answer = Result<{ readonly status: number; readonly body: string }, string>;
