@@ -8,8 +8,7 @@ import type { UdfFunction } from '../../config/config.ts';
 import type { UdfReceiver } from '../../pipeline/nodes/udf/udf-port.ts';
 import { endText, startProgram } from '../outgoing/command-runner.ts';
 import { LineSplitter } from './line-splitter.ts';
-import { OutgoingBytes } from './outgoing-bytes.ts';
-import type { OpenUdf, UdfEnds } from './open-udf.ts';
+import { goReason, OpenUdf, type UdfEnds } from './open-udf.ts';
 
 /**
  * A failed write usually means that the process is exiting. Wait this long for the exit, which gives a more precise
@@ -17,15 +16,9 @@ import type { OpenUdf, UdfEnds } from './open-udf.ts';
  */
 const brokenInputMs = 1_000;
 
-export class UdfProcess implements OpenUdf {
-  readonly timeoutMs: number;
+export class UdfProcess extends OpenUdf {
   readonly #child: ChildProcessWithoutNullStreams;
-  readonly #out: OutgoingBytes;
-  readonly #ends: UdfEnds;
-  #receiver: UdfReceiver | undefined;
-  #isGone = false;
   #hasEndedInput = false;
-  #timer: NodeJS.Timeout | undefined;
 
   static start(wanted: UdfFunction, receiver: UdfReceiver, ends: UdfEnds): Result<UdfProcess, string> {
     const started = startProgram(wanted.program, wanted.args, { ...process.env, ...wanted.env });
@@ -33,91 +26,56 @@ export class UdfProcess implements OpenUdf {
   }
 
   private constructor(
-    { program, timeoutNs }: UdfFunction,
+    wanted: UdfFunction,
     child: ChildProcessWithoutNullStreams,
     receiver: UdfReceiver,
     ends: UdfEnds,
   ) {
-    this.timeoutMs = Number(timeoutNs) / 1e6;
-    this.#receiver = receiver;
-    this.#ends = ends;
+    super('process', wanted, receiver, ends);
     this.#child = child;
-    this.#out = new OutgoingBytes(this.#child.stdin, () => this.#receiver?.drained());
-    this.#listen(program);
+    this.input = child.stdin;
+    this.#listen(wanted.program);
   }
 
-  hasRoom(): boolean {
-    return this.#out.hasRoom();
-  }
-
-  write(bytes: Uint8Array): void {
-    this.#out.write(bytes);
-  }
-
-  end(): void {
+  override end(): void {
     this.#hasEndedInput = true;
-    this.#out.end();
-  }
-
-  close(): void {
-    if (this.#receiver === undefined) return;
-    this.#receiver = undefined;
-    if (this.#isGone) return;
-    this.end();
-    clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => {
-      this.#ends.killing('process not responding');
-      this.kill();
-    }, 2 * this.timeoutMs);
+    super.end();
   }
 
   kill(): void {
-    if (!this.#isGone) this.#child.kill('SIGKILL');
+    if (!this.isGone) this.#child.kill('SIGKILL');
   }
 
   #listen(program: string): void {
     const { stdin, stdout, stderr } = this.#child;
-    const lines = new LineSplitter((line) => this.#receiver?.logged(line));
-    this.#child.once('spawn', () => this.#receiver?.opened());
+    const lines = new LineSplitter((line) => this.receiver?.logged(line));
+    this.#child.once('spawn', () => this.receiver?.opened());
     this.#child.on('error', (error: NodeJS.ErrnoException) => {
       // If the process could not be started, report that here instead of waiting for another event.
-      if (this.#child.pid === undefined) this.#gone(startProblem(program, error));
+      if (this.#child.pid === undefined) this.gone(startProblem(program, error));
     });
     this.#child.once('close', (code, signal) => {
       lines.end();
-      this.#gone(code === 0 ? null : `process exited unexpectedly: ${endText(code, signal)}`);
+      this.gone(code === 0 ? null : `process exited unexpectedly: ${endText(code, signal)}`);
     });
     stdin.on('error', (error: NodeJS.ErrnoException) => this.#inputBroke(error));
     // If reading the output fails, the process exits too, and `close` reports the reason.
     for (const output of [stdout, stderr]) output.on('error', () => undefined);
-    stdout.on('data', (bytes: Buffer<ArrayBuffer>) => this.#receiver?.received(bytes));
+    stdout.on('data', (bytes: Buffer<ArrayBuffer>) => this.receiver?.received(bytes));
     stderr.setEncoding('utf8');
     stderr.on('data', (text: string) => lines.feed(text));
   }
 
   #inputBroke(error: NodeJS.ErrnoException): void {
-    if (this.#hasEndedInput || this.#isGone) return;
+    if (this.#hasEndedInput || this.isGone) return;
     const reason = error.code === 'EPIPE' ? 'broken pipe' : error.message;
-    this.#timer ??= setTimeout(() => this.#receiver?.ended(`write error: write |1: ${reason}`), brokenInputMs);
-  }
-
-  #gone(error: string | null): void {
-    if (this.#isGone) return;
-    this.#isGone = true;
-    clearTimeout(this.#timer);
-    this.#ends.gone();
-    this.#receiver?.ended(error);
+    this.timer ??= setTimeout(() => this.receiver?.ended(`write error: write |1: ${reason}`), brokenInputMs);
   }
 }
 
 /** Describes why the program could not start, using the same messages as Go. */
 function startProblem(program: string, error: NodeJS.ErrnoException): string {
-  const reasons: Readonly<Record<string, string>> = {
-    ENOENT: 'no such file or directory',
-    EACCES: 'permission denied',
-    ENOEXEC: 'exec format error',
-  };
   if (error.code === 'ENOENT' && !program.includes('/'))
     return `exec: ${JSON.stringify(program)}: executable file not found in $PATH`;
-  return `fork/exec ${program}: ${reasons[error.code ?? ''] ?? error.message}`;
+  return `fork/exec ${program}: ${goReason(error)}`;
 }
