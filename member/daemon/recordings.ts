@@ -23,7 +23,6 @@ import {
 import type { Task } from '../tasks/task.ts';
 import type { EnvironmentOf } from '../shell/tasks/environments.ts';
 import { systemClock } from '../shell/time/system-clock.ts';
-import { createWakeTimer } from '../shell/tasks/wake-timer.ts';
 
 export interface RecordingsOptions {
   readonly dir: string;
@@ -62,7 +61,6 @@ export function startRecordings(options: RecordingsOptions): Recordings {
     table: new WorkTable({ store, table: replayTable, toRow: rowOfReplay, ofRow: replayOfRow, logger }),
     recordingOf: (id) => recordings.get(id),
     environmentOf: options.environmentOf,
-    createTimer: (runner, settled) => createWakeTimer(runner, systemClock.nowMs, settled),
     nowMs: systemClock.nowMs,
     deleteInlineTopic: options.deleteInlineTopic,
   });

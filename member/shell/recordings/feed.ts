@@ -1,17 +1,22 @@
-/** Sends a replay's data to the replay's own copy of the task, in real time or as fast as possible. */
-import { ok, type Result } from '../../base/result.ts';
+/** Reads recordings, and feeds a replay's data to its own copy of the task, in real time or as fast as possible. */
+import { parseBatch } from '../../influx/batch-json.ts';
 import { LineProtocolParser } from '../../influx/line-protocol/parse.ts';
 import type { QueriedBatch } from '../../influx/queried-batch.ts';
+import type { TaskType } from '../../pipeline/definition.ts';
+import { DataReader, type RecordedData } from '../../tasks/recordings/recorded-data.ts';
 import { BatchTimes, PointTimes, type Due, type ReplayTimes } from '../../tasks/recordings/replay-times.ts';
 import type { ReplayClock } from '../../tasks/recordings/recording.ts';
 import type { PrivateRun } from './private-run.ts';
 import { WorkFailure } from './query-source.ts';
+import type { RecordingFiles } from './recording-files.ts';
 
 export interface RecordedPoint {
   readonly db: string;
   readonly rp: string;
   readonly line: string;
 }
+
+type Source<T> = AsyncIterable<T> | Iterable<T>;
 
 export interface Pace extends ReplayTimes {
   readonly clock: ReplayClock;
@@ -24,7 +29,7 @@ export interface Pace extends ReplayTimes {
  */
 const bodyPoints = 1000;
 
-export async function feedPoints(run: PrivateRun, points: AsyncIterable<RecordedPoint>, pace: Pace): Promise<void> {
+export async function feedPoints(run: PrivateRun, points: Source<RecordedPoint>, pace: Pace): Promise<void> {
   const times = new PointTimes(pace);
   const parser = new LineProtocolParser();
   const encoder = new TextEncoder();
@@ -67,46 +72,31 @@ export async function* pointsOf(lines: AsyncIterable<string>): AsyncGenerator<Re
 /** Feeds batches to the run in time order, merging the sources. There is one source per query. */
 export async function feedBatches(
   run: PrivateRun,
-  sources: readonly AsyncIterable<QueriedBatch>[],
+  sources: readonly Source<QueriedBatch>[],
   pace: Pace,
 ): Promise<void> {
   if (sources.length !== run.queryCount)
     throw new WorkFailure(`unexpected number of batch collectors. exp ${sources.length} got ${run.queryCount}`);
-  const feeds = sources.map((source, query) => new BatchFeed(source, query, pace));
-  await Promise.all(feeds.map((feed) => feed.advance()));
-  for (let next = earliest(feeds); next !== undefined; next = earliest(feeds)) {
-    if (next.head === undefined) continue;
-    const { item, dueNs } = next.head;
-    await untilDue(run, dueNs, pace);
-    await run.collect(next.query, item);
-    await next.advance();
+  const feeds = sources.map((source) => timed(source, new BatchTimes(pace)));
+  const heads = await Promise.all(feeds.map(async (feed) => (await feed.next()).value));
+  for (;;) {
+    const head = earliest(heads);
+    if (head === undefined) return;
+    const query = heads.indexOf(head);
+    await untilDue(run, head.dueNs, pace);
+    await run.collect(query, head.item);
+    heads[query] = (await feeds[query]?.next())?.value;
   }
 }
 
-class BatchFeed {
-  readonly query: number;
-  head: Due<QueriedBatch> | undefined;
-  private readonly batches: AsyncIterator<QueriedBatch>;
-  private readonly times: BatchTimes;
-
-  constructor(source: AsyncIterable<QueriedBatch>, query: number, pace: Pace) {
-    this.query = query;
-    this.batches = source[Symbol.asyncIterator]();
-    this.times = new BatchTimes(pace);
-  }
-
-  async advance(): Promise<void> {
-    const next = await this.batches.next();
-    this.head = next.done === true ? undefined : this.times.place(next.value);
-  }
+async function* timed(batches: Source<QueriedBatch>, times: BatchTimes): AsyncGenerator<Due<QueriedBatch>, undefined> {
+  for await (const batch of batches) yield times.place(batch);
 }
 
-function earliest(feeds: readonly BatchFeed[]): BatchFeed | undefined {
-  let first: BatchFeed | undefined;
-  for (const feed of feeds) {
-    if (feed.head === undefined) continue;
-    if (first?.head === undefined || orderOf(feed.head) < orderOf(first.head)) first = feed;
-  }
+function earliest(heads: readonly (Due<QueriedBatch> | undefined)[]): Due<QueriedBatch> | undefined {
+  let first: Due<QueriedBatch> | undefined;
+  for (const head of heads)
+    if (head !== undefined && (first === undefined || orderOf(head) < orderOf(first))) first = head;
   return first;
 }
 
@@ -120,13 +110,32 @@ async function untilDue(run: PrivateRun, dueNs: bigint | undefined, pace: Pace):
 }
 
 /** Reads the lines of a recording as batches. Empty batches are skipped, as in 1.5.4. */
-export async function* batchesOf(
-  lines: AsyncIterable<string>,
-  parse: (line: string) => Result<QueriedBatch, string>,
-): AsyncGenerator<QueriedBatch> {
+export async function* batchesOf(lines: AsyncIterable<string>): AsyncGenerator<QueriedBatch> {
   for await (const line of lines) {
-    const batch = line === '' ? ok(undefined) : parse(line);
+    if (line === '') continue;
+    const batch = parseBatch(line);
     if (!batch.ok) throw new WorkFailure(batch.error);
-    if (batch.value !== undefined && batch.value.timesNs.length > 0) yield batch.value;
+    if (batch.value.timesNs.length > 0) yield batch.value;
   }
+}
+
+/** Reads a recording. All of its points are counted, but only the first `limit` are kept. */
+export async function readRecording(
+  files: RecordingFiles,
+  id: string,
+  type: TaskType,
+  limit: number,
+): Promise<RecordedData> {
+  const reader = new DataReader(limit);
+  if (type === 'stream')
+    for await (const { db, rp, line } of pointsOf(files.streamLines(id))) reader.addPoint(db, rp, line);
+  else
+    for (const lines of await files.batchLines(id)) {
+      reader.beginQuery();
+      for await (const line of lines) {
+        const added = line === '' ? undefined : reader.addBatch(line, parseBatch);
+        if (added?.ok === false) throw new WorkFailure(added.error);
+      }
+    }
+  return reader.data();
 }

@@ -1,4 +1,5 @@
 /** A replay's private copy of a task. It has its own runner, so no live points reach it. */
+import { setTimeout as delay } from 'node:timers/promises';
 import type { Result } from '../../base/result.ts';
 import type { WriteBody } from '../../influx/block.ts';
 import type { QueriedBatch } from '../../influx/queried-batch.ts';
@@ -6,12 +7,8 @@ import type { PipelineDefinition } from '../../pipeline/definition.ts';
 import type { PipelineEnvironment } from '../../pipeline/environment.ts';
 import type { Task } from '../../tasks/task.ts';
 import { backlogLimit, TaskRunner } from '../../tasks/task-runner.ts';
+import { createWakeTimer, type WakeTimer } from '../tasks/wake-timer.ts';
 import { WorkFailure } from './query-source.ts';
-
-export interface RunTimer {
-  reschedule(): void;
-  dispose(): void;
-}
 
 export interface PrivateRunOptions {
   readonly task: Task;
@@ -21,8 +18,6 @@ export interface PrivateRunOptions {
    * the node from inside an `act` callback, so that the runner notices any failure or new deadline.
    */
   readonly environment: (act: (work: () => void) => void) => PipelineEnvironment;
-  /** Creates a timer that wakes the runner at its next deadline and then calls `settled`. */
-  readonly createTimer: (runner: TaskRunner, settled: () => void) => RunTimer;
   readonly nowMs: () => number;
   /** Aborted when the member stops. */
   readonly signal: AbortSignal;
@@ -39,14 +34,14 @@ export class PrivateRun {
   readonly runner = new TaskRunner();
   readonly task: Task;
   private readonly options: PrivateRunOptions;
-  private readonly timer: RunTimer;
+  private readonly timer: WakeTimer;
   private failure: string | undefined;
   private sliceEndMs: number;
 
   constructor(options: PrivateRunOptions) {
     this.options = options;
     this.task = options.task;
-    this.timer = options.createTimer(this.runner, () => this.settle());
+    this.timer = createWakeTimer(this.runner, options.nowMs, () => this.settle());
     this.sliceEndMs = options.nowMs() + sliceMs;
   }
 
@@ -85,18 +80,9 @@ export class PrivateRun {
 
   /** Waits for the given time, then rejects if the run has failed. If the member stops, it rejects immediately. */
   async wait(ms: number): Promise<void> {
-    const { signal } = this.options;
-    if (signal.aborted) throw new Cancelled();
-    await new Promise<void>((resolve) => {
-      const end = (): void => {
-        clearTimeout(timer);
-        signal.removeEventListener('abort', end);
-        resolve();
-      };
-      const timer = setTimeout(end, Math.min(ms, 2 ** 31 - 1));
-      signal.addEventListener('abort', end);
+    await delay(Math.min(ms, 2 ** 31 - 1), undefined, { signal: this.options.signal }).catch(() => {
+      throw new Cancelled();
     });
-    if (this.options.signal.aborted) throw new Cancelled();
     this.check();
   }
 

@@ -2,7 +2,7 @@
 import { createReadStream, createWriteStream, existsSync, readdirSync, statSync } from 'node:fs';
 import { rm, stat, unlink } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Readable, Writable } from 'node:stream';
+import type { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { createGunzip, createGzip } from 'node:zlib';
 import type { TaskType } from '../../pipeline/definition.ts';
@@ -78,7 +78,7 @@ export class RecordingFiles {
   }
 
   openStream(id: string): StreamWriter {
-    this.makeFolder();
+    makePrivateFolder(this.dir);
     const gzip = createGzip();
     const done = pipeline(gzip, createWriteStream(this.path(id, 'stream'), { mode: privateFileMode }));
     // `close` reports this error later. Avoid an unhandled rejection in the meantime.
@@ -95,17 +95,12 @@ export class RecordingFiles {
   }
 
   async writeStream(id: string, texts: Iterable<string>): Promise<void> {
-    this.makeFolder();
-    const gzip = createGzip();
-    const done = pipeline(gzip, createWriteStream(this.path(id, 'stream'), { mode: privateFileMode }));
-    done.catch(() => undefined);
-    for (const text of texts) await written(gzip, text, done);
-    gzip.end();
-    await done;
+    makePrivateFolder(this.dir);
+    await pipeline(texts, createGzip(), createWriteStream(this.path(id, 'stream'), { mode: privateFileMode }));
   }
 
   async writeBatches(id: string, queries: readonly AsyncIterable<string>[]): Promise<void> {
-    this.makeFolder();
+    makePrivateFolder(this.dir);
     const writer = await ZipWriter.create(this.path(id, 'batch'));
     try {
       for (const [index, lines] of queries.entries()) await writer.entry(String(index), lines);
@@ -113,10 +108,6 @@ export class RecordingFiles {
     } finally {
       await writer.close();
     }
-  }
-
-  private makeFolder(): void {
-    makePrivateFolder(this.dir);
   }
 
   streamLines(id: string): AsyncIterable<string> {
@@ -129,11 +120,6 @@ export class RecordingFiles {
   async batchLines(id: string): Promise<readonly AsyncIterable<string>[]> {
     return (await readZip(this.path(id, 'batch'))).map(linesOf);
   }
-}
-
-async function written(to: Writable, text: string, done: Promise<void>): Promise<void> {
-  if (to.write(text)) return;
-  await Promise.race([new Promise<void>((resolve) => to.once('drain', resolve)), done]);
 }
 
 /**

@@ -5,7 +5,7 @@
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { WriteBody } from '../../influx/block.ts';
-import { formatBatch, parseBatch } from '../../influx/batch-json.ts';
+import { formatBatch } from '../../influx/batch-json.ts';
 import { LineProtocolParser } from '../../influx/line-protocol/parse.ts';
 import type { QueriedBatch } from '../../influx/queried-batch.ts';
 import type { PipelineDefinition, TaskType } from '../../pipeline/definition.ts';
@@ -25,7 +25,7 @@ import { StreamRecording } from '../../tasks/recordings/stream-recording.ts';
 import type { Task } from '../../tasks/task.ts';
 import type { WireValue } from '../../base/wire-value.ts';
 import type { Logger } from '../log/log.ts';
-import { pointsOf } from './feed.ts';
+import { readRecording } from './feed.ts';
 import { placedAnswer, plannedBatches, WorkFailure, type QueryPort } from './query-source.ts';
 import type { RecordingFiles, StreamWriter } from './recording-files.ts';
 import type { WorkTable } from './work-table.ts';
@@ -60,19 +60,16 @@ export class RecordingService {
 
   private find(): void {
     const { files, table, logger } = this.options;
-    let found: ReturnType<RecordingFiles['find']>;
     try {
-      found = files.find();
+      const { recordings, others } = files.find();
+      for (const name of others) logger.error('unknown file type in replay dir', ['file', name]);
+      for (const { id, type, size, modifiedNs } of recordings) {
+        if (table.get(id) !== undefined) continue;
+        const recording = { id, type, size, dateNs: modifiedNs, status: 'finished', error: '', progress: 1 } as const;
+        void table.put(recording);
+      }
     } catch (error) {
       logger.error('failed to look for recordings', ['err', errorText(error)]);
-      return;
-    }
-    const { recordings, others } = found;
-    for (const name of others) logger.error('unknown file type in replay dir', ['file', name]);
-    for (const { id, type, size, modifiedNs } of recordings) {
-      if (table.get(id) !== undefined) continue;
-      const recording = { id, type, size, dateNs: modifiedNs, status: 'finished', error: '', progress: 1 } as const;
-      void table.put(recording);
     }
   }
 
@@ -89,7 +86,7 @@ export class RecordingService {
     const request = readRecordStream(body, this.context());
     if (!request.ok) return request;
     const { id, stopNs } = request.value;
-    const task = this.defined(request.value.task);
+    const task = definedTask(this.options, request.value.task);
     if (!task.ok) return task;
     const { dbrps } = task.value.task;
     const tap = new StreamRecording({ dbrps, measurements: task.value.definition.measurements, stopNs });
@@ -99,10 +96,9 @@ export class RecordingService {
   async recordBatch(body: WireValue): Promise<Result<Recording, ApiError>> {
     const request = readRecordBatch(body, this.context());
     if (!request.ok) return request;
-    const task = this.defined(request.value.task);
+    const task = definedTask(this.options, request.value.task);
     if (!task.ok) return task;
-    const { definition } = task.value;
-    return this.begin(request.value.id, 'batch', () => this.writeBatches(task.value.task, definition, request.value));
+    return this.begin(request.value.id, 'batch', () => this.writeBatches(task.value, request.value));
   }
 
   async recordQuery(body: WireValue): Promise<Result<Recording, ApiError>> {
@@ -147,20 +143,8 @@ export class RecordingService {
     const tap = this.taps.get(id);
     if (tap !== undefined) return ok(tap.recording.counted.data());
     if (recording.status !== 'finished') return ok(new DataReader(0).data());
-    const { files } = this.options;
-    const reader = new DataReader(limit);
     try {
-      if (recording.type === 'stream')
-        for await (const { db, rp, line } of pointsOf(files.streamLines(id))) reader.addPoint(db, rp, line);
-      else
-        for (const lines of await files.batchLines(id)) {
-          reader.beginQuery();
-          for await (const line of lines) {
-            const added = line === '' ? ok(undefined) : reader.addBatch(line, parseBatch);
-            if (!added.ok) return err(serverError(added.error));
-          }
-        }
-      return ok(reader.data());
+      return ok(await readRecording(this.options.files, id, recording.type, limit));
     } catch (error) {
       return err(serverError(errorText(error)));
     }
@@ -188,9 +172,7 @@ export class RecordingService {
     for (const [id, tap] of this.taps) {
       const text = tap.recording.take(body);
       if (text !== '') tap.writer.write(text);
-      if (!tap.recording.isComplete) continue;
-      this.taps.delete(id);
-      tap.complete();
+      if (tap.recording.isComplete) this.stop(id);
     }
   }
 
@@ -203,13 +185,6 @@ export class RecordingService {
 
   private context() {
     return { nowNs: this.options.nowNs(), newId: this.options.newId };
-  }
-
-  private defined(id: string): Result<{ readonly task: Task; readonly definition: PipelineDefinition }, ApiError> {
-    const task = this.options.taskOf(id);
-    if (task === undefined) return err(notFound('no task exists'));
-    const definition = this.options.define(task);
-    return definition.ok ? ok({ task, definition: definition.value }) : err(notFound(definition.error));
   }
 
   private async begin(id: string, type: TaskType, work: () => Promise<void>): Promise<Result<Recording, ApiError>> {
@@ -251,7 +226,7 @@ export class RecordingService {
     }
   }
 
-  private async writeBatches(task: Task, definition: PipelineDefinition, range: RecordBatchRequest): Promise<void> {
+  private async writeBatches({ task, definition }: DefinedTask, range: RecordBatchRequest): Promise<void> {
     if (task.type !== 'batch') throw new WorkFailure('wrong task type');
     const { influx, nowNs, files } = this.options;
     const { startNs, stopNs } = range;
@@ -273,6 +248,23 @@ export class RecordingService {
   private report(id: string, error: unknown): void {
     this.options.logger.error('failed to finish a recording', ['recording_id', id], ['err', errorText(error)]);
   }
+}
+
+export interface DefinedTask {
+  readonly task: Task;
+  readonly definition: PipelineDefinition;
+}
+
+/** Looks up a task and compiles its script. `prefix` goes in front of the error message. */
+export function definedTask(
+  { taskOf, define }: Pick<RecordingServiceOptions, 'taskOf' | 'define'>,
+  id: string,
+  prefix = '',
+): Result<DefinedTask, ApiError> {
+  const task = taskOf(id);
+  if (task === undefined) return err(notFound(`${prefix}no task exists`));
+  const definition = define(task);
+  return definition.ok ? ok({ task, definition: definition.value }) : err(notFound(prefix + definition.error));
 }
 
 async function* batchLines(batches: AsyncIterable<QueriedBatch> | Iterable<QueriedBatch>): AsyncGenerator<string> {

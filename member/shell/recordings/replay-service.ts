@@ -4,10 +4,7 @@
  */
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
-import { parseBatch } from '../../influx/batch-json.ts';
 import type { QueryResult } from '../../influx/result.ts';
-import type { PipelineDefinition } from '../../pipeline/definition.ts';
-import type { PipelineEnvironment } from '../../pipeline/environment.ts';
 import { badRequest, notFound, serverError, type ApiError } from '../../tasks/api-error.ts';
 import { pointsByTime } from '../../tasks/recordings/points-by-time.ts';
 import {
@@ -17,32 +14,20 @@ import {
   type ReplayRequest,
 } from '../../tasks/recordings/recording-request.ts';
 import { ended, type Recording, type Replay } from '../../tasks/recordings/recording.ts';
-import type { Task } from '../../tasks/task.ts';
 import type { TaskRunner } from '../../tasks/task-runner.ts';
 import type { WireValue } from '../../base/wire-value.ts';
-import type { Logger } from '../log/log.ts';
+import type { EnvironmentOf } from '../tasks/environments.ts';
 import { batchesOf, feedBatches, feedPoints, pointsOf, type Pace, type RecordedPoint } from './feed.ts';
-import { Cancelled, PrivateRun, type RunTimer } from './private-run.ts';
-import { placedAnswer, plannedBatches, WorkFailure, type QueryAnswer, type QueryPort } from './query-source.ts';
-import type { RecordingFiles } from './recording-files.ts';
+import { Cancelled, PrivateRun } from './private-run.ts';
+import { placedAnswer, plannedBatches, WorkFailure, type QueryAnswer } from './query-source.ts';
+import { definedTask, type DefinedTask, type RecordingServiceOptions } from './recording-service.ts';
 import type { WorkTable } from './work-table.ts';
 
-export interface ReplayServiceOptions {
+export interface ReplayServiceOptions extends Omit<RecordingServiceOptions, 'table'> {
   readonly table: WorkTable<Replay>;
   readonly recordingOf: (id: string) => Recording | undefined;
-  readonly files: RecordingFiles;
-  readonly taskOf: (id: string) => Task | undefined;
-  readonly define: (task: Task) => Result<PipelineDefinition, string>;
-  readonly environmentOf: (
-    task: Task,
-    replay: { readonly id: string; readonly act: (work: () => void) => void },
-  ) => PipelineEnvironment;
-  readonly createTimer: (runner: TaskRunner, settled: () => void) => RunTimer;
-  readonly influx: QueryPort;
-  readonly nowNs: () => bigint;
+  readonly environmentOf: EnvironmentOf;
   readonly nowMs: () => number;
-  readonly newId: () => string;
-  readonly logger: Logger;
   readonly deleteInlineTopic: (topic: string) => void;
 }
 
@@ -81,7 +66,7 @@ export class ReplayService {
   async replay(body: WireValue): Promise<Result<Replay, ApiError>> {
     const request = readReplay(body, this.context());
     if (!request.ok) return request;
-    const task = this.defined(request.value.task);
+    const task = definedTask(this.options, request.value.task, 'task load: ');
     if (!task.ok) return task;
     const recording = this.options.recordingOf(request.value.recording);
     if (recording === undefined) return err(notFound('recording not found: no recording exists'));
@@ -94,7 +79,7 @@ export class ReplayService {
   async replayBatch(body: WireValue): Promise<Result<Replay, ApiError>> {
     const request = readReplayBatch(body, this.context());
     if (!request.ok) return request;
-    const task = this.defined(request.value.task);
+    const task = definedTask(this.options, request.value.task, 'task load: ');
     if (!task.ok) return task;
     const { startNs, stopNs } = request.value;
     if (task.value.task.type === 'stream')
@@ -114,13 +99,13 @@ export class ReplayService {
   async replayQuery(body: WireValue): Promise<Result<Replay, ApiError>> {
     const request = readReplayQuery(body, this.context());
     if (!request.ok) return request;
-    const task = this.defined(request.value.task);
+    const task = definedTask(this.options, request.value.task, 'task load: ');
     if (!task.ok) return task;
     const { query, cluster } = request.value;
     const feed: Feed = async (run, pace) => {
       const answer = await placedAnswer(this.options.influx, query, cluster);
       if (run.task.type === 'stream') await feedPoints(run, answeredPoints(answer), pace);
-      else await feedBatches(run, [iterated(answer.batches)], pace);
+      else await feedBatches(run, [answer.batches], pace);
     };
     return this.begin(request.value, '', task.value, feed, false);
   }
@@ -143,13 +128,6 @@ export class ReplayService {
 
   private context() {
     return { nowNs: this.options.nowNs(), newId: this.options.newId };
-  }
-
-  private defined(id: string): Result<DefinedTask, ApiError> {
-    const task = this.options.taskOf(id);
-    if (task === undefined) return err(notFound('task load: no task exists'));
-    const definition = this.options.define(task);
-    return definition.ok ? ok({ task, definition: definition.value }) : err(notFound(`task load: ${definition.error}`));
   }
 
   private async begin(
@@ -191,12 +169,11 @@ export class ReplayService {
   }
 
   private async perform(replay: Replay, { task, definition }: DefinedTask, feed: Feed): Promise<void> {
-    const { table, nowMs, nowNs, createTimer, environmentOf } = this.options;
+    const { table, nowMs, nowNs, environmentOf } = this.options;
     const run = new PrivateRun({
       task,
       definition,
       environment: (act) => environmentOf(task, { id: replay.id, act }),
-      createTimer,
       nowMs,
       signal: this.abort.signal,
     });
@@ -235,10 +212,7 @@ export class ReplayService {
     const { files } = this.options;
     try {
       if (run.task.type === 'stream') await feedPoints(run, pointsOf(files.streamLines(recording)), pace);
-      else {
-        const sources = (await files.batchLines(recording)).map((lines) => batchesOf(lines, parseBatch));
-        await feedBatches(run, sources, pace);
-      }
+      else await feedBatches(run, (await files.batchLines(recording)).map(batchesOf), pace);
     } catch (error) {
       if (error instanceof WorkFailure || error instanceof Cancelled) throw error;
       throw new WorkFailure(`data source open: ${errorText(error)}`);
@@ -246,15 +220,6 @@ export class ReplayService {
   }
 }
 
-interface DefinedTask {
-  readonly task: Task;
-  readonly definition: PipelineDefinition;
-}
-
-async function* answeredPoints({ db, rp, batches }: QueryAnswer): AsyncGenerator<RecordedPoint> {
+function* answeredPoints({ db, rp, batches }: QueryAnswer): Generator<RecordedPoint> {
   for (const line of pointsByTime(batches)) yield { db, rp, line };
-}
-
-async function* iterated<T>(items: readonly T[]): AsyncGenerator<T> {
-  yield* items;
 }

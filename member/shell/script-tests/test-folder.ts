@@ -2,13 +2,11 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { basename, dirname, extname, join, relative } from 'node:path';
 import { errorText } from '../../base/error-text.ts';
-import { err, ok, type Result } from '../../base/result.ts';
-import { parseBatch } from '../../influx/batch-json.ts';
-import { DataReader } from '../../tasks/recordings/recorded-data.ts';
+import { err, type Result } from '../../base/result.ts';
 import { runScriptTest, type TestContent, type TestResult } from '../../tasks/script-tests/run-test.ts';
 import { readScriptTest } from '../../tasks/script-tests/script-test.ts';
 import { readTestData } from '../../tasks/script-tests/test-data.ts';
-import { pointsOf } from '../recordings/feed.ts';
+import { readRecording } from '../recordings/feed.ts';
 import { RecordingFiles } from '../recordings/recording-files.ts';
 
 const ending = '.test.yml';
@@ -47,9 +45,8 @@ async function runTest(file: string): Promise<Result<TestResult, string>> {
   const content: { writes: TestContent['writes'][number][]; queries: string[] } = { writes: [], queries: [] };
   for (const name of test.value.data) {
     const data = await readData(join(folder, name));
-    if (!data.ok) return data;
-    content.writes.push(...data.value.writes);
-    content.queries.push(...data.value.queries);
+    content.writes.push(...data.writes);
+    content.queries.push(...data.queries);
   }
   return runScriptTest(test.value, { script, ...content }, () => performance.now());
 }
@@ -58,23 +55,11 @@ async function runTest(file: string): Promise<Result<TestResult, string>> {
  * `.srpl` and `.brpl` files are a member's recordings, `.json` files contain the batches of one query, and all other
  * files contain points.
  */
-async function readData(file: string): Promise<Result<Omit<TestContent, 'script'>, string>> {
+async function readData(file: string): Promise<Omit<TestContent, 'script'>> {
   const kind = extname(file);
-  if (kind === '.json') return ok({ writes: [], queries: [await readFile(file, 'utf8')] });
-  if (kind !== '.srpl' && kind !== '.brpl')
-    return ok({ writes: readTestData(await readFile(file, 'utf8')), queries: [] });
-  const [recordings, id] = [new RecordingFiles(dirname(file)), basename(file, kind)];
-  const reader = new DataReader(Infinity);
-  if (kind === '.srpl')
-    for await (const { db, rp, line } of pointsOf(recordings.streamLines(id))) reader.addPoint(db, rp, line);
-  else
-    for (const lines of await recordings.batchLines(id)) {
-      reader.beginQuery();
-      for await (const line of lines) {
-        const added = line === '' ? ok(undefined) : reader.addBatch(line, parseBatch);
-        if (!added.ok) return added;
-      }
-    }
-  const { writes, queries } = reader.data();
-  return ok({ writes: writes.map(({ db, rp, lines }) => ({ place: { db, rp }, lines })), queries });
+  if (kind === '.json') return { writes: [], queries: [await readFile(file, 'utf8')] };
+  if (kind !== '.srpl' && kind !== '.brpl') return { writes: readTestData(await readFile(file, 'utf8')), queries: [] };
+  const [files, type] = [new RecordingFiles(dirname(file)), kind === '.srpl' ? 'stream' : 'batch'] as const;
+  const { writes, queries } = await readRecording(files, basename(file, kind), type, Infinity);
+  return { writes: writes.map(({ db, rp, lines }) => ({ place: { db, rp }, lines })), queries };
 }
