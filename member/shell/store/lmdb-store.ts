@@ -87,7 +87,8 @@ class LmdbStore implements DurableStore {
   private queue: Queued[] = [];
   private isWriting = false;
   private hasFailed = false;
-  private group: { readonly promise: Promise<Committed>; readonly settle: (result: Committed) => void } | undefined;
+  /** The callers that wait for the writes in `waiting`. */
+  private waiters: Queued['settle'][] = [];
 
   constructor(database: RootDatabase<JsonValue, string>, file: StoreFile, lock: StoreLock) {
     this.database = database;
@@ -112,17 +113,20 @@ class LmdbStore implements DurableStore {
     if (batch.durability === 'group') return batch.writes.length === 0 ? ok(undefined) : this.joinGroup(batch.writes);
     // Any queued writes with `group` durability go into this transaction, ahead of this batch. If they were written
     // later, they could overwrite a row with an older value.
-    const group = this.takeGroup();
-    const writes = [...group.writes, ...batch.writes];
-    const result = await this.write(writes);
-    group.settle(result);
+    const { waiting, waiters } = this;
+    clearTimeout(this.timer);
+    this.timer = undefined;
+    this.waiting = new Map();
+    this.waiters = [];
+    const result = await this.write([...waiting.values(), ...batch.writes]);
+    for (const settle of waiters) settle(result);
     return result;
   }
 
   async backup(): Promise<Result<FileHandle, string>> {
     const copy = join(backupFolder(this.path), `${randomUUID()}.db`);
     try {
-      await this.flushGroup();
+      await this.flush();
       makePrivateFolder(backupFolder(this.path));
       await this.database.backup(copy, true);
       return ok(await openFile(copy));
@@ -135,7 +139,7 @@ class LmdbStore implements DurableStore {
   }
 
   async close(): Promise<void> {
-    await this.flushGroup();
+    await this.flush();
     // Don't close LMDB after a failed write, because it would wait forever for the data that it could not write.
     if (!this.hasFailed) await this.database.close();
     await this.lock.release();
@@ -182,30 +186,12 @@ class LmdbStore implements DurableStore {
 
   private joinGroup(writes: readonly StoreWrite[]): Promise<Committed> {
     for (const write of writes) this.waiting.set(rowKey(write.table, write.key), write);
-    if (this.group === undefined) {
-      let settle: (result: Committed) => void = () => undefined;
-      const promise = new Promise<Committed>((resolve) => {
-        settle = resolve;
-      });
-      this.group = { promise, settle };
-      this.timer = setTimeout(() => void this.flushGroup(), groupDelayMs);
-    }
-    return this.group.promise;
+    this.timer ??= setTimeout(() => void this.flush(), groupDelayMs);
+    return new Promise((settle) => this.waiters.push(settle));
   }
 
-  private takeGroup(): { readonly writes: readonly StoreWrite[]; readonly settle: (result: Committed) => void } {
-    clearTimeout(this.timer);
-    this.timer = undefined;
-    const writes = [...this.waiting.values()];
-    this.waiting = new Map();
-    const settle = this.group?.settle ?? ((): void => undefined);
-    this.group = undefined;
-    return { writes, settle };
-  }
-
-  private async flushGroup(): Promise<void> {
-    const group = this.takeGroup();
-    group.settle(group.writes.length === 0 ? ok(undefined) : await this.write(group.writes));
+  private flush(): Promise<Committed> {
+    return this.commit({ durability: 'sync', writes: [] });
   }
 }
 
