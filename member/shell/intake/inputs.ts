@@ -6,10 +6,11 @@ import { formatLine } from '../../influx/line-protocol/write.ts';
 import { parseListenAddress } from '../http/listen-address.ts';
 import type { Logger } from '../log/log.ts';
 import { openTcpListener } from '../tcp/tcp-listener.ts';
-import { openUdpListener, type PointListener, type UdpListenerOptions } from '../udp/udp-listener.ts';
+import { openUdpListener, takeLines, type PointListener, type UdpListenerOptions } from '../udp/udp-listener.ts';
 
 export type InputOptions = Omit<UdpListenerOptions, 'database' | 'retentionPolicy' | 'readBufferBytes' | 'translate'>;
 
+type Placed = InputOptions & Pick<UdpListenerOptions, 'database' | 'retentionPolicy'>;
 type Opened = Promise<Result<PointListener, string>>;
 
 /** Opens all enabled inputs. If any of them fails, none is left open. */
@@ -17,22 +18,12 @@ export async function openInputs(
   config: MemberConfig,
   options: InputOptions,
 ): Promise<Result<readonly PointListener[], string>> {
-  const retentionPolicy = config['default-retention-policy'];
-  const withPolicy = <E extends { readonly enabled: boolean; readonly 'retention-policy': string }>(
-    elements: readonly E[],
-  ): readonly E[] =>
-    elements
-      .filter(({ enabled }) => enabled)
-      .map((element) =>
-        element['retention-policy'] === '' ? { ...element, 'retention-policy': retentionPolicy } : element,
-      );
-  const openers: readonly (() => Opened)[] = [
-    ...withPolicy(config.udp).map((element) => () => openUdp(element, options)),
-    ...withPolicy(config.graphite).map((element) => () => openGraphite(element, options)),
-  ];
+  const elements = [...config.udp, ...config.graphite].filter(({ enabled }) => enabled);
   const opened: PointListener[] = [];
-  for (const open of openers) {
-    const listener = await open();
+  for (const element of elements) {
+    const retentionPolicy = element['retention-policy'] || config['default-retention-policy'];
+    const placed = { ...options, database: element.database, retentionPolicy };
+    const listener = await ('templates' in element ? openGraphite(element, placed) : openUdp(element, placed));
     if (listener.ok) {
       opened.push(listener.value);
       continue;
@@ -43,48 +34,23 @@ export async function openInputs(
   return ok(opened);
 }
 
-async function openUdp(element: MemberConfig['udp'][number], options: InputOptions): Opened {
+async function openUdp(element: MemberConfig['udp'][number], options: Placed): Opened {
   const address = parseListenAddress(element['bind-address']);
   if (!address.ok) return address;
-  return openUdpListener(address.value, {
-    ...options,
-    database: element.database,
-    retentionPolicy: element['retention-policy'],
-    readBufferBytes: element['read-buffer'],
-  });
+  return openUdpListener(address.value, { ...options, readBufferBytes: element['read-buffer'] });
 }
 
-async function openGraphite(element: MemberConfig['graphite'][number], options: InputOptions): Opened {
-  const { database, templates, tags, separator, protocol } = element;
+async function openGraphite(element: MemberConfig['graphite'][number], options: Placed): Opened {
+  const { templates, tags, separator, protocol } = element;
   const reader = createGraphiteReader({ templates, tags, separator: separator === '' ? '.' : separator });
   if (!reader.ok) return err(`[[graphite]] ${reader.error}`);
   const address = parseListenAddress(element['bind-address']);
   if (!address.ok) return err(`[[graphite]] bind-address: ${address.error}`);
-  const retentionPolicy = element['retention-policy'];
   const logger = options.logger.with(['service', 'graphite']);
   const translate = (lines: Buffer): Buffer => toLineProtocol(lines, reader.value, options.nowNs(), logger);
-  if (protocol === 'udp') {
-    const readBufferBytes = element['udp-read-buffer'];
-    return openUdpListener(address.value, {
-      ...options,
-      logger,
-      database,
-      retentionPolicy,
-      readBufferBytes,
-      translate,
-    });
-  }
-  return openTcpListener(address.value, (lines) => {
-    const parsed = options.parser.parse(translate(lines), {
-      database,
-      retentionPolicy,
-      precision: 'n',
-      nowNs: options.nowNs(),
-    });
-    if (parsed.ok) return options.accept(parsed.value, database, retentionPolicy);
-    logger.error('cannot parse points', ['database', database], ['err', parsed.error]);
-    return undefined;
-  });
+  const listening = { ...options, logger, translate, readBufferBytes: element['udp-read-buffer'] };
+  if (protocol === 'udp') return openUdpListener(address.value, listening);
+  return openTcpListener(address.value, (lines) => takeLines(lines, listening));
 }
 
 /**

@@ -1,6 +1,6 @@
 /**
- * Line protocol over UDP. Each datagram is treated like the body of one write request. Invalid datagrams are counted
- * and logged. The sender never gets a response.
+ * Line protocol over UDP. Each datagram is treated like the body of one write request. Invalid datagrams are logged.
+ * The sender never gets a response.
  */
 import { createSocket } from 'node:dgram';
 import { err, ok, type Result } from '../../base/result.ts';
@@ -27,6 +27,16 @@ export interface PointListener {
   close(): Promise<void>;
 }
 
+/** Parses complete lines and passes their points to the tasks. Logs an error if the lines are invalid. */
+export function takeLines(lines: Buffer, options: UdpListenerOptions): Promise<void> | undefined {
+  const { parser, database, retentionPolicy, nowNs } = options;
+  const bytes = options.translate?.(lines) ?? lines;
+  const parsed = parser.parse(bytes, { database, retentionPolicy, precision: 'n', nowNs: nowNs() });
+  if (parsed.ok) return options.accept(parsed.value, database, retentionPolicy);
+  options.logger.error('cannot parse points', ['database', database], ['err', parsed.error]);
+  return undefined;
+}
+
 export function openUdpListener(
   address: ListenAddress,
   options: UdpListenerOptions,
@@ -35,17 +45,7 @@ export function openUdpListener(
     type: address.host.includes(':') || address.host === '' ? 'udp6' : 'udp4',
     reuseAddr: false,
   });
-  const { database, retentionPolicy } = options;
-  socket.on('message', (datagram) => {
-    const parsed = options.parser.parse(options.translate?.(datagram) ?? datagram, {
-      database,
-      retentionPolicy,
-      precision: 'n',
-      nowNs: options.nowNs(),
-    });
-    if (parsed.ok) void options.accept(parsed.value, database, retentionPolicy);
-    else options.logger.error('cannot parse points', ['database', database], ['err', parsed.error]);
-  });
+  socket.on('message', (datagram) => void takeLines(datagram, options));
   return new Promise((resolve) => {
     socket.once('error', (error) => {
       socket.close();
