@@ -8,7 +8,7 @@ import type { InfluxClusters } from '../outgoing/outgoing-ports.ts';
 import { formatHostPort, isLoopback } from '../http/listen-address.ts';
 import { subscriber } from '../http/credentials.ts';
 import { startSubscriptionKeeper, type SubscriptionKeeper } from './subscription-keeper.ts';
-import type { Subscription, Wanted } from './subscription-plan.ts';
+import { placeKey, type Wanted } from './subscription-plan.ts';
 import type { Logger } from '../log/log.ts';
 import type { SubscriptionTokens } from '../users/subscription-tokens.ts';
 import { openUdpListener, type PointListener, type UdpListenerOptions } from '../udp/udp-listener.ts';
@@ -68,15 +68,24 @@ export function createInfluxKeepers(options: KeepersOptions): InfluxKeepers {
       syncIntervalMs: Number(element['subscriptions-sync-interval'] / 1_000_000n),
       startupTimeoutMs: Number(element['startup-timeout'] / 1_000_000n),
       now: options.now,
-      ...(element['subscription-protocol'] === 'udp'
-        ? {
-            prepare: ({ databases, existing }) => {
-              const { name } = wantedOf(element, options, ports);
-              const own = existing.filter((subscription) => subscription.name === name);
-              return listen({ element, databases, own, ports, logger, listeners, udp: options.udp });
-            },
-          }
-        : {}),
+      async prepare({ databases, existing }) {
+        if (element['subscription-protocol'] !== 'udp') return;
+        const { name } = wantedOf(element, options, ports);
+        const own = existing.filter((subscription) => subscription.name === name);
+        const udp = { ...options.udp, logger, readBufferBytes: element['udp-read-buffer'] };
+        // Each database needs its own port, because datagrams carry no database name.
+        for (const { db, rp } of databases) {
+          const key = `${element.name}\u0000${placeKey(db, rp)}`;
+          const [destination = ''] = own.find((one) => one.db === db && one.rp === rp)?.destinations ?? [];
+          const listener =
+            listeners.get(key) ??
+            openAgain(element['udp-bind'], portOf(destination), { ...udp, database: db, retentionPolicy: rp });
+          listeners.set(key, listener);
+          const opened = await listener;
+          if (opened.ok) ports.set(placeKey(db, rp), opened.value.port);
+          else logger.error('failed to start UDP listener', ['err', opened.error]);
+        }
+      },
     });
     keepers.set(element.name, keeper);
   };
@@ -95,42 +104,6 @@ export function createInfluxKeepers(options: KeepersOptions): InfluxKeepers {
     warnings: () => [...keepers.values()].flatMap((keeper) => keeper.warnings()),
     close,
   };
-}
-
-interface Listening {
-  readonly element: Element;
-  readonly databases: readonly { readonly db: string; readonly rp: string }[];
-  /** The subscriptions that this member created in an earlier run. */
-  readonly own: readonly Subscription[];
-  /** `listen` stores the ports that it binds here, keyed by database and retention policy. */
-  readonly ports: Map<string, number>;
-  readonly listeners: Map<string, Promise<Result<PointListener, string>>>;
-  readonly udp: KeepersOptions['udp'];
-  readonly logger: Logger;
-}
-
-/** Opens the UDP listeners. Each database needs its own port, because datagrams carry no database name. */
-async function listen({ element, databases, own, ports, listeners, udp, logger }: Listening): Promise<void> {
-  for (const { db, rp } of databases) {
-    const place = placeKey(db, rp);
-    const key = `${element.name}\u0000${place}`;
-    let listener = listeners.get(key);
-    if (listener === undefined) {
-      const [destination = ''] = own.find((one) => one.db === db && one.rp === rp)?.destinations ?? [];
-      const options = {
-        ...udp,
-        logger,
-        database: db,
-        retentionPolicy: rp,
-        readBufferBytes: element['udp-read-buffer'],
-      };
-      listener = openAgain(element['udp-bind'], portOf(destination), options);
-      listeners.set(key, listener);
-    }
-    const opened = await listener;
-    if (opened.ok) ports.set(place, opened.value.port);
-    else logger.error('failed to start UDP listener', ['err', opened.error]);
-  }
 }
 
 /**
@@ -175,8 +148,4 @@ function wantedOf(element: Element, options: KeepersOptions, udpPorts: ReadonlyM
 
 function policies(map: Readonly<Record<string, unknown>>): Record<string, readonly string[]> {
   return Object.fromEntries(Object.entries(map).map(([db, list]) => [db, Array.isArray(list) ? list.map(String) : []]));
-}
-
-function placeKey(db: string, rp: string): string {
-  return `${db}\u0000${rp}`;
 }

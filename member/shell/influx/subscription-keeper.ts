@@ -6,8 +6,7 @@
 import { hidePasswords } from '../../base/hide-passwords.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { Logger } from '../log/log.ts';
-import type { InfluxClient } from './influx-client.ts';
-import { quoteName } from './influx-client.ts';
+import { quoteName, type InfluxClient } from './influx-client.ts';
 import { dropStatement, planSubscriptions, type Subscription, type Wanted } from './subscription-plan.ts';
 
 export interface SubscriptionKeeper {

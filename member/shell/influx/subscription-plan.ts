@@ -3,6 +3,7 @@
  * reconcile them.
  */
 import { isUuid } from '../../base/ids.ts';
+import type { Dbrp } from '../../pipeline/definition.ts';
 import { quoteName, quoteText } from './influx-client.ts';
 
 export interface Subscription {
@@ -35,7 +36,7 @@ export interface SubscriptionPlan {
   /** Other subscriptions that also send to this member, causing it to receive every point twice. */
   readonly foreign: readonly Subscription[];
   /** The databases and retention policies that this member is subscribed to once the statements have run. */
-  readonly subscribed: readonly { readonly db: string; readonly rp: string }[];
+  readonly subscribed: readonly Dbrp[];
 }
 
 const namePrefix = 'kapacitor-';
@@ -51,7 +52,7 @@ const namePrefix = 'kapacitor-';
  */
 export function planSubscriptions(
   existing: readonly Subscription[],
-  databases: readonly { readonly db: string; readonly rp: string }[],
+  databases: readonly Dbrp[],
   wanted: Wanted,
   done: ReadonlySet<string> = new Set(),
 ): SubscriptionPlan {
@@ -71,14 +72,12 @@ export function planSubscriptions(
       continue;
     }
     const isRight = destinations.length === 1 && destinations[0] === wanted.destination(db, rp);
-    if (isRight && isWanted(db, rp, wanted)) kept.add(key(db, rp));
+    if (isRight && isWanted(db, rp, wanted)) kept.add(placeKey(db, rp));
     else statements.push(dropStatement(subscription));
   }
-  const subscribed: { db: string; rp: string }[] = [];
-  for (const { db, rp } of databases) {
-    if (!isWanted(db, rp, wanted)) continue;
-    subscribed.push({ db, rp });
-    if (kept.has(key(db, rp))) continue;
+  const subscribed = databases.filter(({ db, rp }) => isWanted(db, rp, wanted));
+  for (const { db, rp } of subscribed) {
+    if (kept.has(placeKey(db, rp))) continue;
     const destination = quoteText(wanted.destination(db, rp));
     statements.push(
       `CREATE SUBSCRIPTION ${quoteName(wanted.name)} ON ${quoteName(db)}.${quoteName(rp)} DESTINATIONS ANY ${destination}`,
@@ -111,6 +110,6 @@ function names(map: Readonly<Record<string, readonly string[]>>, db: string, rp:
   return policies.length === 0 || policies.includes(rp);
 }
 
-function key(db: string, rp: string): string {
+export function placeKey(db: string, rp: string): string {
   return `${db}\u0000${rp}`;
 }
