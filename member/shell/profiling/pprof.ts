@@ -24,29 +24,32 @@ export interface Profile {
 
 /** Encodes the `Profile` message from profile.proto. */
 export function encodePprof({ type, unit, samples, durationMs }: Profile): Uint8Array {
-  const texts = new Numbered(['']);
-  const frames = new Numbered<string>();
-  const locations: Frame[] = [];
+  const texts = new Map([['', 0]]);
+  const indexOf = (text: string): number => {
+    if (!texts.has(text)) texts.set(text, texts.size);
+    return texts.get(text) ?? 0;
+  };
+  const locations = new Map<string, Frame & { readonly id: number }>();
   const locationOf = (frame: Frame): number => {
-    const id = frames.of(`${frame.name}\n${frame.file}\n${frame.line}`) + 1;
-    if (id > locations.length) locations.push(frame);
-    return id;
+    const key = `${frame.name}\n${frame.file}\n${frame.line}`;
+    const location = locations.get(key) ?? { ...frame, id: locations.size + 1 };
+    locations.set(key, location);
+    return location.id;
   };
   const writer = new BinaryWriter();
-  message(writer, 1, [texts.of(type), texts.of(unit)]);
+  message(writer, 1, [indexOf(type), indexOf(unit)]);
   for (const { stack, value } of samples) {
     writer.tag(2, WireType.LengthDelimited).fork();
     for (const frame of stack) writer.tag(1, WireType.Varint).uint64(locationOf(frame));
     writer.tag(2, WireType.Varint).int64(Math.round(value)).join();
   }
-  for (const [index, { name, file, line }] of locations.entries()) {
-    const id = index + 1;
+  for (const { id, name, file, line } of locations.values()) {
     writer.tag(4, WireType.LengthDelimited).fork();
     writer.tag(1, WireType.Varint).uint64(id);
     message(writer, 4, [id, line]).join();
-    message(writer, 5, [id, texts.of(name), texts.of(name), texts.of(file)]);
+    message(writer, 5, [id, indexOf(name), indexOf(name), indexOf(file)]);
   }
-  for (const text of texts.values) writer.tag(6, WireType.LengthDelimited).string(text);
+  for (const text of texts.keys()) writer.tag(6, WireType.LengthDelimited).string(text);
   return writer
     .tag(10, WireType.Varint)
     .int64(Math.round(durationMs * 1e6))
@@ -58,24 +61,4 @@ function message(writer: BinaryWriter, field: number, numbers: readonly number[]
   writer.tag(field, WireType.LengthDelimited).fork();
   for (const [index, number] of numbers.entries()) writer.tag(index + 1, WireType.Varint).int64(number);
   return writer.join();
-}
-
-/** Assigns each distinct value an index, starting at 0. */
-class Numbered<T> {
-  readonly values: T[];
-  private readonly numbers: Map<T, number>;
-
-  constructor(values: readonly T[] = []) {
-    this.values = [...values];
-    this.numbers = new Map(values.map((value, index) => [value, index]));
-  }
-
-  of(value: T): number {
-    let number = this.numbers.get(value);
-    if (number === undefined) {
-      number = this.values.push(value) - 1;
-      this.numbers.set(value, number);
-    }
-    return number;
-  }
 }

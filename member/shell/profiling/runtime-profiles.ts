@@ -35,19 +35,21 @@ function activeResources(): Profile {
   return profile('goroutine', 'count', [...counts]);
 }
 
-/** Records the process's CPU usage for the given duration. */
-export async function recordCpu(durationMs: number): Promise<Profiler.Profile> {
+/** Starts recording the process's CPU usage. Returns a function that stops the recording. */
+export async function startCpuProfile(): Promise<() => Promise<Profiler.Profile>> {
   const { Session } = await import('node:inspector/promises');
   const session = new Session();
   session.connect();
-  try {
-    await session.post('Profiler.enable');
-    await session.post('Profiler.start');
-    await delay(durationMs);
-    return (await session.post('Profiler.stop')).profile;
-  } finally {
-    session.disconnect();
-  }
+  await session.post('Profiler.enable');
+  await session.post('Profiler.start');
+  return async () => (await session.post('Profiler.stop').finally(() => session.disconnect())).profile;
+}
+
+/** Records the process's CPU usage for the given duration. */
+export async function recordCpu(durationMs: number): Promise<Profiler.Profile> {
+  const stop = await startCpuProfile();
+  await delay(durationMs);
+  return stop();
 }
 
 export function cpuProfile({ nodes, samples = [], timeDeltas = [], startTime, endTime }: Profiler.Profile): Profile {
