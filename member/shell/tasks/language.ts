@@ -18,52 +18,36 @@ export function createLanguage(
   udfs: ReadonlyMap<string, UdfInfo>,
   zone: TimeZone,
 ): TaskLanguage & ScriptPrinter {
+  const definitions = createCache<ReturnType<TaskLanguage['define']>>(64);
+  const formatted = createCache<Result<string, unknown>>(256);
   return {
-    define: keeping((script, options) => definePipeline(script, { deadman, udfs, zone, ...options })),
     ...varCompiler,
-    format: keepingFormatted((script) => {
-      const program = parseScript(script);
-      return program.ok ? ok(formatProgram(program.value)) : program;
-    }),
+    // One request needs the same definition several times: to validate, start and display the script. It can't be
+    // cached if the request supplies variables, or if the script may call `now()`.
+    define(script, options) {
+      const define = () => definePipeline(script, { deadman, udfs, zone, ...options });
+      if ((options.vars?.size ?? 0) > 0 || script.includes('now')) return define();
+      return definitions(`${options.isTemplate === true ? 'template' : 'task'}\n${script}`, define);
+    },
+    // Monitoring tools poll tasks, and each response contains the formatted script.
+    format: (script) =>
+      formatted(script, () => {
+        const program = parseScript(script);
+        return program.ok ? ok(formatProgram(program.value)) : program;
+      }),
     lambdaText: formatExpression,
   };
 }
 
-type Define = TaskLanguage['define'];
-
-const keptDefinitions = 64;
-const keptFormatted = 256;
-
-/**
- * Caches pipeline definitions by script text. A single request needs the same definition several times: to validate,
- * start and display the script. A script is not cached if the request supplies variables for it, or if it may call
- * `now()`, whose value differs between requests.
- */
-function keeping(define: Define): Define {
-  const kept = new Map<string, ReturnType<Define>>();
-  return (script, options) => {
-    if ((options.vars?.size ?? 0) > 0 || script.includes('now')) return define(script, options);
-    const key = `${options.isTemplate === true ? 'template' : 'task'}\n${script}`;
+/** Returns a lookup that calls `make` only for unknown keys. A full cache is emptied. */
+function createCache<T>(limit: number): (key: string, make: () => T) => T {
+  const kept = new Map<string, T>();
+  return (key, make) => {
     const known = kept.get(key);
     if (known !== undefined) return known;
-    const definition = define(script, options);
-    if (kept.size === keptDefinitions) kept.clear();
-    kept.set(key, definition);
-    return definition;
-  };
-}
-
-type Format = (script: string) => Result<string, unknown>;
-
-/** Caches formatted scripts, because monitoring tools poll tasks and each response contains the script. */
-function keepingFormatted(format: Format): Format {
-  let kept = new Map<string, Result<string, unknown>>();
-  return (script) => {
-    const known = kept.get(script);
-    if (known !== undefined) return known;
-    const formatted = format(script);
-    if (kept.size === keptFormatted) kept = new Map();
-    kept.set(script, formatted);
-    return formatted;
+    const made = make();
+    if (kept.size === limit) kept.clear();
+    kept.set(key, made);
+    return made;
   };
 }
