@@ -146,10 +146,7 @@ function statsLines(
 }
 
 /** Formats a field value for line protocol. Averages and the uptime are floats, and counters are integers. */
-function fieldText(key: string, value: number | bigint | string | boolean): string {
-  if (typeof value === 'string') return `"${value.replaceAll('\\', '\\\\').replaceAll('"', '\\"')}"`;
-  if (typeof value === 'boolean') return String(value);
-  if (typeof value === 'bigint') return `${value}i`;
+function fieldText(key: string, value: number): string {
   const isFloat = key === 'uptime' || key.startsWith('avg_');
   return Number.isInteger(value) && !isFloat ? `${value}i` : String(value);
 }

@@ -8,7 +8,7 @@ import type { Route } from '../router.ts';
 export interface Statistic {
   readonly name: string;
   readonly tags: Readonly<Record<string, string>>;
-  readonly values: Readonly<Record<string, number | bigint | string | boolean>>;
+  readonly values: Readonly<Record<string, number>>;
 }
 
 /** The member's current metrics. */
@@ -75,7 +75,7 @@ function view(api: DebugVarsApi): Readonly<Record<string, GoJson>> {
   const { enabledTasks, subscriptions, tasks, memory } = api.figures();
   return {
     cluster_id: identity.cluster_id,
-    cmdline: [...api.commandLine],
+    cmdline: api.commandLine,
     host: api.host,
     kapacitor,
     memstats: {

@@ -91,7 +91,7 @@ function metricsText(statistics: readonly Statistic[]): string {
     const [statistic, key, divisor = 1] = from;
     const samples = statistics.flatMap((one) => {
       const value = one.name === statistic ? one.values[key] : undefined;
-      return value === undefined ? [] : [`${name}${labelsText(one.tags)} ${Number(value) / divisor}\n`];
+      return value === undefined ? [] : [`${name}${labelsText(one.tags)} ${value / divisor}\n`];
     });
     if (samples.length > 0) text += `# HELP ${name} ${help}\n# TYPE ${name} ${type}\n${samples.join('')}`;
   }
