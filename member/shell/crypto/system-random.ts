@@ -1,4 +1,4 @@
-/** Random numbers from the operating system, read in blocks. Used to generate cluster keys. */
+/** Secure random numbers, read from the operating system in blocks. They are safe to use for cluster keys. */
 import { randomFillSync } from 'node:crypto';
 import type { Random } from '../../base/random.ts';
 

@@ -14,6 +14,7 @@ export const patienceMs = 30_000;
 const leastBytes = 1_000;
 /** Maximum total size of incomplete request bodies and unread responses, in bytes. */
 const heldLimit = 256 * 1024 * 1024;
+/** Smaller responses do not count against `heldLimit`. */
 const largeAnswer = 64 * 1024;
 
 export class ClientLimits {

@@ -1,8 +1,8 @@
 /**
  * `[load]` creates and updates templates, tasks and handlers from files in a folder, as the API does. It removes them
- * when their files are gone. `TaskApi` and `TopicApi` do the work. Loading stops at the first file that can't be
- * loaded. The error contains the file name and the API's error message, and nothing is removed. If this happens at
- * startup, the member does not start. Messages match Kapacitor 1.5.4's, but these rules differ:
+ * when their files are gone. Loading stops at the first file that can't be loaded, and then nothing is removed. The
+ * error contains the file name and the API's message. At startup, such an error keeps the member from starting.
+ * Messages match Kapacitor 1.5.4's, but these rules differ:
  *
  * - Tasks and templates that have not changed since they were last loaded are left alone. This matters because
  *   `logrotate` may send SIGHUP every night, and a restarted task loses its windows.

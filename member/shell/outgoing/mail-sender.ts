@@ -14,8 +14,6 @@ export function createMailSender(): KeptSender<MailRequest> {
     send: ({ server: { idleMs, ...server }, message }, limitMs) =>
       connections.use(server, { limitMs, idleMs }, async (transport) => {
         const { from, to, subject, html } = message;
-        // File and URL access is disabled, so that an event's text can't make the mail library read a file or fetch a
-        // URL.
         const body = { content: html, contentType: 'text/html; charset=UTF-8' };
         try {
           await transport.sendMail({
@@ -23,6 +21,7 @@ export function createMailSender(): KeptSender<MailRequest> {
             to: [...to],
             subject,
             html: body,
+            // An event's text must not be able to make the mail library read a file or fetch a URL.
             disableFileAccess: true,
             disableUrlAccess: true,
           });

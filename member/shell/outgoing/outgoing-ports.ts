@@ -142,7 +142,7 @@ export function influxProblem(config: MemberConfig, sender: HttpSender): string 
   return undefined;
 }
 
-/** Returns an error if a newly enabled broker, or one with a new URL, does not respond. */
+/** Returns an error if a newly enabled MQTT broker, or one with a new URL, does not respond. */
 export async function mqttProblem(before: MemberConfig, after: MemberConfig): Promise<string | undefined> {
   // If a lab redirects all requests to its inbox, as it does for imported tasks, the real broker must not be contacted.
   if (inboxOf(before)?.isHere === null) return undefined;

@@ -11,6 +11,7 @@ import type { DurableStore } from './lmdb-store.ts';
 
 const retryMs = 1_000;
 
+/** A write that is not on disk yet. */
 interface Owed {
   readonly write: StoreWrite;
   /** The sequence number of the batch that contained this value. */

@@ -31,7 +31,7 @@ export type Area = 'ping' | 'write' | 'config' | 'api';
 
 export function areaOf(path: string): Area {
   const place = path.startsWith(`${basePath}/`) ? path.slice(basePath.length) : path;
-  // Treat `/metrics` like `/ping`: the user must be authenticated, but read permission is enough.
+  // Treat `/metrics` like `/ping`: the user must be authenticated, but any permission to read or write is enough.
   if (path === '/metrics') return 'ping';
   if (place === '/ping' || place === '/write') return place === '/ping' ? 'ping' : 'write';
   return place === '/config' || place.startsWith('/config/') ? 'config' : 'api';
