@@ -66,6 +66,22 @@ test('a tag named after an Object property works in groupBy, default and combine
   expect(tagsOf('combine')).toEqual([[['__proto__', 'a']]]);
 });
 
+test.each([
+  ['eval', `|eval(lambda: 'a').as('__proto__').tags('__proto__').keep('v')`],
+  ['sideload', `|sideload().source('file:///side').tag('__proto__', 'a')`],
+  ['swarmAutoscale', `|swarmAutoscale().serviceName('a').outputServiceNameTag('__proto__').replicas(lambda: 2)`],
+  [
+    'swarmAutoscale after groupBy',
+    `|default().tag('__proto__', 'a')|groupBy('__proto__')|swarmAutoscale().serviceName('a').replicas(lambda: 2)`,
+  ],
+])('%s can set a tag named __proto__', (_name, nodes) => {
+  const script = new RunningScript(`stream|from()${nodes}|httpOut('o')`);
+  script.world.replicas.set('a', 1);
+  script.write('m v=1 1');
+  const tags = script.run.httpOutput('o')?.series?.map((row) => Object.entries(row?.tags ?? {}));
+  expect(tags).toEqual([[['__proto__', 'a']]]);
+});
+
 test("a template can't call methods that only JavaScript objects have", () => {
   const script = new RunningScript(`stream
     |from()

@@ -1,4 +1,5 @@
 import { byteOrder } from '../../base/byte-order.ts';
+import { setOwn } from '../../base/own-members.ts';
 import type { TagSet } from '../../influx/tag-table.ts';
 import type { GroupTable } from './groups.ts';
 import type { RowField, Rows } from './rows.ts';
@@ -23,7 +24,7 @@ export class Retagger {
       let made = known.get(key);
       if (made === undefined) {
         const record = old.toRecord();
-        for (const { name, column } of tags) record[name] = String(column.values[row]);
+        for (const { name, column } of tags) setOwn(record, name, String(column.values[row]));
         made = this.groups.tags.internRecord(record);
         known.set(key, made);
       }

@@ -4,6 +4,7 @@
  * fetched once per resource and then cached, so external changes go undetected, as in Kapacitor 1.5.4.
  */
 import { goQuote } from '../../../base/go-quote.ts';
+import { setOwn } from '../../../base/own-members.ts';
 import { timeNs } from '../../../influx/block.ts';
 import { forEachPoint } from '../../engine/batch.ts';
 import type { Batch } from '../../engine/batch.ts';
@@ -248,8 +249,8 @@ export class AutoscaleMachine extends Machine {
     const { dimensions } = origin.group ?? groups.at(rows.groups[row] ?? 0);
     const old = rows.tagTable.at(rows.tagIds[row] ?? 0);
     const record: Record<string, string> = {};
-    for (const tag of dimensions.tagNames) record[tag] = old.get(tag) ?? '';
-    this.node.tagResource(resource, record);
+    for (const tag of dimensions.tagNames) setOwn(record, tag, old.get(tag) ?? '');
+    for (const [tag, value] of this.node.resourceTags(resource)) if (tag !== '') setOwn(record, tag, value);
     const tags = groups.tags.internRecord(record);
     const fields = new FieldList();
     fields.add('old', 'int', from);

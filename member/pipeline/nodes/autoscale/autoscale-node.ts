@@ -50,10 +50,9 @@ export abstract class AutoscaleNode extends PipelineNode {
     return name;
   }
 
-  /** Adds tags that identify the scaled resource to the point that reports the change. */
-  tagResource({ name }: ScaledResource, tags: Record<string, string>): void {
-    const tag = this.outputNameTag === '' ? this.resourceNameTag : this.outputNameTag;
-    if (tag !== '') tags[tag] = name;
+  /** The tags that identify the scaled resource on the point that reports a change. Empty tag names are skipped. */
+  resourceTags({ name }: ScaledResource): [tag: string, value: string][] {
+    return [[this.outputNameTag === '' ? this.resourceNameTag : this.outputNameTag, name]];
   }
 
   /** Returns an error if the resource kind is invalid. Only Kubernetes has kinds. */

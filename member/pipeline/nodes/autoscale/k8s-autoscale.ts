@@ -64,10 +64,12 @@ class K8sAutoscaleNode extends AutoscaleNode {
     return `${namespace}/${kind}/${name}`;
   }
 
-  override tagResource({ namespace, kind, name }: ScaledResource, tags: Record<string, string>): void {
-    if (this.namespaceTag !== '') tags[this.namespaceTag] = namespace;
-    if (this.kindTag !== '') tags[this.kindTag] = kind;
-    if (this.resourceTag !== '') tags[this.resourceTag] = name;
+  override resourceTags({ namespace, kind, name }: ScaledResource): [tag: string, value: string][] {
+    return [
+      [this.namespaceTag, namespace],
+      [this.kindTag, kind],
+      [this.resourceTag, name],
+    ];
   }
 }
 

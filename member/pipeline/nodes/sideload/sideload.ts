@@ -1,6 +1,7 @@
 import { compileTemplate, renderTemplate } from '../../../alerts/template/template.ts';
 import type { Template } from '../../../alerts/template/template.ts';
 import { stringMap } from '../../../alerts/template/value.ts';
+import { setOwn } from '../../../base/own-members.ts';
 import { ok } from '../../../base/result.ts';
 import type { Result } from '../../../base/result.ts';
 import type { TagSet } from '../../../influx/tag-table.ts';
@@ -225,7 +226,7 @@ class SideloadMachine extends Machine {
     const problems: Problem[] = [];
     const values = this.loading.fields.map((field) => this.valueFor(field, order, problems));
     if (this.loading.tags.length === 0) return { values, tags, problems };
-    for (const tag of this.loading.tags) record[tag.name] = String(this.valueFor(tag, order, problems));
+    for (const tag of this.loading.tags) setOwn(record, tag.name, String(this.valueFor(tag, order, problems)));
     return { values, tags: this.context.groups.tags.internRecord(record), problems };
   }
 
