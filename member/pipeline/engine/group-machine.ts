@@ -8,7 +8,7 @@ import { Machine } from './machine.ts';
 import type { Barrier } from './machine.ts';
 import type { Rows } from './rows.ts';
 
-export abstract class GroupMachine extends Machine {
+export abstract class GroupMachine<Node> extends Machine<Node> {
   private readonly seen = new SeenGroups();
 
   override onBarrier(barrier: Barrier): void {

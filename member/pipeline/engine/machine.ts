@@ -90,8 +90,10 @@ export interface Edge {
   groupCounts: GroupCounts | undefined;
 }
 
-export abstract class Machine {
+export abstract class Machine<Node = unknown> {
   readonly context: MachineContext;
+  /** The node that this machine runs. A subclass can use `node` and `context` in its field initializers. */
+  protected readonly node: Node;
   readonly inputs: Edge[] = [];
   readonly outputs: Edge[] = [];
   errorCount = 0;
@@ -99,8 +101,9 @@ export abstract class Machine {
   isWaitingForFlush = false;
   private selection = new Int32Array(0);
 
-  constructor(context: MachineContext) {
+  constructor(context: MachineContext, node: Node) {
     this.context = context;
+    this.node = node;
   }
 
   // ---- methods that a node may override ----

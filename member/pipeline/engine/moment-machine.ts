@@ -6,7 +6,7 @@ import type { Group } from './groups.ts';
 import { rehouse, RehousingTurn } from './kept-points.ts';
 import type { KeptPoint } from './kept-points.ts';
 import { Machine } from './machine.ts';
-import type { Barrier, MachineContext } from './machine.ts';
+import type { Barrier } from './machine.ts';
 import { RowOutput } from './row-output.ts';
 import type { Rows } from './rows.ts';
 import { TimeGrid } from './times.ts';
@@ -21,18 +21,12 @@ export interface Moment {
   points: KeptPoint[];
 }
 
-export abstract class MomentMachine extends Machine {
-  protected readonly output: RowOutput;
+/** Points count as simultaneous if their timestamps are equal after rounding to a multiple of `toleranceNs`. */
+export abstract class MomentMachine<Node extends { readonly toleranceNs: bigint }> extends Machine<Node> {
+  protected readonly output = new RowOutput(this.context.groups.tags);
   private readonly moments = new GroupStates<Moment>();
-  private readonly grid: TimeGrid;
+  private readonly grid = new TimeGrid(this.node.toleranceNs);
   private readonly turn = new RehousingTurn();
-
-  /** Points count as simultaneous if their timestamps are equal after rounding to a multiple of `toleranceNs`. */
-  constructor(context: MachineContext, toleranceNs: bigint) {
-    super(context);
-    this.output = new RowOutput(context.groups.tags);
-    this.grid = new TimeGrid(toleranceNs);
-  }
 
   override onRows(rows: Rows, selected: Int32Array, count: number): void {
     for (let i = 0; i < count && !this.context.isStopped; i++) {

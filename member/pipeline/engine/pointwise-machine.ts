@@ -18,7 +18,7 @@ export interface AddedField {
  * A node that examines one point at a time and either passes it on or drops it, optionally adding a field. State is
  * kept per group and is reset for each batch.
  */
-export abstract class PointwiseMachine<State> extends Machine {
+export abstract class PointwiseMachine<Node, State> extends Machine<Node> {
   private readonly states = new GroupStates<State>();
 
   /** The field that this node adds to each point, or undefined if points pass through unchanged. */

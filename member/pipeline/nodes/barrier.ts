@@ -62,20 +62,12 @@ interface Progress {
   deadline: Millis;
 }
 
-class BarrierMachine extends Machine {
-  private readonly node: BarrierNode;
-  private readonly isIdle: boolean;
-  private readonly intervalMs: Millis;
+class BarrierMachine extends Machine<BarrierNode> {
+  private readonly isIdle = this.node.idleNs !== 0n;
+  private readonly intervalMs: Millis = Number(this.isIdle ? this.node.idleNs : this.node.periodNs) / 1e6;
   private readonly progress = new GroupStates<Progress>();
   /** A lower bound on the deadlines of all groups. */
   private earliestDeadline = never;
-
-  constructor(context: MachineContext, node: BarrierNode) {
-    super(context);
-    this.node = node;
-    this.isIdle = node.idleNs !== 0n;
-    this.intervalMs = Number(this.isIdle ? node.idleNs : node.periodNs) / 1e6;
-  }
 
   override onRows(rows: Rows, selected: Int32Array, count: number): void {
     const now = this.context.environment.clock.monotonicMs();

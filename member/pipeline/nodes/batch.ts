@@ -38,7 +38,7 @@ export class BatchNode extends PipelineNode {
   }
 
   override createMachine(context: MachineContext) {
-    return ok(new PassingMachine(context));
+    return ok(new PassingMachine(context, this));
   }
 }
 

@@ -23,7 +23,7 @@ class ChangeDetectNode extends PipelineNode {
   }
 
   override createMachine(context: MachineContext) {
-    return ok(new ChangeDetectMachine(context, this.fields));
+    return ok(new ChangeDetectMachine(context, this));
   }
 }
 
@@ -36,13 +36,8 @@ interface Previous {
   readonly values: (Cell | undefined)[];
 }
 
-class ChangeDetectMachine extends PointwiseMachine<Previous> {
-  private readonly fields: readonly string[];
-
-  constructor(context: MachineContext, fields: readonly string[]) {
-    super(context);
-    this.fields = fields;
-  }
+class ChangeDetectMachine extends PointwiseMachine<ChangeDetectNode, Previous> {
+  private readonly fields = this.node.fields;
 
   protected override added(): undefined {
     return undefined;

@@ -79,23 +79,19 @@ class CombineNode extends PipelineNode {
   }
 }
 
-class CombineMachine extends MomentMachine {
-  private readonly node: CombineNode;
+class CombineMachine extends MomentMachine<CombineNode> {
   private readonly predicates: readonly Predicate[];
-  private readonly fields: PrefixedFields;
+  private readonly prefixes = this.node.names.map((name) => name + this.node.delimiter);
+  private readonly fields = new PrefixedFields(this.prefixes);
   /**
    * For each lambda, the new tag names. Every tag that is not a `groupBy` tag gets the lambda's `.as()` name as a
    * prefix: `host` becomes `login.host`.
    */
-  private readonly tagNames: readonly PrefixedNames[];
+  private readonly tagNames = this.prefixes.map((prefix) => new PrefixedNames(prefix));
 
   constructor(context: MachineContext, node: CombineNode, predicates: readonly Predicate[]) {
-    super(context, node.toleranceNs);
-    this.node = node;
+    super(context, node);
     this.predicates = predicates;
-    const prefixes = node.names.map((name) => name + node.delimiter);
-    this.fields = new PrefixedFields(prefixes);
-    this.tagNames = prefixes.map((prefix) => new PrefixedNames(prefix));
   }
 
   override onBatch(batch: Batch): void {

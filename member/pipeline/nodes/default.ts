@@ -1,3 +1,4 @@
+import { present } from '../../base/assert.ts';
 import { byteOrder } from '../../base/byte-order.ts';
 import { setOwn } from '../../base/own-members.ts';
 import { ok } from '../../base/result.ts';
@@ -31,7 +32,7 @@ const defaultDefinition: ObjectDefinition<DefaultNode> = nodeDefinition({
   },
 });
 
-interface Default {
+export interface Default {
   readonly name: string;
   readonly type: ValueType;
   readonly value: Cell;
@@ -46,7 +47,8 @@ class DefaultNode extends PipelineNode {
 
   override validate(): string | undefined {
     for (const [name, value] of this.fields) {
-      if (defaultOf(name, value) !== undefined) continue;
+      // Unlike `sideload`, this node does not accept durations.
+      if (value.type !== 'duration' && cellOf(value) !== undefined) continue;
       const allowed = 'field default values must be float,int,string or bool';
       return `unsupported type ${goTypeOf(value)} for field "${name}", ${allowed}`;
     }
@@ -54,31 +56,20 @@ class DefaultNode extends PipelineNode {
   }
 
   override createMachine(context: MachineContext) {
-    const fields = [...this.fields].flatMap(([name, value]) => defaultOf(name, value) ?? []);
-    return ok(new DefaultMachine(context, fields, this.tags));
+    return ok(new DefaultMachine(context, this));
   }
 }
 
-/** Unlike `sideload`, this node does not accept durations. */
-function defaultOf(name: string, value: ScriptValue): Default | undefined {
-  const cell = value.type === 'duration' ? undefined : cellOf(value);
-  return cell === undefined ? undefined : { name, ...cell };
+export function defaultsOf(fields: ReadonlyMap<string, ScriptValue>): readonly Default[] {
+  return [...fields].map(([name, value]) => ({ name, ...present(cellOf(value), 'a validated default value') }));
 }
 
-class DefaultMachine extends Machine {
-  private readonly fields: readonly Default[];
-  private readonly tags: ReadonlyMap<string, string>;
-  private readonly retagger: Retagger;
+class DefaultMachine extends Machine<DefaultNode> {
+  private readonly fields = defaultsOf(this.node.fields);
+  private readonly retagger = new Retagger(this.context.groups);
   private readonly known = new WeakMap<TagSet, TagSet>();
   private fieldsDefaulted = 0;
   private tagsDefaulted = 0;
-
-  constructor(context: MachineContext, fields: readonly Default[], tags: ReadonlyMap<string, string>) {
-    super(context);
-    this.fields = fields;
-    this.tags = tags;
-    this.retagger = new Retagger(context.groups);
-  }
 
   override onRows(rows: Rows, selected: Int32Array, count: number): void {
     for (const part of this.withDefaults({ rows, selected, count }, true)) {
@@ -115,7 +106,7 @@ class DefaultMachine extends Machine {
     }
     let { rows } = part;
     for (const field of this.fields) rows = this.withField(rows, part, field);
-    if (this.tags.size > 0) {
+    if (this.node.tags.size > 0) {
       rows = this.retagger.mapped(rows, part.selected, part.count, isStream, (old) => this.tagged(old));
     }
     return [{ rows, selected: part.selected, count: part.count }];
@@ -140,7 +131,7 @@ class DefaultMachine extends Machine {
   }
 
   private tagged(old: TagSet): TagSet {
-    const missing = [...this.tags].filter(([name]) => (old.get(name) ?? '') === '');
+    const missing = [...this.node.tags].filter(([name]) => (old.get(name) ?? '') === '');
     this.tagsDefaulted += missing.length;
     const known = this.known.get(old);
     if (known !== undefined) return known;

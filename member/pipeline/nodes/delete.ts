@@ -20,10 +20,10 @@ const deleteDefinition: ObjectDefinition<DeleteNode> = nodeDefinition({
   },
   properties: {
     field: method(['string'], (node, [name]) => {
-      node.fields.push(name);
+      node.fields.add(name);
     }),
     tag: method(['string'], (node, [name]) => {
-      node.tags.push(name);
+      node.tags.add(name);
     }),
   },
 });
@@ -32,27 +32,18 @@ const deleteDefinition: ObjectDefinition<DeleteNode> = nodeDefinition({
 class DeleteNode extends PipelineNode {
   readonly definition = deleteDefinition;
   readonly kind = 'delete';
-  readonly fields: string[] = [];
-  readonly tags: string[] = [];
+  readonly fields = new Set<string>();
+  readonly tags = new Set<string>();
 
   override createMachine(context: MachineContext) {
-    return ok(new DeleteMachine(context, new Set(this.fields), new Set(this.tags)));
+    return ok(new DeleteMachine(context, this));
   }
 }
 
-class DeleteMachine extends Machine {
-  private readonly fields: ReadonlySet<string>;
-  private readonly tags: ReadonlySet<string>;
-  private readonly retagger: Retagger;
+class DeleteMachine extends Machine<DeleteNode> {
+  private readonly retagger = new Retagger(this.context.groups);
   private fieldsDeleted = 0;
   private tagsDeleted = 0;
-
-  constructor(context: MachineContext, fields: ReadonlySet<string>, tags: ReadonlySet<string>) {
-    super(context);
-    this.fields = fields;
-    this.tags = tags;
-    this.retagger = new Retagger(context.groups);
-  }
 
   override onRows(rows: Rows, selected: Int32Array, count: number): void {
     this.emitRows(this.regrouped(this.without(rows, selected, count), selected, count), selected, count);
@@ -72,32 +63,32 @@ class DeleteMachine extends Machine {
 
   private without(rows: Rows, selected: Int32Array, count: number): Rows {
     for (const { name, column } of rows.fields) {
-      if (!this.fields.has(name)) continue;
+      if (!this.node.fields.has(name)) continue;
       for (let i = 0; i < count; i++) if (isPresent(column, selected[i] ?? 0)) this.fieldsDeleted++;
     }
-    const kept = rows.fields.filter(({ name }) => !this.fields.has(name));
+    const kept = rows.fields.filter(({ name }) => !this.node.fields.has(name));
     const left = withFields(rows, kept);
-    return this.tags.size === 0
+    return this.node.tags.size === 0
       ? left
       : this.retagger.mapped(left, selected, count, false, (old) => this.stripped(old));
   }
 
   private regrouped(rows: Rows, selected: Int32Array, count: number): Rows {
-    if (this.tags.size === 0) return rows;
+    if (this.node.tags.size === 0) return rows;
     const { groups: table } = this.context;
     const groups = new Uint32Array(rows.length);
     for (let i = 0; i < count; i++) {
       const row = selected[i] ?? 0;
       const { tagNames, byName } = table.at(rows.groups[row] ?? 0).dimensions;
-      const left = { tagNames: tagNames.filter((tag) => !this.tags.has(tag)), byName };
+      const left = { tagNames: tagNames.filter((tag) => !this.node.tags.has(tag)), byName };
       groups[row] = table.of(rows.name, rows.tagTable.at(rows.tagIds[row] ?? 0), left).number;
     }
     return withGroups(rows, groups);
   }
 
   private stripped(old: TagSet): TagSet {
-    for (const key of old.keys) if (this.tags.has(key)) this.tagsDeleted++;
-    return this.retagger.without(old, this.tags);
+    for (const key of old.keys) if (this.node.tags.has(key)) this.tagsDeleted++;
+    return this.retagger.without(old, this.node.tags);
   }
 }
 

@@ -59,15 +59,8 @@ interface Previous {
   nanos: number;
 }
 
-class DerivativeMachine extends PointwiseMachine<Previous> {
-  private readonly node: DerivativeNode;
-  private readonly unitNs: number;
-
-  constructor(context: MachineContext, node: DerivativeNode) {
-    super(context);
-    this.node = node;
-    this.unitNs = Number(node.unitNs);
-  }
+class DerivativeMachine extends PointwiseMachine<DerivativeNode, Previous> {
+  private readonly unitNs = Number(this.node.unitNs);
 
   protected override added(): AddedField {
     return { name: this.node.as, type: 'float' };

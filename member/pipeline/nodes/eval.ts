@@ -65,16 +65,13 @@ class EvalNode extends PipelineNode {
   }
 }
 
-class EvalMachine extends GroupMachine {
-  private readonly node: EvalNode;
+class EvalMachine extends GroupMachine<EvalNode> {
   private readonly expressions: Expressions;
-  private readonly retagger: Retagger;
+  private readonly retagger = new Retagger(this.context.groups);
 
   constructor(context: MachineContext, node: EvalNode, expressions: Expressions) {
-    super(context);
-    this.node = node;
+    super(context, node);
     this.expressions = expressions;
-    this.retagger = new Retagger(context.groups);
   }
 
   override onRows(rows: Rows, selected: Int32Array, count: number): void {

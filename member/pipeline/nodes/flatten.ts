@@ -57,15 +57,9 @@ class FlattenNode extends PipelineNode {
  */
 const maxPrefixes = 4096;
 
-class FlattenMachine extends MomentMachine {
-  private readonly node: FlattenNode;
+class FlattenMachine extends MomentMachine<FlattenNode> {
   private readonly fields = new FieldList();
   private readonly names = new Map<string, PrefixedNames>();
-
-  constructor(context: MachineContext, node: FlattenNode) {
-    super(context, node.toleranceNs);
-    this.node = node;
-  }
 
   override onBatch(batch: Batch): void {
     const last = this.collect(batch);

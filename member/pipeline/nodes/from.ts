@@ -101,16 +101,16 @@ export class FromNode extends PipelineNode {
   }
 }
 
-class FromMachine extends Machine {
-  private readonly node: FromNode;
+class FromMachine extends Machine<FromNode> {
   private readonly condition: Predicate | undefined;
-  private readonly grouper: Grouper;
+  private readonly grouper = new Grouper(
+    this.context.groups,
+    groupingOf(this.node.dimensions, [], this.node.isByMeasurement),
+  );
 
   constructor(context: MachineContext, node: FromNode, condition: Predicate | undefined) {
-    super(context);
-    this.node = node;
+    super(context, node);
     this.condition = condition;
-    this.grouper = new Grouper(context.groups, groupingOf(node.dimensions, [], node.isByMeasurement));
     // Stateful functions in the condition, such as `count()`, share one state across all groups, because Kapacitor
     // 1.5.4 evaluates the condition before it groups points.
     if (condition !== undefined) condition.isGrouped = false;

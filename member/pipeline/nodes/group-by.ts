@@ -6,7 +6,6 @@ import type { ScriptValue } from '../../tick/evaluate/value.ts';
 import { PartBatch } from '../engine/batch.ts';
 import type { Batch, BatchHeader } from '../engine/batch.ts';
 import { checkDimensions, dimensionsFor, Grouper, groupingOf } from '../engine/grouper.ts';
-import type { Grouping } from '../engine/grouper.ts';
 import type { Group } from '../engine/groups.ts';
 import { inHalves } from '../engine/lambda-input.ts';
 import { Machine } from '../engine/machine.ts';
@@ -52,7 +51,7 @@ class GroupByNode extends PipelineNode {
   }
 
   override createMachine(context: MachineContext) {
-    return ok(new GroupByMachine(context, groupingOf(this.dimensions, this.excluded, this.isByMeasurement)));
+    return ok(new GroupByMachine(context, this));
   }
 }
 
@@ -61,24 +60,17 @@ interface Buffered {
   readonly points: RowsCollector;
 }
 
-class GroupByMachine extends Machine {
-  private readonly grouping: Grouping;
-  private readonly plain: Grouper;
+class GroupByMachine extends Machine<GroupByNode> {
+  private readonly grouping = groupingOf(this.node.dimensions, this.node.excluded, this.node.isByMeasurement);
+  private readonly plain = new Grouper(this.context.groups, this.grouping);
   /**
    * Used instead of `plain` for points that are already grouped by measurement, so that they stay grouped by
    * measurement as well as by the new tags.
    */
-  private readonly byName: Grouper;
+  private readonly byName = new Grouper(this.context.groups, { ...this.grouping, byName: true });
   private buffered = new Map<number, Buffered>();
   private lastSeconds = zeroTimeSeconds;
   private lastNanos = 0;
-
-  constructor(context: MachineContext, grouping: Grouping) {
-    super(context);
-    this.grouping = grouping;
-    this.plain = new Grouper(context.groups, grouping);
-    this.byName = new Grouper(context.groups, { ...grouping, byName: true });
-  }
 
   override onRows(rows: Rows, selected: Int32Array, count: number): void {
     if (count === 0) return;

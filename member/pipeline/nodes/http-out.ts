@@ -35,12 +35,12 @@ class HttpOutNode extends PipelineNode {
   }
 
   override createMachine(context: MachineContext) {
-    return ok(new HttpOutMachine(context, this.endpoint));
+    return ok(new HttpOutMachine(context, this));
   }
 }
 
-export class HttpOutMachine extends GroupMachine {
-  readonly endpoint: string;
+export class HttpOutMachine extends GroupMachine<HttpOutNode> {
+  readonly endpoint = this.node.endpoint;
   /** Each group's latest point. Used when the input is a stream. */
   private readonly points = new LatestPoints();
   /** The latest batch, by group number. */
@@ -51,11 +51,6 @@ export class HttpOutMachine extends GroupMachine {
    */
   private readonly places: number[] = [];
   private lastPlace = 0;
-
-  constructor(context: MachineContext, endpoint: string) {
-    super(context);
-    this.endpoint = endpoint;
-  }
 
   result(): QueryResult {
     // Before the first group arrives, the result is null. It is an empty list only after all groups have been deleted.

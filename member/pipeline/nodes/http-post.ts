@@ -89,8 +89,7 @@ type Waiting =
   | { readonly kind: 'barrier'; readonly barrier: Barrier }
   | { readonly kind: 'delete'; readonly group: Group };
 
-class HttpPostMachine extends Machine {
-  private readonly node: HttpPostNode;
+class HttpPostMachine extends Machine<HttpPostNode> {
   private readonly target: HttpRequest['target'];
   private readonly template: RowTemplate | undefined;
   private readonly seen = new SeenGroups();
@@ -105,8 +104,7 @@ class HttpPostMachine extends Machine {
     target: HttpRequest['target'],
     template: RowTemplate | undefined,
   ) {
-    super(context);
-    this.node = node;
+    super(context, node);
     this.target = target;
     this.template = template;
   }

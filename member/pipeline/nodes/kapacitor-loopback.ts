@@ -59,17 +59,10 @@ class KapacitorLoopbackNode extends PipelineNode {
   }
 }
 
-class KapacitorLoopbackMachine extends Machine {
-  private readonly node: KapacitorLoopbackNode;
-  private readonly retagger: Retagger;
+class KapacitorLoopbackMachine extends Machine<KapacitorLoopbackNode> {
+  private readonly retagger = new Retagger(this.context.groups);
   private readonly known = new WeakMap<TagSet, TagSet>();
   private pointsWritten = 0;
-
-  constructor(context: MachineContext, node: KapacitorLoopbackNode) {
-    super(context);
-    this.node = node;
-    this.retagger = new Retagger(context.groups);
-  }
 
   override onRows(rows: Rows, selected: Int32Array, count: number): void {
     if (count === 0) return;

@@ -38,16 +38,10 @@ class LogNode extends PipelineNode {
   }
 }
 
-class LogMachine extends Machine {
-  private readonly level: LogLevel;
-  private readonly prefix: string;
+const logLevels: Readonly<Record<string, LogLevel>> = { DEBUG: 'debug', ERROR: 'error' };
 
-  constructor(context: MachineContext, node: LogNode) {
-    super(context);
-    const level = node.level.toUpperCase();
-    this.level = level === 'ERROR' ? 'error' : level === 'DEBUG' ? 'debug' : 'info';
-    this.prefix = node.prefix;
-  }
+class LogMachine extends Machine<LogNode> {
+  private readonly level = logLevels[this.node.level.toUpperCase()] ?? 'info';
 
   override onRows(rows: Rows, selected: Int32Array, count: number): void {
     for (let i = 0; i < count; i++) {
@@ -56,7 +50,7 @@ class LogMachine extends Machine {
       this.write(
         'point',
         [
-          ['prefix', this.prefix],
+          ['prefix', this.node.prefix],
           ['name', rows.name],
           ['db', rows.database],
           ['rp', rows.retentionPolicy],
@@ -73,7 +67,7 @@ class LogMachine extends Machine {
   override onBatch(batch: Batch): void {
     const { name, group, tags, seconds, nanos } = batch.header;
     const common = [
-      ['prefix', this.prefix],
+      ['prefix', this.node.prefix],
       ['name', name],
       ['group', group.id],
     ] as const;

@@ -21,7 +21,7 @@ export class NoOpNode extends PipelineNode {
   readonly kind = 'noop';
 
   override createMachine(context: MachineContext) {
-    return ok(new NoOpMachine(context));
+    return ok(new NoOpMachine(context, this));
   }
 }
 

@@ -37,19 +37,13 @@ interface Counted {
   count: number;
 }
 
-class SampleMachine extends PointwiseMachine<Counted> {
+class SampleMachine extends PointwiseMachine<SampleNode, Counted> {
   /**
    * When sampling by time, the timestamps to keep: the multiples of the duration. Undefined if the node keeps every Nth
    * point instead.
    */
-  private readonly grid: TimeGrid | undefined;
-  private readonly every: number;
-
-  constructor(context: MachineContext, { every, durationNs }: SampleNode) {
-    super(context);
-    this.grid = durationNs === 0n ? undefined : new TimeGrid(durationNs);
-    this.every = Number(every);
-  }
+  private readonly grid = this.node.durationNs === 0n ? undefined : new TimeGrid(this.node.durationNs);
+  private readonly every = Number(this.node.every);
 
   protected override added(): undefined {
     return undefined;

@@ -27,21 +27,13 @@ class ShiftNode extends PipelineNode {
 
   override createMachine(context: MachineContext): Result<Machine, string> {
     if (this.shiftNs === 0n) return err('invalid shift value: must be non zero duration');
-    return ok(new ShiftMachine(context, this.shiftNs));
+    return ok(new ShiftMachine(context, this));
   }
 }
 
-class ShiftMachine extends Machine {
-  private readonly shiftNs: bigint;
-  private readonly bySeconds: number;
-  private readonly byNanos: number;
-
-  constructor(context: MachineContext, shiftNs: bigint) {
-    super(context);
-    this.shiftNs = shiftNs;
-    this.bySeconds = secondsOf(shiftNs);
-    this.byNanos = nanosOf(shiftNs);
-  }
+class ShiftMachine extends Machine<ShiftNode> {
+  private readonly bySeconds = secondsOf(this.node.shiftNs);
+  private readonly byNanos = nanosOf(this.node.shiftNs);
 
   override onRows(rows: Rows, selected: Int32Array, count: number): void {
     this.emitRows(this.shifted(rows), selected, count);
@@ -49,7 +41,7 @@ class ShiftMachine extends Machine {
 
   override onBatch(batch: Batch): void {
     const { header } = batch;
-    const time = timeNs(header.seconds, header.nanos) + this.shiftNs;
+    const time = timeNs(header.seconds, header.nanos) + this.node.shiftNs;
     const parts = batch.parts().map((part) => ({ ...part, rows: this.shifted(part.rows) }));
     this.emitBatch(new PartBatch({ ...header, seconds: secondsOf(time), nanos: nanosOf(time) }, parts));
   }

@@ -72,18 +72,15 @@ const isFalse = 0;
 const isTrue = 1;
 const isError = 2;
 
-class StateMachine extends PointwiseMachine<Tracked> {
-  private readonly node: StateNode;
+class StateMachine extends PointwiseMachine<StateNode, Tracked> {
   private readonly predicate: Predicate;
-  private readonly unitNs: number;
+  private readonly unitNs = Number(this.node.unitNs);
   private outcomes = new Uint8Array(0);
   private holding = new Int32Array(0);
 
   constructor(context: MachineContext, node: StateNode, predicate: Predicate) {
-    super(context);
-    this.node = node;
+    super(context, node);
     this.predicate = predicate;
-    this.unitNs = Number(node.unitNs);
   }
 
   protected override added(): AddedField {

@@ -57,10 +57,9 @@ export class StatsNode extends PipelineNode {
   }
 }
 
-class StatsMachine extends Machine {
-  private readonly node: StatsNode;
-  private readonly intervalMs: Millis;
-  private readonly output: RowOutput;
+class StatsMachine extends Machine<StatsNode> {
+  private readonly intervalMs: Millis = Number(this.node.intervalNs) / 1e6;
+  private readonly output = new RowOutput(this.context.groups.tags);
   private readonly fields = new FieldList();
   private counts = new GroupCounts();
   private deadline = never;
@@ -69,13 +68,6 @@ class StatsMachine extends Machine {
    * 1.5.4, the first points get this time as their timestamp, rounded to the interval.
    */
   private startNs: bigint | undefined;
-
-  constructor(context: MachineContext, node: StatsNode) {
-    super(context);
-    this.node = node;
-    this.intervalMs = Number(node.intervalNs) / 1e6;
-    this.output = new RowOutput(context.groups.tags);
-  }
 
   override start(): Result<void, string> {
     this.watch();

@@ -30,7 +30,7 @@ export class StreamNode extends PipelineNode {
   }
 
   override createMachine(context: MachineContext) {
-    return ok(new StreamMachine(context));
+    return ok(new StreamMachine(context, this));
   }
 }
 

@@ -28,7 +28,7 @@ class UnionNode extends PipelineNode {
   rename = '';
 
   override createMachine(context: MachineContext) {
-    return ok(new UnionMachine(context, this.rename, this.parents.length));
+    return ok(new UnionMachine(context, this));
   }
 }
 
@@ -49,15 +49,8 @@ interface Source {
   mark: Time | undefined;
 }
 
-class UnionMachine extends Machine {
-  private readonly rename: string;
-  private readonly sources: readonly Source[];
-
-  constructor(context: MachineContext, rename: string, sources: number) {
-    super(context);
-    this.rename = rename;
-    this.sources = Array.from({ length: sources }, () => ({ waiting: [], mark: undefined }));
-  }
+class UnionMachine extends Machine<UnionNode> {
+  private readonly sources = this.node.parents.map((): Source => ({ waiting: [], mark: undefined }));
 
   override onRows(rows: Rows, selected: Int32Array, count: number, source: number): void {
     // Rows may wait a long time and be emitted in many parts. If they make up less than half of their block, they are
@@ -141,22 +134,22 @@ class UnionMachine extends Machine {
   }
 
   private renamed(rows: Rows, selected: Int32Array, count: number): Rows {
-    if (this.rename === '') return rows;
+    if (this.node.rename === '') return rows;
     const table = this.context.groups;
     const groups = new Uint32Array(rows.length);
     for (let i = 0; i < count; i++) {
       const row = selected[i] ?? 0;
       const { dimensions } = table.at(rows.groups[row] ?? 0);
-      groups[row] = table.of(this.rename, rows.tagTable.at(rows.tagIds[row] ?? 0), dimensions).number;
+      groups[row] = table.of(this.node.rename, rows.tagTable.at(rows.tagIds[row] ?? 0), dimensions).number;
     }
-    return { ...rows, name: this.rename, groups };
+    return { ...rows, name: this.node.rename, groups };
   }
 
   private renamedBatch(batch: Batch): Batch {
     const { header } = batch;
-    if (this.rename === '') return new PartBatch(header, batch.parts());
-    const group: Group = this.context.groups.ofBatch(this.rename, header.tags, header.group.dimensions.byName);
-    return new PartBatch({ ...header, name: this.rename, group }, batch.parts());
+    if (this.node.rename === '') return new PartBatch(header, batch.parts());
+    const group: Group = this.context.groups.ofBatch(this.node.rename, header.tags, header.group.dimensions.byName);
+    return new PartBatch({ ...header, name: this.node.rename, group }, batch.parts());
   }
 }
 

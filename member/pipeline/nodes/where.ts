@@ -30,15 +30,15 @@ class WhereNode extends PipelineNode {
     if (this.condition.expression === undefined) return err('nil expression passed to WhereNode');
     const predicate = Predicate.compile(this.condition.expression, context.environment);
     if (!predicate.ok) return err(`Failed to compile expression in where clause: ${predicate.error}`);
-    return ok(new WhereMachine(context, predicate.value));
+    return ok(new WhereMachine(context, this, predicate.value));
   }
 }
 
-class WhereMachine extends GroupMachine {
+class WhereMachine extends GroupMachine<WhereNode> {
   private readonly predicate: Predicate;
 
-  constructor(context: MachineContext, predicate: Predicate) {
-    super(context);
+  constructor(context: MachineContext, node: WhereNode, predicate: Predicate) {
+    super(context, node);
     this.predicate = predicate;
   }
 

@@ -73,17 +73,11 @@ class WindowNode extends PipelineNode {
 }
 
 /** Shared by both kinds of window: storing points, tracking groups, and creating batch headers. */
-abstract class WindowMachine extends GroupMachine {
-  protected readonly node: WindowNode;
+abstract class WindowMachine extends GroupMachine<WindowNode> {
   protected readonly store = new WindowStore();
   /** The measurement name of each group's first point. All of the group's batches use this name. */
   private readonly names: string[] = [];
   private readonly batchGroups: (Group | undefined)[] = [];
-
-  constructor(context: MachineContext, node: WindowNode) {
-    super(context);
-    this.node = node;
-  }
 
   override onRows(rows: Rows, selected: Int32Array, count: number): void {
     const known = this.context.groups.size;
@@ -141,18 +135,10 @@ const unbegun = Number.NaN;
 class TimeWindowMachine extends WindowMachine {
   private nextSeconds: Float64Array = new Float64Array(0);
   private nextNanos: Int32Array = new Int32Array(0);
-  private readonly period: Span;
-  private readonly every: Span;
-  private readonly grid: TimeGrid;
-  private readonly rings: WindowRings;
-
-  constructor(context: MachineContext, node: WindowNode) {
-    super(context, node);
-    this.rings = new WindowRings(this.store);
-    this.period = spanOf(node.periodNs);
-    this.every = spanOf(node.everyNs);
-    this.grid = new TimeGrid(node.everyNs);
-  }
+  private readonly period = spanOf(this.node.periodNs);
+  private readonly every = spanOf(this.node.everyNs);
+  private readonly grid = new TimeGrid(this.node.everyNs);
+  private readonly rings = new WindowRings(this.store);
 
   protected override reserve(groups: number): void {
     if (this.nextSeconds.length >= groups) return;
@@ -247,14 +233,8 @@ class TimeWindowMachine extends WindowMachine {
 class CountWindowMachine extends WindowMachine {
   private counts: Float64Array = new Float64Array(0);
   private nextEmits: Float64Array = new Float64Array(0);
-  private readonly period: number;
-  private readonly every: number;
-
-  constructor(context: MachineContext, node: WindowNode) {
-    super(context, node);
-    this.period = Number(node.periodCount);
-    this.every = Number(node.everyCount);
-  }
+  private readonly period = Number(this.node.periodCount);
+  private readonly every = Number(this.node.everyCount);
 
   protected override reserve(groups: number): void {
     if (this.counts.length >= groups) return;

@@ -41,15 +41,14 @@ interface Occasion {
   readonly series: () => DataSeries;
 }
 
-export class AlertMachine extends Machine {
-  private readonly node: AlertNode;
+export class AlertMachine extends Machine<AlertNode> {
   private readonly templates: AlertTemplates;
   private readonly levels: Levels;
   private readonly states = new GroupStates<AlertState>();
   private readonly inlineTopic: string;
   private readonly handlers: readonly HandlerSpec[];
   private readonly isStateChangesOnly: boolean;
-  private readonly marks: EventMarks;
+  private readonly marks = new EventMarks(this.node, this.context.groups);
   /**
    * The error message, if a template has failed. The task stops once the points before the failing one have been
    * emitted.
@@ -58,11 +57,9 @@ export class AlertMachine extends Machine {
   private readonly counts = { triggered: 0, inhibited: 0, byLevel: [0, 0, 0, 0] };
 
   constructor(context: MachineContext, node: AlertNode, templates: AlertTemplates, levels: Levels) {
-    super(context);
-    this.node = node;
+    super(context, node);
     this.templates = templates;
     this.levels = levels;
-    this.marks = new EventMarks(node, context.groups);
     const { environment } = context;
     const topic = `${environment.taskMaster}:${environment.taskId}:${context.name}`;
     const globals = environment.alerts.globalHandlers();

@@ -53,11 +53,10 @@ interface Change {
   readonly state: ResourceState;
 }
 
-export class AutoscaleMachine extends Machine {
-  private readonly node: AutoscaleNode;
+export class AutoscaleMachine extends Machine<AutoscaleNode> {
   private readonly cluster: ScalingCluster;
   private readonly expression: ReplicasExpression;
-  private readonly output: RowOutput;
+  private readonly output = new RowOutput(this.context.groups.tags);
   private readonly seen = new SeenGroups();
   private readonly states = new Map<string, ResourceState>();
   private readonly waiting = new Queue<Waiting>();
@@ -68,11 +67,9 @@ export class AutoscaleMachine extends Machine {
   private cooldownDrops = 0;
 
   constructor(context: MachineContext, node: AutoscaleNode, cluster: ScalingCluster, expression: ReplicasExpression) {
-    super(context);
-    this.node = node;
+    super(context, node);
     this.cluster = cluster;
     this.expression = expression;
-    this.output = new RowOutput(context.groups.tags);
   }
 
   override onRows(rows: Rows, selected: Int32Array, count: number): void {

@@ -88,30 +88,20 @@ interface Buffer {
   readonly lines: string[];
 }
 
-class InfluxdbOutMachine extends Machine {
-  private readonly node: InfluxdbOutNode;
-  private readonly unitNs: bigint;
-  private readonly intervalMs: Millis;
+class InfluxdbOutMachine extends Machine<InfluxdbOutNode> {
+  private readonly unitNs = precisionNs[precisionOf(this.node.precision)];
+  private readonly intervalMs: Millis = Math.max(1, Number(this.node.flushIntervalNs) / 1e6);
   private buffers = new Map<string, Buffer>();
-  private nextFlush: Millis;
-  private readonly outbox: Outbox;
+  private nextFlush: Millis = this.context.environment.clock.monotonicMs() + this.intervalMs;
+  private readonly outbox = new Outbox({
+    send: (parcel, done) => this.send(parcel, done),
+    nowMs: () => this.context.environment.clock.monotonicMs(),
+    written: (points) => (this.pointsWritten += points),
+    failed: (parcel, message, isLost) => this.failed(parcel, message, isLost),
+  });
   private pointsWritten = 0;
   private writeErrors = 0;
   private isClosed = false;
-
-  constructor(context: MachineContext, node: InfluxdbOutNode) {
-    super(context);
-    this.node = node;
-    this.unitNs = precisionNs[precisionOf(node.precision)];
-    this.intervalMs = Math.max(1, Number(node.flushIntervalNs) / 1e6);
-    this.nextFlush = context.environment.clock.monotonicMs() + this.intervalMs;
-    this.outbox = new Outbox({
-      send: (parcel, done) => this.send(parcel, done),
-      nowMs: () => context.environment.clock.monotonicMs(),
-      written: (points) => (this.pointsWritten += points),
-      failed: (parcel, message, isLost) => this.failed(parcel, message, isLost),
-    });
-  }
 
   override start(): Result<void, string> {
     const { creates, database, retentionPolicy } = this.node;

@@ -33,8 +33,7 @@ interface Collecting {
 const blockLimit = 4096;
 
 /** Creates one result (or a batch of results) from each batch, or from stream points that share a timestamp. */
-export class AggregateMachine extends GroupMachine {
-  private readonly node: InfluxqlNode;
+export class AggregateMachine extends GroupMachine<InfluxqlNode> {
   private readonly aggregate: Aggregate;
   private readonly collecting = new GroupStates<Collecting>();
   /** The measurement name of each group's first batch. All of the group's results use this name. */
@@ -45,8 +44,7 @@ export class AggregateMachine extends GroupMachine {
   private readonly turn = new RehousingTurn();
 
   constructor(context: MachineContext, node: InfluxqlNode, aggregate: Aggregate) {
-    super(context);
-    this.node = node;
+    super(context, node);
     this.aggregate = aggregate;
     this.values = new FieldValues(this.accepts);
   }

@@ -22,18 +22,15 @@ interface Running {
  * Runs functions such as `movingAverage`, which compute a new point from each incoming point and the earlier points in
  * its group or batch.
  */
-export class TransformationMachine extends GroupMachine {
-  private readonly node: InfluxqlNode;
+export class TransformationMachine extends GroupMachine<InfluxqlNode> {
   private readonly transformation: Transformation;
   private readonly running = new GroupStates<Running>();
-  private readonly output: RowOutput;
+  private readonly output = new RowOutput(this.context.groups.tags);
   private readonly fields = new FieldList();
 
   constructor(context: MachineContext, node: InfluxqlNode, transformation: Transformation) {
-    super(context);
-    this.node = node;
+    super(context, node);
     this.transformation = transformation;
-    this.output = new RowOutput(context.groups.tags);
   }
 
   override onRows(rows: Rows, selected: Int32Array, count: number): void {

@@ -15,8 +15,7 @@ import { areEqual, isEarlier, JoinGroup } from './join-group.ts';
 import type { Joinable, JoinSet, Time } from './join-group.ts';
 import { JoinOn } from './join-on.ts';
 
-export class JoinMachine extends Machine {
-  private readonly node: JoinNode;
+export class JoinMachine extends Machine<JoinNode> {
   private readonly fill: Fill;
   private readonly groups = new GroupStates<JoinGroup>();
   private readonly on: JoinOn | undefined;
@@ -29,26 +28,22 @@ export class JoinMachine extends Machine {
    * Maps each group to the coarser group that has only the `on()` dimensions. Not used when grouping by measurement.
    */
   private readonly commonGroups = new GroupStates<Group>();
-  private readonly output: RowOutput;
+  private readonly output = new RowOutput(this.context.groups.tags);
   private readonly turn = new RehousingTurn();
   /** The fields of the point that is being joined. */
   private readonly fields: PrefixedFields;
-  private readonly grid: TimeGrid;
+  private readonly grid = new TimeGrid(this.node.toleranceNs);
   /** The most recent rounded timestamp. Consecutive points usually have the same one, so this object is reused. */
   private lastTime: Time = { seconds: 0, nanos: 0 };
   /** The group whose joined points or batches are being emitted. */
-  private emitting: Group;
+  private emitting = this.context.groups.none;
   private readonly emit = (set: JoinSet): void => this.emitJoined(set);
 
   constructor(context: MachineContext, node: JoinNode, fill: Fill) {
-    super(context);
-    this.node = node;
+    super(context, node);
     this.fill = fill;
-    this.output = new RowOutput(context.groups.tags);
     const prefixes = node.names.map((name) => name + node.delimiter);
     this.fields = new PrefixedFields(prefixes, fill === 'none' ? undefined : fill);
-    this.grid = new TimeGrid(node.toleranceNs);
-    this.emitting = context.groups.none;
     const tagNames = node.dimensions;
     this.common = { plain: { tagNames, byName: false }, byName: { tagNames, byName: true } };
     const parents = node.names.length;

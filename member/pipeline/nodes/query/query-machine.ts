@@ -31,10 +31,9 @@ interface OpenQuery {
   readonly cancel: () => void;
 }
 
-export class QueryMachine extends Machine {
-  private readonly node: QueryNode;
+export class QueryMachine extends Machine<QueryNode> {
   private readonly settings: QuerySettings;
-  private readonly isLive: boolean;
+  private readonly isLive = this.context.environment.replay === null;
   private deadline: Millis = never;
   /** When the next run is due, in wall-clock time. Undefined if runs simply repeat at a fixed interval. */
   private dueNs: bigint | undefined;
@@ -44,10 +43,8 @@ export class QueryMachine extends Machine {
   private pointsQueried = 0;
 
   constructor(context: MachineContext, node: QueryNode, settings: QuerySettings) {
-    super(context);
-    this.node = node;
+    super(context, node);
     this.settings = settings;
-    this.isLive = context.environment.replay === null;
   }
 
   override start(): Result<void, string> {

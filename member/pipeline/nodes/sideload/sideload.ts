@@ -8,7 +8,7 @@ import type { TagSet } from '../../../influx/tag-table.ts';
 import type { ObjectDefinition } from '../../../tick/evaluate/describe.ts';
 import { goTypeOf } from '../../../tick/evaluate/value.ts';
 import type { ScriptValue } from '../../../tick/evaluate/value.ts';
-import type { Cell, ValueType } from '../../../tick/lambda/column.ts';
+import type { Cell } from '../../../tick/lambda/column.ts';
 import { goTypeOfCell } from '../../../tick/lambda/functions/refusal.ts';
 import { PartBatch } from '../../engine/batch.ts';
 import type { Batch } from '../../engine/batch.ts';
@@ -21,6 +21,8 @@ import { PipelineNode } from '../../graph/node.ts';
 import { entryOf, listOf, textField } from '../../graph/own-field.ts';
 import { cellOf } from '../../graph/script-values.ts';
 import type { SideloadFiles, SideloadSource } from '../../node-ports.ts';
+import { defaultsOf } from '../default.ts';
+import type { Default } from '../default.ts';
 import { converted, goTypeOfLoaded } from './convert.ts';
 import { lookUp } from './lookup.ts';
 
@@ -58,7 +60,7 @@ class SideloadNode extends PipelineNode {
    */
   override validate(): string | undefined {
     for (const [name, value] of this.fields) {
-      if (defaultOf(name, value) !== undefined) continue;
+      if (cellOf(value) !== undefined) continue;
       return `unsupported type ${goTypeOf(value)} for field "${name}", field default values must be float,int,string,bool or duration`;
     }
     return undefined;
@@ -71,33 +73,13 @@ class SideloadNode extends PipelineNode {
       if (!template.ok) return template;
       templates.push({ text, template: template.value });
     }
-    const fields = [...this.fields].flatMap(([name, value]) => defaultOf(name, value) ?? []);
-    const tags = [...this.tags].map(([name, value]): Default => ({ name, type: 'string', value }));
-    return ok(new SideloadMachine(context, { source: this.source, templates, fields, tags }));
+    return ok(new SideloadMachine(context, this, templates));
   }
-}
-
-interface Default {
-  readonly name: string;
-  readonly type: ValueType;
-  readonly value: Cell;
-}
-
-function defaultOf(name: string, value: ScriptValue): Default | undefined {
-  const cell = cellOf(value);
-  return cell === undefined ? undefined : { name, ...cell };
 }
 
 interface OrderTemplate {
   readonly text: string;
   readonly template: Template;
-}
-
-interface Loading {
-  readonly source: string;
-  readonly templates: readonly OrderTemplate[];
-  readonly fields: readonly Default[];
-  readonly tags: readonly Default[];
 }
 
 type Problem = readonly [message: string, error: string, ...fields: readonly (readonly [string, string])[]];
@@ -117,21 +99,22 @@ interface Loaded {
   readonly problems: readonly Problem[];
 }
 
-class SideloadMachine extends Machine {
-  private readonly loading: Loading;
-  private readonly retagger: Retagger;
+class SideloadMachine extends Machine<SideloadNode> {
+  private readonly templates: readonly OrderTemplate[];
+  private readonly fields = defaultsOf(this.node.fields);
+  private readonly tags = [...this.node.tags].map(([name, value]): Default => ({ name, type: 'string', value }));
+  private readonly retagger = new Retagger(this.context.groups);
   private source: SideloadSource | undefined;
   private files: SideloadFiles = new Map();
   private loaded = new WeakMap<TagSet, Loaded>();
 
-  constructor(context: MachineContext, loading: Loading) {
-    super(context);
-    this.loading = loading;
-    this.retagger = new Retagger(context.groups);
+  constructor(context: MachineContext, node: SideloadNode, templates: readonly OrderTemplate[]) {
+    super(context, node);
+    this.templates = templates;
   }
 
   override start(): Result<void, string> {
-    const opened = this.context.environment.sideload.open(this.loading.source);
+    const opened = this.context.environment.sideload.open(this.node.source);
     if (!opened.ok) return opened;
     this.source = opened.value;
     return ok(undefined);
@@ -181,7 +164,7 @@ class SideloadMachine extends Machine {
     found: readonly Loaded[],
     isStream: boolean,
   ): RowSelection {
-    const { fields, tags } = this.loading;
+    const { fields, tags } = this;
     const added = fields.map(({ name, type }, index): RowField => {
       const filler = type === 'string' ? '' : type === 'bool' ? false : 0;
       const cells = new Array<Cell>(rows.length).fill(filler);
@@ -215,7 +198,7 @@ class SideloadMachine extends Machine {
   private load(tags: TagSet): Loaded {
     const record = tags.toRecord();
     const order: string[] = [];
-    for (const { text, template } of this.loading.templates) {
+    for (const { text, template } of this.templates) {
       const path = renderTemplate(template, stringMap(record));
       if (!path.ok) {
         const problem: Problem = ['failed to evaluate order template', path.error, ['order', text]];
@@ -224,9 +207,9 @@ class SideloadMachine extends Machine {
       order.push(path.value);
     }
     const problems: Problem[] = [];
-    const values = this.loading.fields.map((field) => this.valueFor(field, order, problems));
-    if (this.loading.tags.length === 0) return { values, tags, problems };
-    for (const tag of this.loading.tags) setOwn(record, tag.name, String(this.valueFor(tag, order, problems)));
+    const values = this.fields.map((field) => this.valueFor(field, order, problems));
+    if (this.tags.length === 0) return { values, tags, problems };
+    for (const tag of this.tags) setOwn(record, tag.name, String(this.valueFor(tag, order, problems)));
     return { values, tags: this.context.groups.tags.internRecord(record), problems };
   }
 

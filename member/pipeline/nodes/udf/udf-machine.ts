@@ -11,12 +11,11 @@ import type { Result } from '../../../base/result.ts';
 import type { JsonValue } from '../../../base/store.ts';
 import type { Batch } from '../../engine/batch.ts';
 import { Machine } from '../../engine/machine.ts';
-import type { MachineContext } from '../../engine/machine.ts';
 import { allRows } from '../../engine/rows.ts';
 import type { Rows } from '../../engine/rows.ts';
 import { UdfConversation } from './conversation.ts';
 import type { UdfInstant } from './conversation.ts';
-import type { InitRequest } from './messages.ts';
+import type { UdfNode } from './udf.ts';
 import { UdfInput } from './udf-input.ts';
 import { UdfOutput } from './udf-output.ts';
 import type { UdfConnection, UdfReceiver } from './udf-port.ts';
@@ -27,16 +26,14 @@ import type { UdfConnection, UdfReceiver } from './udf-port.ts';
  */
 const waitingLimit = 500_000;
 
-export interface UdfMachineOptions {
-  readonly functionName: string;
-  readonly provides: 'stream' | 'batch';
-  readonly options: InitRequest['options'];
-}
-
-export class UdfMachine extends Machine {
-  private readonly options: UdfMachineOptions;
-  private readonly input: UdfInput;
-  private readonly output: UdfOutput;
+export class UdfMachine extends Machine<UdfNode> {
+  private readonly input = new UdfInput(this.context.groups, () =>
+    this.report('failed to send point', 'unsupported field value type'),
+  );
+  private readonly output = new UdfOutput(this.context.groups, this.node.info.provides, {
+    rows: (rows) => this.emitRows(rows, allRows(rows.length), rows.length),
+    batch: (batch) => this.emitBatch(batch),
+  });
   private connection: UdfConnection | undefined;
   private conversation: UdfConversation | undefined;
   private isFinished = false;
@@ -45,20 +42,8 @@ export class UdfMachine extends Machine {
   private state: JsonValue | null = null;
   private readonly snapshotWaiters: (() => void)[] = [];
 
-  constructor(context: MachineContext, options: UdfMachineOptions) {
-    super(context);
-    this.options = options;
-    this.input = new UdfInput(context.groups, () =>
-      this.report('failed to send point', 'unsupported field value type'),
-    );
-    this.output = new UdfOutput(context.groups, options.provides, {
-      rows: (rows) => this.emitRows(rows, allRows(rows.length), rows.length),
-      batch: (batch) => this.emitBatch(batch),
-    });
-  }
-
   override start(): Result<void, string> {
-    const { functionName } = this.options;
+    const functionName = this.node.kind;
     const opened = this.context.environment.udf?.open(functionName, this.receiver());
     if (opened === undefined) return err(`no such UDF ${functionName}`);
     if (!opened.ok) return opened;
@@ -156,7 +141,7 @@ export class UdfMachine extends Machine {
       opened: () =>
         outside(() => {
           const { taskId } = environment;
-          const request = { options: this.options.options, taskId, nodeId: name };
+          const request = { options: this.node.options, taskId, nodeId: name };
           this.conversation?.init(request, this.restored, this.instant());
           this.restored = undefined;
         }),

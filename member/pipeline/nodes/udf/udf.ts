@@ -36,7 +36,7 @@ export function udfMethods(functions: ReadonlyMap<string, UdfInfo>): ReadonlyMap
  * A node for a UDF, with the options given by the script. Options may be repeated, and the UDF gets all of them in
  * order.
  */
-class UdfNode extends PipelineNode {
+export class UdfNode extends PipelineNode {
   readonly definition: ObjectDefinition<UdfNode>;
   readonly kind: string;
   readonly info: UdfInfo;
@@ -50,8 +50,7 @@ class UdfNode extends PipelineNode {
   }
 
   override createMachine(context: MachineContext) {
-    const { kind: functionName, info, options } = this;
-    return ok(new UdfMachine(context, { functionName, provides: info.provides, options }));
+    return ok(new UdfMachine(context, this));
   }
 }
 
