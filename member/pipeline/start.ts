@@ -415,7 +415,7 @@ class Run implements PipelineRun {
       name: machine.context.name,
       kind: machine.context.kind,
       values: {
-        ...machine.ownStats(),
+        ...machine.ownStats,
         avg_exec_time_ns: machine.executionTime.maximum,
         collected: machine === this.machines[0] ? this.sourceCollected : sum(machine.inputs),
         // As in 1.5.4, the source node of a batch task always reports 0 for `emitted`.

@@ -97,6 +97,8 @@ export abstract class Machine<Node = unknown> {
   readonly inputs: Edge[] = [];
   readonly outputs: Edge[] = [];
   errorCount = 0;
+  /** Statistics specific to this kind of node, in addition to the common ones. */
+  readonly ownStats: Readonly<Record<string, number>> = {};
   readonly executionTime = new MovingAverage();
   isWaitingForFlush = false;
   private selection = new Int32Array(0);
@@ -151,11 +153,6 @@ export abstract class Machine<Node = unknown> {
   /** Number of groups for which this node keeps state. */
   cardinality(): number {
     return 0;
-  }
-
-  /** Statistics specific to this kind of node, in addition to the common ones. */
-  ownStats(): Readonly<Record<string, number>> {
-    return {};
   }
 
   /** Collects the data for `snapshot` and then calls `done`. The callback always runs before the machine closes. */

@@ -68,8 +68,7 @@ class DefaultMachine extends Machine<DefaultNode> {
   private readonly fields = defaultsOf(this.node.fields);
   private readonly retagger = new Retagger(this.context.groups);
   private readonly known = new WeakMap<TagSet, TagSet>();
-  private fieldsDefaulted = 0;
-  private tagsDefaulted = 0;
+  override readonly ownStats = { fields_defaulted: 0, tags_defaulted: 0 };
 
   override onRows(rows: Rows, selected: Int32Array, count: number): void {
     for (const part of this.withDefaults({ rows, selected, count }, true)) {
@@ -81,15 +80,11 @@ class DefaultMachine extends Machine<DefaultNode> {
     const { header } = batch;
     // As in Kapacitor 1.5.4, the statistics treat the batch header as a point that lacks every field. So each batch
     // adds one extra count for every field that has a default.
-    this.fieldsDefaulted += this.fields.length;
+    this.ownStats.fields_defaulted += this.fields.length;
     const tags = this.tagged(header.tags);
     const group = this.context.groups.ofBatch(header.name, tags, header.group.dimensions.byName);
     const parts = batch.parts().flatMap((part) => this.withDefaults(part, false));
     this.emitBatch(new PartBatch({ ...header, group, tags }, parts));
-  }
-
-  override ownStats(): Readonly<Record<string, number>> {
-    return { fields_defaulted: this.fieldsDefaulted, tags_defaulted: this.tagsDefaulted };
   }
 
   /**
@@ -117,7 +112,7 @@ class DefaultMachine extends Machine<DefaultNode> {
     let missing = 0;
     for (let i = 0; i < count; i++) if (column === undefined || !isPresent(column, selected[i] ?? 0)) missing++;
     if (missing === 0) return rows;
-    this.fieldsDefaulted += missing;
+    this.ownStats.fields_defaulted += missing;
     const cells: Cell[] = Array.from({ length: rows.length }, () => value);
     if (column !== undefined) {
       for (let i = 0; i < count; i++) {
@@ -132,7 +127,7 @@ class DefaultMachine extends Machine<DefaultNode> {
 
   private tagged(old: TagSet): TagSet {
     const missing = [...this.node.tags].filter(([name]) => (old.get(name) ?? '') === '');
-    this.tagsDefaulted += missing.length;
+    this.ownStats.tags_defaulted += missing.length;
     const known = this.known.get(old);
     if (known !== undefined) return known;
     const record = old.toRecord();

@@ -42,8 +42,7 @@ class DeleteNode extends PipelineNode {
 
 class DeleteMachine extends Machine<DeleteNode> {
   private readonly retagger = new Retagger(this.context.groups);
-  private fieldsDeleted = 0;
-  private tagsDeleted = 0;
+  override readonly ownStats = { fields_deleted: 0, tags_deleted: 0 };
 
   override onRows(rows: Rows, selected: Int32Array, count: number): void {
     this.emitRows(this.regrouped(this.without(rows, selected, count), selected, count), selected, count);
@@ -57,14 +56,10 @@ class DeleteMachine extends Machine<DeleteNode> {
     this.emitBatch(new PartBatch({ ...header, group, tags }, parts));
   }
 
-  override ownStats(): Readonly<Record<string, number>> {
-    return { fields_deleted: this.fieldsDeleted, tags_deleted: this.tagsDeleted };
-  }
-
   private without(rows: Rows, selected: Int32Array, count: number): Rows {
     for (const { name, column } of rows.fields) {
       if (!this.node.fields.has(name)) continue;
-      for (let i = 0; i < count; i++) if (isPresent(column, selected[i] ?? 0)) this.fieldsDeleted++;
+      for (let i = 0; i < count; i++) if (isPresent(column, selected[i] ?? 0)) this.ownStats.fields_deleted++;
     }
     const kept = rows.fields.filter(({ name }) => !this.node.fields.has(name));
     const left = withFields(rows, kept);
@@ -87,7 +82,7 @@ class DeleteMachine extends Machine<DeleteNode> {
   }
 
   private stripped(old: TagSet): TagSet {
-    for (const key of old.keys) if (this.node.tags.has(key)) this.tagsDeleted++;
+    for (const key of old.keys) if (this.node.tags.has(key)) this.ownStats.tags_deleted++;
     return this.retagger.without(old, this.node.tags);
   }
 }

@@ -62,7 +62,7 @@ class KapacitorLoopbackNode extends PipelineNode {
 class KapacitorLoopbackMachine extends Machine<KapacitorLoopbackNode> {
   private readonly retagger = new Retagger(this.context.groups);
   private readonly known = new WeakMap<TagSet, TagSet>();
-  private pointsWritten = 0;
+  override readonly ownStats = { points_written: 0 };
 
   override onRows(rows: Rows, selected: Int32Array, count: number): void {
     if (count === 0) return;
@@ -83,15 +83,11 @@ class KapacitorLoopbackMachine extends Machine<KapacitorLoopbackNode> {
 
   override onDeleteGroup(): void {}
 
-  override ownStats(): Readonly<Record<string, number>> {
-    return { points_written: this.pointsWritten };
-  }
-
   private write(blocks: readonly Block[], count: number): void {
     const body: WriteBody = { blocks, runs: blocks.flatMap(({ length }, index) => [index, length]), rowCount: count };
     const written = this.context.environment.loopback.write(body);
     if (written.ok) {
-      this.pointsWritten += count;
+      this.ownStats.points_written += count;
       return;
     }
     // As in Kapacitor 1.5.4, each point counts as an error, but only one line is logged.

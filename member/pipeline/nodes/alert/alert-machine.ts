@@ -3,7 +3,7 @@ import type { Result } from '../../../base/result.ts';
 import { levelOfRank, levelRank } from '../../../alerts/level.ts';
 import type { EventState } from '../../../alerts/alerts-io.ts';
 import type { HandlerSpec } from '../../../alerts/event.ts';
-import type { DataSeries, DataValue, Publication } from '../../../alerts/publication.ts';
+import type { DataSeries, DataValue, Level, Publication } from '../../../alerts/publication.ts';
 import type { TemplateValue } from '../../../alerts/template/value.ts';
 import { timeNs } from '../../../influx/block.ts';
 import type { TagSet } from '../../../influx/tag-table.ts';
@@ -25,7 +25,7 @@ import type { AlertTemplates, EventSubject } from './templates.ts';
 /** Facts about an event that the node can add to its outgoing points as tags or fields. */
 export interface EventMark {
   readonly id: string;
-  readonly level: string;
+  readonly level: Level;
   readonly message: string;
   readonly durationNs: bigint;
 }
@@ -41,6 +41,13 @@ interface Occasion {
   readonly series: () => DataSeries;
 }
 
+const levelStats = {
+  OK: 'oks_triggered',
+  INFO: 'infos_triggered',
+  WARNING: 'warns_triggered',
+  CRITICAL: 'crits_triggered',
+} as const;
+
 export class AlertMachine extends Machine<AlertNode> {
   private readonly templates: AlertTemplates;
   private readonly levels: Levels;
@@ -54,7 +61,14 @@ export class AlertMachine extends Machine<AlertNode> {
    * emitted.
    */
   private failure: string | undefined;
-  private readonly counts = { triggered: 0, inhibited: 0, byLevel: [0, 0, 0, 0] };
+  override readonly ownStats = {
+    alerts_triggered: 0,
+    alerts_inhibited: 0,
+    oks_triggered: 0,
+    infos_triggered: 0,
+    warns_triggered: 0,
+    crits_triggered: 0,
+  };
 
   constructor(context: MachineContext, node: AlertNode, templates: AlertTemplates, levels: Levels) {
     super(context, node);
@@ -151,18 +165,6 @@ export class AlertMachine extends Machine<AlertNode> {
 
   override cardinality(): number {
     return this.states.size;
-  }
-
-  override ownStats(): Readonly<Record<string, number>> {
-    const [oks = 0, infos = 0, warns = 0, crits = 0] = this.counts.byLevel;
-    return {
-      alerts_triggered: this.counts.triggered,
-      alerts_inhibited: this.counts.inhibited,
-      oks_triggered: oks,
-      infos_triggered: infos,
-      warns_triggered: warns,
-      crits_triggered: crits,
-    };
   }
 
   override close(): void {
@@ -331,25 +333,24 @@ export class AlertMachine extends Machine<AlertNode> {
       replay: context.environment.replay,
     });
     const mark: EventMark = { id, level, message, durationNs };
-    this.handle(publication, mark, occasion.level, subject.tags);
+    this.handle(publication, mark, subject.tags);
     return mark;
   }
 
   private handle(
     publication: (topic: string) => Publication,
     mark: EventMark,
-    level: LevelRank,
     tags: Readonly<Record<string, string>>,
   ): void {
     const { alerts } = this.context.environment;
     const topics = [this.inlineTopic, this.node.topic].filter((topic) => topic !== '');
     if (alerts.inhibitors.isInhibited(this.node.category, tags)) {
-      this.counts.inhibited++;
+      this.ownStats.alerts_inhibited++;
       for (const topic of topics) alerts.inhibited(publication(topic));
       return;
     }
-    this.counts.triggered++;
-    this.counts.byLevel[level] = (this.counts.byLevel[level] ?? 0) + 1;
+    this.ownStats.alerts_triggered++;
+    this.ownStats[levelStats[mark.level]]++;
     this.logTriggered(mark);
     for (const topic of topics) {
       const published = alerts.publish(publication(topic));

@@ -62,9 +62,7 @@ export class AutoscaleMachine extends Machine<AutoscaleNode> {
   private readonly waiting = new Queue<Waiting>();
   private isAsking = false;
   private isClosed = false;
-  private increaseEvents = 0;
-  private decreaseEvents = 0;
-  private cooldownDrops = 0;
+  override readonly ownStats = { increase_events: 0, decrease_events: 0, cooldown_drops: 0 };
 
   constructor(context: MachineContext, node: AutoscaleNode, cluster: ScalingCluster, expression: ReplicasExpression) {
     super(context, node);
@@ -100,14 +98,6 @@ export class AutoscaleMachine extends Machine<AutoscaleNode> {
 
   override backlog(): number {
     return this.waiting.length + Number(this.isAsking);
-  }
-
-  override ownStats(): Readonly<Record<string, number>> {
-    return {
-      increase_events: this.increaseEvents,
-      decrease_events: this.decreaseEvents,
-      cooldown_drops: this.cooldownDrops,
-    };
   }
 
   /** Pending points are dropped, because a stopped task must not scale anything. */
@@ -189,7 +179,7 @@ export class AutoscaleMachine extends Machine<AutoscaleNode> {
     const lastNs = isIncrease ? lastIncreaseNs : lastDecreaseNs;
     const cooldownNs = isIncrease ? this.node.increaseCooldownNs : this.node.decreaseCooldownNs;
     if (lastNs !== undefined && atNs < lastNs + cooldownNs) {
-      this.cooldownDrops++;
+      this.ownStats.cooldown_drops++;
       return;
     }
     const change: Change = {
@@ -233,8 +223,8 @@ export class AutoscaleMachine extends Machine<AutoscaleNode> {
           return;
         }
         this.states.set(resource.name, state);
-        if (current > from) this.increaseEvents++;
-        else this.decreaseEvents++;
+        if (current > from) this.ownStats.increase_events++;
+        else this.ownStats.decrease_events++;
         this.tell(point, { resource, from, state });
       }),
     );

@@ -96,11 +96,10 @@ class InfluxdbOutMachine extends Machine<InfluxdbOutNode> {
   private readonly outbox = new Outbox({
     send: (parcel, done) => this.send(parcel, done),
     nowMs: () => this.context.environment.clock.monotonicMs(),
-    written: (points) => (this.pointsWritten += points),
+    written: (points) => (this.ownStats.points_written += points),
     failed: (parcel, message, isLost) => this.failed(parcel, message, isLost),
   });
-  private pointsWritten = 0;
-  private writeErrors = 0;
+  override readonly ownStats = { points_written: 0, write_errors: 0 };
   private isClosed = false;
 
   override start(): Result<void, string> {
@@ -133,10 +132,6 @@ class InfluxdbOutMachine extends Machine<InfluxdbOutNode> {
     if (now < this.nextFlush) return;
     this.nextFlush += Math.ceil((now - this.nextFlush + 1) / this.intervalMs) * this.intervalMs;
     this.writeAll();
-  }
-
-  override ownStats(): Readonly<Record<string, number>> {
-    return { points_written: this.pointsWritten, write_errors: this.writeErrors };
   }
 
   override backlog(): number {
@@ -236,7 +231,7 @@ class InfluxdbOutMachine extends Machine<InfluxdbOutNode> {
       this.report('failed to create database', message, ['database', database], ['cluster', cluster]);
       return;
     }
-    this.writeErrors++;
+    this.ownStats.write_errors++;
     const fate = isLost ? 'points_lost' : 'points_kept';
     this.report('failed to write points to InfluxDB', message, [fate, String(points)]);
   }

@@ -39,8 +39,8 @@ export class QueryMachine extends Machine<QueryNode> {
   private dueNs: bigint | undefined;
   private open: OpenQuery | undefined;
   private readonly waitingTicksNs: bigint[] = [];
-  private batchesQueried = 0;
-  private pointsQueried = 0;
+  private readonly queried = { batches_queried: 0, points_queried: 0 };
+  override readonly ownStats = this.isLive ? this.queried : {};
 
   constructor(context: MachineContext, node: QueryNode, settings: QuerySettings) {
     super(context, node);
@@ -89,10 +89,6 @@ export class QueryMachine extends Machine<QueryNode> {
     const aligned = this.node.everyNs === 0n ? due : truncateNs(wall, this.node.everyNs);
     this.schedule();
     this.tick(aligned > due ? aligned : due);
-  }
-
-  override ownStats(): Readonly<Record<string, number>> {
-    return this.isLive ? { batches_queried: this.batchesQueried, points_queried: this.pointsQueried } : {};
   }
 
   /** Stops issuing queries, because downstream nodes have finished and no longer accept results. */
@@ -169,8 +165,8 @@ export class QueryMachine extends Machine<QueryNode> {
   }
 
   private deliver(batch: QueriedBatch, stopNs: bigint): void {
-    this.batchesQueried++;
-    this.pointsQueried += batch.timesNs.length;
+    this.queried.batches_queried++;
+    this.queried.points_queried += batch.timesNs.length;
     const hasTime = batch.timeNs !== null && this.settings.query.isGroupedByTime;
     this.collect(hasTime ? batch : { ...batch, timeNs: stopNs });
   }
