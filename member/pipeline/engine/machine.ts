@@ -18,7 +18,7 @@ import { MovingAverage } from './execution-timer.ts';
 import type { ExecutionTimer, TimedSpan } from './execution-timer.ts';
 import type { GroupCounts } from './group-counts.ts';
 import type { Group, GroupTable } from './groups.ts';
-import type { Rows } from './rows.ts';
+import type { Rows, RowSelection } from './rows.ts';
 
 /** Signals that no more points with an earlier timestamp will arrive in this group. Created by `barrier` nodes. */
 export interface Barrier {
@@ -194,6 +194,10 @@ export abstract class Machine<Node = unknown> {
       else edge.child.onRows(rows, selected, count, edge.source);
     }
     context.place.machine = this;
+  }
+
+  protected emitParts(parts: readonly RowSelection[]): void {
+    for (const { rows, selected, count } of parts) this.emitRows(rows, selected, count);
   }
 
   protected emitBatch(batch: Batch): void {

@@ -34,7 +34,7 @@ export abstract class MomentMachine<Node extends { readonly toleranceNs: bigint 
       this.addPoint(this.momentOf(rows.name, this.context.groups.at(rows.groups[row] ?? 0)), rows, row);
     }
     if (this.turn.isDue(rows.length, this.moments.size)) rehouse(this.kept());
-    this.emitOutput();
+    this.emitParts(this.output.take());
   }
 
   override onBarrier(barrier: Barrier): void {
@@ -65,10 +65,6 @@ export abstract class MomentMachine<Node extends { readonly toleranceNs: bigint 
       if (!this.context.isStopped) this.addPoint(moment, rows, row);
     });
     return moment;
-  }
-
-  protected emitOutput(): void {
-    for (const { rows, selected, count } of this.output.take()) this.emitRows(rows, selected, count);
   }
 
   private *kept(): Iterable<KeptPoint> {

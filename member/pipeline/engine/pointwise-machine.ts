@@ -5,7 +5,7 @@ import { GroupStates } from './group-states.ts';
 import type { Group } from './groups.ts';
 import { Machine } from './machine.ts';
 import type { Barrier } from './machine.ts';
-import { withFields } from './rows.ts';
+import { withField } from './rows.ts';
 import type { Rows, RowSelection } from './rows.ts';
 
 /** A field that a node adds to each point that it passes on. */
@@ -22,48 +22,28 @@ export abstract class PointwiseMachine<Node, State> extends Machine<Node> {
   private readonly states = new GroupStates<State>();
 
   /** The field that this node adds to each point, or undefined if points pass through unchanged. */
-  protected abstract added(): AddedField | undefined;
+  protected readonly added: AddedField | undefined;
+
   protected abstract newState(): State;
   /**
    * Called for each point in order. Returns whether to pass the point on. Implementations write the added field's value
    * to `values[row]`.
    */
   protected abstract visit(rows: Rows, row: number, state: State, values: Float64Array): boolean;
-  /**
-   * Called before the points of a block are visited. It may remove points from the selection, and returns the number
-   * that remain.
-   */
-  protected prepare(_rows: Rows, _selected: Int32Array, count: number): number {
-    return count;
-  }
+  /** Called before the points of a block are visited. */
+  protected prepare(_rows: Rows, _selected: Int32Array, _count: number): void {}
 
   override onRows(rows: Rows, selected: Int32Array, count: number): void {
-    const kept = this.roomFor(count);
-    const left = this.prepareInto(rows, selected, count, kept);
-    const values = this.newValues(rows);
-    let keptCount = 0;
-    for (let i = 0; i < left; i++) {
-      const row = kept[i] ?? 0;
-      if (this.visit(rows, row, this.stateOf(rows.groups[row] ?? 0), values)) kept[keptCount++] = row;
-    }
-    this.emitRows(this.withField(rows, values), kept, keptCount);
+    const passed = this.visitAll(rows, selected, count, this.roomFor(count), undefined);
+    this.emitRows(passed.rows, passed.selected, passed.count);
   }
 
   override onBatch(batch: Batch): void {
-    const group = batch.header.group.number;
     const state = this.newState();
-    this.states.set(group, state);
-    const parts = batch.parts().map(({ rows, selected, count }): RowSelection => {
-      const kept = new Int32Array(count);
-      const left = this.prepareInto(rows, selected, count, kept);
-      const values = this.newValues(rows);
-      let keptCount = 0;
-      for (let i = 0; i < left; i++) {
-        const row = kept[i] ?? 0;
-        if (this.visit(rows, row, state, values)) kept[keptCount++] = row;
-      }
-      return { rows: this.withField(rows, values), selected: kept, count: keptCount };
-    });
+    this.states.set(batch.header.group.number, state);
+    const parts = batch
+      .parts()
+      .map(({ rows, selected, count }) => this.visitAll(rows, selected, count, new Int32Array(count), state));
     this.emitBatch(new PartBatch(batch.header, parts));
   }
 
@@ -89,19 +69,23 @@ export abstract class PointwiseMachine<Node, State> extends Machine<Node> {
     return state;
   }
 
-  private prepareInto(rows: Rows, selected: Int32Array, count: number, kept: Int32Array): number {
-    kept.set(count === selected.length ? selected : selected.subarray(0, count));
-    return this.prepare(rows, kept, count);
-  }
-
-  private newValues(rows: Rows): Float64Array {
-    return new Float64Array(this.added() === undefined ? 0 : rows.length);
-  }
-
-  private withField(rows: Rows, values: Float64Array): Rows {
-    const added = this.added();
-    if (added === undefined) return rows;
-    const field = { name: added.name, column: { type: added.type, values } };
-    return withFields(rows, [...rows.fields.filter(({ name }) => name !== added.name), field]);
+  /** Visits the selected rows and lists those that pass in `kept`. A batch has one state for all of its rows. */
+  private visitAll(
+    rows: Rows,
+    selected: Int32Array,
+    count: number,
+    kept: Int32Array,
+    batchState: State | undefined,
+  ): RowSelection {
+    const { added } = this;
+    this.prepare(rows, selected, count);
+    const values = new Float64Array(added === undefined ? 0 : rows.length);
+    let keptCount = 0;
+    for (let i = 0; i < count; i++) {
+      const row = selected[i] ?? 0;
+      if (this.visit(rows, row, batchState ?? this.stateOf(rows.groups[row] ?? 0), values)) kept[keptCount++] = row;
+    }
+    const passed = added === undefined ? rows : withField(rows, added.name, { type: added.type, values });
+    return { rows: passed, selected: kept, count: keptCount };
   }
 }

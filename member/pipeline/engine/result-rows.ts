@@ -2,11 +2,10 @@
  * Converts points and batches to InfluxQL result rows. Integers are bigints, so that they can't be mistaken for floats.
  */
 import { byteOrder } from '../../base/byte-order.ts';
-import { timeNs } from '../../influx/block.ts';
 import type { ResultRow, ResultValue } from '../../influx/result.ts';
 import type { Batch } from './batch.ts';
 import { forEachPoint } from './batch.ts';
-import { isPresent } from './rows.ts';
+import { isPresent, tagsAt, timeNsAt } from './rows.ts';
 import type { Rows } from './rows.ts';
 
 /** The properties of `Rows` that are needed to build an InfluxQL result. */
@@ -33,9 +32,9 @@ export function pointRow(rows: KeptRows, row: number): ResultRow {
   const values = names.map((name) => valueAt(rows, row, name) ?? null);
   return {
     name: rows.name,
-    tags: rows.tagTable.at(rows.tagIds[row] ?? 0).toRecord(),
+    tags: tagsAt(rows, row).toRecord(),
     columns: ['time', ...names],
-    values: [[timeAt(rows, row), ...values]],
+    values: [[{ timeNs: timeNsAt(rows, row) }, ...values]],
   };
 }
 
@@ -45,19 +44,15 @@ export function batchRow(batch: Batch): ResultRow {
   const values: ResultValue[][] = [];
   let names: readonly string[] = [];
   forEachPoint(batch, (rows, row, index) => {
-    const pointTags = rows.tagTable.at(rows.tagIds[row] ?? 0);
+    const pointTags = tagsAt(rows, row);
     if (index === 0) {
       const own = pointTags.keys.filter((key) => !tags.keys.includes(key));
       names = [...fieldNames(rows, row), ...own].sort(byteOrder);
     }
     values.push([
-      timeAt(rows, row),
+      { timeNs: timeNsAt(rows, row) },
       ...names.map((column) => valueAt(rows, row, column) ?? pointTags.get(column) ?? null),
     ]);
   });
   return { name, tags: tags.toRecord(), columns: values.length === 0 ? [] : ['time', ...names], values };
-}
-
-function timeAt(rows: KeptRows, row: number): ResultValue {
-  return { timeNs: timeNs(rows.seconds[row] ?? 0, rows.nanos[row] ?? 0) };
 }

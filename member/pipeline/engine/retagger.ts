@@ -2,6 +2,7 @@ import { byteOrder } from '../../base/byte-order.ts';
 import { setOwn } from '../../base/own-members.ts';
 import type { TagSet } from '../../influx/tag-table.ts';
 import type { GroupTable } from './groups.ts';
+import { tagsAt } from './rows.ts';
 import type { RowField, Rows } from './rows.ts';
 
 /** Changes the tags of rows. If a stream is grouped by a tag that changes, its points also move to other groups. */
@@ -46,7 +47,7 @@ export class Retagger {
     const groups = isStream ? new Uint32Array(rows.length) : rows.groups;
     for (let i = 0; i < count; i++) {
       const row = selected[i] ?? 0;
-      const tags = change(rows.tagTable.at(rows.tagIds[row] ?? 0), row);
+      const tags = change(tagsAt(rows, row), row);
       tagIds[row] = tags.id;
       if (isStream) {
         const dimensions = this.groups.at(rows.groups[row] ?? 0).dimensions;

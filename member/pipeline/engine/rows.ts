@@ -1,4 +1,6 @@
+import { timeNs } from '../../influx/block.ts';
 import type { Block } from '../../influx/block.ts';
+import type { TagSet } from '../../influx/tag-table.ts';
 import type { Column } from '../../tick/lambda/column.ts';
 
 /** A named field. Lambdas can also create durations, a type that InfluxDB does not have. */
@@ -69,6 +71,11 @@ export function withFields(rows: Rows, fields: readonly RowField[]): Rows {
   return copied(rows, rows, fields, rows.groups);
 }
 
+/** Adds a field after the others. It replaces any field with the same name. */
+export function withField(rows: Rows, name: string, column: Column): Rows {
+  return withFields(rows, [...rows.fields.filter((field) => field.name !== name), { name, column }]);
+}
+
 export function withTimes(rows: Rows, times: Pick<Rows, 'seconds' | 'nanos'>): Rows {
   return copied(rows, times, rows.fields, rows.groups);
 }
@@ -85,6 +92,15 @@ function copied(
 ): Rows {
   const { database, retentionPolicy, name, length, tagTable, tagIds } = block;
   return { database, retentionPolicy, name, length, seconds, nanos, tagTable, tagIds, fields, groups };
+}
+
+export function tagsAt(rows: Pick<Rows, 'tagTable' | 'tagIds'>, row: number): TagSet {
+  return rows.tagTable.at(rows.tagIds[row] ?? 0);
+}
+
+/** The row's timestamp in nanoseconds since 1970. */
+export function timeNsAt(rows: Pick<Rows, 'seconds' | 'nanos'>, row: number): bigint {
+  return timeNs(rows.seconds[row] ?? 0, rows.nanos[row] ?? 0);
 }
 
 export function fieldOf(rows: Rows, name: string): Column | undefined {

@@ -39,10 +39,6 @@ interface Previous {
 class ChangeDetectMachine extends PointwiseMachine<ChangeDetectNode, Previous> {
   private readonly fields = this.node.fields;
 
-  protected override added(): undefined {
-    return undefined;
-  }
-
   protected override newState(): Previous {
     return { types: this.fields.map(() => 'missing'), values: this.fields.map(() => undefined) };
   }

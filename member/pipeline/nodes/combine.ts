@@ -12,6 +12,7 @@ import { PrefixedFields, PrefixedNames } from '../engine/prefixed-fields.ts';
 import type { KeptPoint } from '../engine/kept-points.ts';
 import { MomentMachine } from '../engine/moment-machine.ts';
 import type { Moment } from '../engine/moment-machine.ts';
+import { tagsAt } from '../engine/rows.ts';
 import { addingAll, chainMethod, nodeDefinition } from '../graph/chain-node.ts';
 import { PipelineNode } from '../graph/node.ts';
 import type { EdgeType, Graph } from '../graph/node.ts';
@@ -98,7 +99,7 @@ class CombineMachine extends MomentMachine<CombineNode> {
     const last = this.collect(batch);
     if (last.points.length > 0) this.merge(last);
     last.points = [];
-    this.emitOutput();
+    this.emitParts(this.output.take());
   }
 
   override onDeleteGroup(group: Group): void {
@@ -114,7 +115,7 @@ class CombineMachine extends MomentMachine<CombineNode> {
     const size = this.predicates.length;
     const total = combinations(points.length, size);
     if (total > Number(this.node.max)) {
-      this.emitOutput();
+      this.emitParts(this.output.take());
       this.context.fail(
         `refusing to perform combination as total combinations ${total} exceeds max combinations ${this.node.max}`,
       );
@@ -149,7 +150,7 @@ class CombineMachine extends MomentMachine<CombineNode> {
     dimensions: readonly string[],
     tags: Record<string, string>,
   ): void {
-    const { keys, values } = rows.tagTable.at(rows.tagIds[row] ?? 0);
+    const { keys, values } = tagsAt(rows, row);
     for (const [place, key] of keys.entries()) {
       const name = dimensions.includes(key) ? key : (this.tagNames[index]?.at(place, key) ?? key);
       setOwn(tags, name, values[place] ?? '');

@@ -13,8 +13,8 @@ import { inHalves } from '../engine/lambda-input.ts';
 import { Machine } from '../engine/machine.ts';
 import type { MachineContext } from '../engine/machine.ts';
 import { Retagger } from '../engine/retagger.ts';
-import { fieldOf, isPresent as hasCell, withFields } from '../engine/rows.ts';
-import type { RowField, Rows, RowSelection } from '../engine/rows.ts';
+import { fieldOf, isPresent as hasCell, withField } from '../engine/rows.ts';
+import type { Rows, RowSelection } from '../engine/rows.ts';
 import { adding, chainMethod, nodeDefinition } from '../graph/chain-node.ts';
 import { PipelineNode } from '../graph/node.ts';
 import { entryOf } from '../graph/own-field.ts';
@@ -71,9 +71,7 @@ class DefaultMachine extends Machine<DefaultNode> {
   override readonly ownStats = { fields_defaulted: 0, tags_defaulted: 0 };
 
   override onRows(rows: Rows, selected: Int32Array, count: number): void {
-    for (const part of this.withDefaults({ rows, selected, count }, true)) {
-      this.emitRows(part.rows, part.selected, part.count);
-    }
+    this.emitParts(this.withDefaults({ rows, selected, count }, true));
   }
 
   override onBatch(batch: Batch): void {
@@ -100,14 +98,14 @@ class DefaultMachine extends Machine<DefaultNode> {
       return parts;
     }
     let { rows } = part;
-    for (const field of this.fields) rows = this.withField(rows, part, field);
+    for (const field of this.fields) rows = this.filled(rows, part, field);
     if (this.node.tags.size > 0) {
       rows = this.retagger.mapped(rows, part.selected, part.count, isStream, (old) => this.tagged(old));
     }
     return [{ rows, selected: part.selected, count: part.count }];
   }
 
-  private withField(rows: Rows, { selected, count }: RowSelection, { name, type, value }: Default): Rows {
+  private filled(rows: Rows, { selected, count }: RowSelection, { name, type, value }: Default): Rows {
     const column = fieldOf(rows, name);
     let missing = 0;
     for (let i = 0; i < count; i++) if (column === undefined || !isPresent(column, selected[i] ?? 0)) missing++;
@@ -121,8 +119,7 @@ class DefaultMachine extends Machine<DefaultNode> {
       }
     }
     const values = type === 'float' ? Float64Array.from(cells, Number) : cells;
-    const filled: RowField = { name, column: { type, values } satisfies Column };
-    return withFields(rows, [...rows.fields.filter((field) => field.name !== name), filled]);
+    return withField(rows, name, { type, values });
   }
 
   private tagged(old: TagSet): TagSet {

@@ -7,7 +7,7 @@ import type { Batch } from '../engine/batch.ts';
 import { Machine } from '../engine/machine.ts';
 import type { MachineContext } from '../engine/machine.ts';
 import { Retagger } from '../engine/retagger.ts';
-import { isPresent, withFields, withGroups } from '../engine/rows.ts';
+import { isPresent, tagsAt, withFields, withGroups } from '../engine/rows.ts';
 import type { Rows } from '../engine/rows.ts';
 import { adding, chainMethod, nodeDefinition } from '../graph/chain-node.ts';
 import { PipelineNode } from '../graph/node.ts';
@@ -76,7 +76,7 @@ class DeleteMachine extends Machine<DeleteNode> {
       const row = selected[i] ?? 0;
       const { tagNames, byName } = table.at(rows.groups[row] ?? 0).dimensions;
       const left = { tagNames: tagNames.filter((tag) => !this.node.tags.has(tag)), byName };
-      groups[row] = table.of(rows.name, rows.tagTable.at(rows.tagIds[row] ?? 0), left).number;
+      groups[row] = table.of(rows.name, tagsAt(rows, row), left).number;
     }
     return withGroups(rows, groups);
   }

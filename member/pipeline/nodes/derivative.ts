@@ -61,10 +61,7 @@ interface Previous {
 
 class DerivativeMachine extends PointwiseMachine<DerivativeNode, Previous> {
   private readonly unitNs = Number(this.node.unitNs);
-
-  protected override added(): AddedField {
-    return { name: this.node.as, type: 'float' };
-  }
+  protected override readonly added: AddedField = { name: this.node.as, type: 'float' };
 
   protected override newState(): Previous {
     return { isKnown: false, value: Number.NaN, seconds: 0, nanos: 0 };

@@ -10,7 +10,7 @@ import { FieldList } from '../engine/row-output.ts';
 import type { KeptPoint } from '../engine/kept-points.ts';
 import { MomentMachine } from '../engine/moment-machine.ts';
 import type { Moment } from '../engine/moment-machine.ts';
-import { isPresent } from '../engine/rows.ts';
+import { isPresent, tagsAt } from '../engine/rows.ts';
 import type { Rows } from '../engine/rows.ts';
 import { adding, chainMethod, nodeDefinition } from '../graph/chain-node.ts';
 import { PipelineNode } from '../graph/node.ts';
@@ -86,7 +86,7 @@ class FlattenMachine extends MomentMachine<FlattenNode> {
     // added for that point end up in the next point's field names.
     let prefix = '';
     points: for (const { rows, row } of collected) {
-      const own = rows.tagTable.at(rows.tagIds[row] ?? 0);
+      const own = tagsAt(rows, row);
       for (const [index, tag] of tags.entries()) {
         const value = own.get(tag);
         if (value === undefined) {

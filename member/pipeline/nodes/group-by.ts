@@ -10,7 +10,7 @@ import type { Group } from '../engine/groups.ts';
 import { inHalves } from '../engine/lambda-input.ts';
 import { Machine } from '../engine/machine.ts';
 import type { Barrier, MachineContext } from '../engine/machine.ts';
-import { withGroups } from '../engine/rows.ts';
+import { tagsAt, withGroups } from '../engine/rows.ts';
 import type { Rows } from '../engine/rows.ts';
 import { RowsCollector } from '../engine/rows-collector.ts';
 import { zeroTimeSeconds } from '../engine/times.ts';
@@ -97,7 +97,7 @@ class GroupByMachine extends Machine<GroupByNode> {
     for (const { rows, selected, count } of batch.parts()) {
       for (let i = 0; i < count; i++) {
         const row = selected[i] ?? 0;
-        const tags = rows.tagTable.at(rows.tagIds[row] ?? 0);
+        const tags = tagsAt(rows, row);
         const group = this.context.groups.of(header.name, tags, dimensionsFor({ ...this.grouping, byName }, tags.keys));
         let held = this.buffered.get(group.number);
         if (held === undefined) {

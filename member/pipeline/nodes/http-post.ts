@@ -3,6 +3,7 @@ import type { Result } from '../../base/result.ts';
 import { method } from '../../tick/evaluate/describe.ts';
 import type { ObjectDefinition } from '../../tick/evaluate/describe.ts';
 import type { ResultRow } from '../../influx/result.ts';
+import { withField } from '../engine/rows.ts';
 import type { HttpOutcome, HttpRequest } from '../environment.ts';
 import { PartBatch } from '../engine/batch.ts';
 import type { Batch } from '../engine/batch.ts';
@@ -14,7 +15,7 @@ import { Queue } from '../engine/queue.ts';
 import { batchRow, pointRow } from '../engine/result-rows.ts';
 import { plainBody, rowTemplate } from '../engine/row-template.ts';
 import type { RowTemplate } from '../engine/row-template.ts';
-import type { Rows, RowSelection } from '../engine/rows.ts';
+import type { Rows } from '../engine/rows.ts';
 import { addingAll, chainMethod, nodeDefinition } from '../graph/chain-node.ts';
 import { PipelineNode } from '../graph/node.ts';
 import type { EdgeType, Graph } from '../graph/node.ts';
@@ -177,12 +178,7 @@ class HttpPostMachine extends Machine<HttpPostNode> {
   private send(posted: Waiting, body: string): void {
     const headers: Record<string, string> = this.template === undefined ? { 'Content-Type': 'application/json' } : {};
     for (const [name, value] of this.node.headers) headers[name] = value;
-    const request = {
-      target: this.target,
-      headers,
-      body,
-      timeoutNs: this.node.timeoutNs,
-    };
+    const request = { target: this.target, headers, body, timeoutNs: this.node.timeoutNs };
     this.isPosting = true;
     this.context.environment.http.post(request, (outcome) => {
       const goOn = (): void => {
@@ -212,31 +208,17 @@ class HttpPostMachine extends Machine<HttpPostNode> {
 
   private emitPosted(posted: Waiting, code: number): void {
     if (this.isClosed) return;
-    if (posted.kind === 'point') {
-      const { rows, selected } = this.withCode(
-        { rows: posted.rows, selected: Int32Array.of(posted.row), count: 1 },
-        code,
-      );
-      this.emitRows(rows, selected, 1);
-    } else if (posted.kind === 'batch') {
-      this.emitBatch(
-        new PartBatch(
-          posted.batch.header,
-          posted.batch.parts().map((part) => this.withCode(part, code)),
-        ),
-      );
+    if (posted.kind === 'point') this.emitRows(this.withCode(posted.rows, code), Int32Array.of(posted.row), 1);
+    else if (posted.kind === 'batch') {
+      const parts = posted.batch.parts().map((part) => ({ ...part, rows: this.withCode(part.rows, code) }));
+      this.emitBatch(new PartBatch(posted.batch.header, parts));
     }
   }
 
-  private withCode(part: RowSelection, code: number): RowSelection {
+  private withCode(rows: Rows, code: number): Rows {
     const { codeField } = this.node;
-    if (codeField === '') return part;
-    const values = new Float64Array(part.rows.length).fill(code);
-    const fields = [
-      ...part.rows.fields.filter(({ name }) => name !== codeField),
-      { name: codeField, column: { type: 'int' as const, values } },
-    ];
-    return { ...part, rows: { ...part.rows, fields } };
+    if (codeField === '') return rows;
+    return withField(rows, codeField, { type: 'int', values: new Float64Array(rows.length).fill(code) });
   }
 }
 

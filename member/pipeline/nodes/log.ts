@@ -8,7 +8,7 @@ import { forEachPoint } from '../engine/batch.ts';
 import type { Batch } from '../engine/batch.ts';
 import { Machine } from '../engine/machine.ts';
 import type { MachineContext } from '../engine/machine.ts';
-import { isPresent } from '../engine/rows.ts';
+import { isPresent, tagsAt, timeNsAt } from '../engine/rows.ts';
 import type { Rows } from '../engine/rows.ts';
 import { adding, chainMethod, nodeDefinition } from '../graph/chain-node.ts';
 import { PipelineNode } from '../graph/node.ts';
@@ -56,7 +56,7 @@ class LogMachine extends Machine<LogNode> {
           ['rp', rows.retentionPolicy],
           ['group', group.id],
           ['dimension', group.dimensions.tagNames],
-          ['time', { timeNs: timeNs(rows.seconds[row] ?? 0, rows.nanos[row] ?? 0) }],
+          ['time', { timeNs: timeNsAt(rows, row) }],
         ],
         contents(rows, row),
       );
@@ -74,7 +74,7 @@ class LogMachine extends Machine<LogNode> {
     const ends = [...common, ['time', { timeNs: timeNs(seconds, nanos) }]] as const;
     this.write('begin batch', ends, { tags: tags.toRecord() });
     forEachPoint(batch, (rows, row) => {
-      const time = { timeNs: timeNs(rows.seconds[row] ?? 0, rows.nanos[row] ?? 0) };
+      const time = { timeNs: timeNsAt(rows, row) };
       this.write('batch point', [...common, ['time', time]], contents(rows, row));
     });
     this.write('end batch', ends, { tags: tags.toRecord() });
@@ -97,7 +97,7 @@ function contents(rows: Rows, row: number): Pick<LogEntry, 'tags' | 'values'> {
     const value = isPresent(column, row) ? column.values[row] : undefined;
     if (value !== undefined) setOwn(values, name, column.type === 'duration' ? { durationNs: BigInt(value) } : value);
   }
-  return { tags: rows.tagTable.at(rows.tagIds[row] ?? 0).toRecord(), values };
+  return { tags: tagsAt(rows, row).toRecord(), values };
 }
 
 export const logModule = chainMethod('log', adding(LogNode), [

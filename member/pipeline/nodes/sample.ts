@@ -45,10 +45,6 @@ class SampleMachine extends PointwiseMachine<SampleNode, Counted> {
   private readonly grid = this.node.durationNs === 0n ? undefined : new TimeGrid(this.node.durationNs);
   private readonly every = Number(this.node.every);
 
-  protected override added(): undefined {
-    return undefined;
-  }
-
   protected override newState(): Counted {
     return { count: 0 };
   }

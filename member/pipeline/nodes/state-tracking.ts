@@ -75,6 +75,10 @@ const isError = 2;
 class StateMachine extends PointwiseMachine<StateNode, Tracked> {
   private readonly predicate: Predicate;
   private readonly unitNs = Number(this.node.unitNs);
+  protected override readonly added: AddedField = {
+    name: this.node.as,
+    type: this.node.kind === 'state_count' ? 'int' : 'float',
+  };
   private outcomes = new Uint8Array(0);
   private holding = new Int32Array(0);
 
@@ -83,22 +87,17 @@ class StateMachine extends PointwiseMachine<StateNode, Tracked> {
     this.predicate = predicate;
   }
 
-  protected override added(): AddedField {
-    return { name: this.node.as, type: this.node.kind === 'state_count' ? 'int' : 'float' };
-  }
-
   protected override newState(): Tracked {
     return { count: 0, seconds: undefined, nanos: 0 };
   }
 
   /** Evaluates the condition for all points at once. */
-  protected override prepare(rows: Rows, selected: Int32Array, count: number): number {
+  protected override prepare(rows: Rows, selected: Int32Array, count: number): void {
     if (this.outcomes.length < rows.length) this.outcomes = new Uint8Array(rows.length);
     else this.outcomes.fill(isFalse, 0, rows.length);
     if (this.holding.length < count) this.holding = new Int32Array(count);
     const holding = this.predicate.filter(rows, selected, count, this.holding, this.onError);
     for (let i = 0; i < holding; i++) this.outcomes[this.holding[i] ?? 0] = isTrue;
-    return count;
   }
 
   protected override visit(rows: Rows, row: number, state: Tracked, values: Float64Array): boolean {

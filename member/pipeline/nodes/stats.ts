@@ -96,7 +96,7 @@ class StatsMachine extends Machine<StatsNode> {
       this.addPoint(groups.at(number), points, time);
     }
     if (isEmpty) this.addPoint(groups.none, 0, time);
-    for (const { rows, selected, count } of this.output.take()) this.emitRows(rows, selected, count);
+    this.emitParts(this.output.take());
   }
 
   /** Stops reporting statistics. Kapacitor 1.5.4 also stops `stats` nodes at the end of a recording. */

@@ -6,7 +6,7 @@ import type { Batch } from '../engine/batch.ts';
 import type { Group } from '../engine/groups.ts';
 import { Machine } from '../engine/machine.ts';
 import type { Barrier, MachineContext } from '../engine/machine.ts';
-import { allRows, compacted } from '../engine/rows.ts';
+import { allRows, compacted, tagsAt } from '../engine/rows.ts';
 import type { Rows } from '../engine/rows.ts';
 import { isBefore, zeroTimeSeconds } from '../engine/times.ts';
 import { chainMethod, nodeDefinition } from '../graph/chain-node.ts';
@@ -140,7 +140,7 @@ class UnionMachine extends Machine<UnionNode> {
     for (let i = 0; i < count; i++) {
       const row = selected[i] ?? 0;
       const { dimensions } = table.at(rows.groups[row] ?? 0);
-      groups[row] = table.of(this.node.rename, rows.tagTable.at(rows.tagIds[row] ?? 0), dimensions).number;
+      groups[row] = table.of(this.node.rename, tagsAt(rows, row), dimensions).number;
     }
     return { ...rows, name: this.node.rename, groups };
   }

@@ -6,11 +6,10 @@ import { byteOrder } from '../../../base/byte-order.ts';
 import { ownOf, setOwn } from '../../../base/own-members.ts';
 import type { DataSeries, DataValue } from '../../../alerts/publication.ts';
 import { GoDuration, type TemplateValue } from '../../../alerts/template/value.ts';
-import { timeNs } from '../../../influx/block.ts';
 import type { ResultValue } from '../../../influx/result.ts';
 import type { Batch } from '../../engine/batch.ts';
 import { batchRow } from '../../engine/result-rows.ts';
-import { isPresent } from '../../engine/rows.ts';
+import { isPresent, timeNsAt } from '../../engine/rows.ts';
 import type { Rows } from '../../engine/rows.ts';
 
 export function dataFields(rows: Rows, row: number): Record<string, DataValue> {
@@ -58,7 +57,7 @@ export function pointSeries(
   tags: Readonly<Record<string, string>>,
 ): DataSeries {
   const columns = Object.keys(fields).sort(byteOrder);
-  const values: DataValue[] = [timeNs(rows.seconds[row] ?? 0, rows.nanos[row] ?? 0)];
+  const values: DataValue[] = [timeNsAt(rows, row)];
   for (const name of columns) values.push(fields[name] ?? null);
   columns.unshift('time');
   return { name: rows.name, tags, columns, values: [values] };

@@ -6,12 +6,12 @@ import type { HandlerSpec } from '../../../alerts/event.ts';
 import type { DataSeries, DataValue, Level, Publication } from '../../../alerts/publication.ts';
 import type { TemplateValue } from '../../../alerts/template/value.ts';
 import { timeNs } from '../../../influx/block.ts';
-import type { TagSet } from '../../../influx/tag-table.ts';
 import type { Batch } from '../../engine/batch.ts';
 import { GroupStates } from '../../engine/group-states.ts';
 import type { Group } from '../../engine/groups.ts';
 import { Machine } from '../../engine/machine.ts';
 import type { Barrier, MachineContext } from '../../engine/machine.ts';
+import { tagsAt, timeNsAt } from '../../engine/rows.ts';
 import type { Rows } from '../../engine/rows.ts';
 import type { AlertNode } from './alert.ts';
 import { batchSeries, dataFields, pointSeries, shownFields } from './alert-data.ts';
@@ -100,9 +100,9 @@ export class AlertMachine extends Machine<AlertNode> {
       if (state === undefined) break;
       const level = levels.of(row, state.level, this.onLevelError);
       state.addEvent(level);
-      if (hasInterval) state.expire(timeNs(rows.seconds[row] ?? 0, rows.nanos[row] ?? 0));
+      if (hasInterval) state.expire(timeNsAt(rows, row));
       if ((level === 0 && !state.hasChanged) || this.holdsBack(state)) continue;
-      const at = timeNs(rows.seconds[row] ?? 0, rows.nanos[row] ?? 0);
+      const at = timeNsAt(rows, row);
       state.trigger(at);
       if (node.hasNoRecoveries && level === 0) continue;
       const mark = this.publishRow(state, level, at, rows, row);
@@ -110,10 +110,8 @@ export class AlertMachine extends Machine<AlertNode> {
       kept[keptCount++] = row;
       if (this.marks.areWanted) marks.push(mark);
     }
-    if (!this.marks.areWanted) this.emitRows(rows, kept, keptCount);
-    else {
-      for (const part of this.marks.onRows(rows, kept, marks)) this.emitRows(part.rows, part.selected, part.count);
-    }
+    if (this.marks.areWanted) this.emitParts(this.marks.onRows(rows, kept, marks));
+    else this.emitRows(rows, kept, keptCount);
     if (this.failure !== undefined) this.context.fail(this.failure);
   }
 
@@ -209,17 +207,13 @@ export class AlertMachine extends Machine<AlertNode> {
 
   private subjectOf(rows: Rows, row: number): EventSubject {
     const group = this.context.groups.at(rows.groups[row] ?? 0);
-    return { name: rows.name, group: group.id, tags: this.tagsOf(rows, row).toRecord() };
-  }
-
-  private tagsOf(rows: Rows, row: number): TagSet {
-    return rows.tagTable.at(rows.tagIds[row] ?? 0);
+    return { name: rows.name, group: group.id, tags: tagsAt(rows, row).toRecord() };
   }
 
   /** Returns the event ID for this point, with the values it was rendered from. Undefined if the ID template fails. */
   private namedOf(state: AlertState, rows: Rows, row: number): NamedEvent | undefined {
     const known = state.named;
-    const tags = this.tagsOf(rows, row);
+    const tags = tagsAt(rows, row);
     const { clusterId } = this.context.environment.server;
     if (known?.tags === tags && known.measurement === rows.name && known.clusterId === clusterId) return known;
     const subject = this.subjectOf(rows, row);
@@ -293,7 +287,7 @@ export class AlertMachine extends Machine<AlertNode> {
         if (level <= highest) continue;
         highest = level;
         const fields = dataFields(rows, row);
-        const at = timeNs(rows.seconds[row] ?? 0, rows.nanos[row] ?? 0);
+        const at = timeNsAt(rows, row);
         found = { timeNs: at, fields, shown: shownFields(rows, row, fields) };
       }
     }

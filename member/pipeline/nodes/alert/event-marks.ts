@@ -5,7 +5,7 @@ import { forEachPoint, PartBatch } from '../../engine/batch.ts';
 import type { Batch } from '../../engine/batch.ts';
 import type { GroupTable } from '../../engine/groups.ts';
 import { RowOutput } from '../../engine/row-output.ts';
-import { isPresent } from '../../engine/rows.ts';
+import { isPresent, tagsAt } from '../../engine/rows.ts';
 import type { Rows, RowSelection } from '../../engine/rows.ts';
 import type { RowsBuilder } from '../../engine/rows-builder.ts';
 import type { AlertNode } from './alert.ts';
@@ -36,7 +36,7 @@ export class EventMarks {
     const output = new RowOutput(this.groups.tags);
     for (const [index, mark] of marks.entries()) {
       const row = selected[index] ?? 0;
-      const tags = this.tagsWith(rows.tagTable.at(rows.tagIds[row] ?? 0), mark);
+      const tags = this.tagsWith(tagsAt(rows, row), mark);
       const { dimensions } = this.groups.at(rows.groups[row] ?? 0);
       this.addRow(output, rows, row, mark, tags, this.groups.of(rows.name, tags, dimensions).number);
     }
@@ -49,7 +49,7 @@ export class EventMarks {
     const group = this.groups.ofBatch(header.name, tags, header.group.dimensions.byName);
     const output = new RowOutput(this.groups.tags);
     forEachPoint(batch, (rows, row) => {
-      const pointTags = this.tagsWith(rows.tagTable.at(rows.tagIds[row] ?? 0), mark);
+      const pointTags = this.tagsWith(tagsAt(rows, row), mark);
       this.addRow(output, rows, row, mark, pointTags, group.number);
     });
     return new PartBatch({ ...header, group, tags }, output.take());

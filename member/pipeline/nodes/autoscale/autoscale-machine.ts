@@ -5,7 +5,6 @@
  */
 import { goQuote } from '../../../base/go-quote.ts';
 import { setOwn } from '../../../base/own-members.ts';
-import { timeNs } from '../../../influx/block.ts';
 import { forEachPoint } from '../../engine/batch.ts';
 import type { Batch } from '../../engine/batch.ts';
 import { SeenGroups } from '../../engine/group-states.ts';
@@ -14,6 +13,7 @@ import { Machine } from '../../engine/machine.ts';
 import type { Barrier, MachineContext } from '../../engine/machine.ts';
 import { Queue } from '../../engine/queue.ts';
 import { FieldList, RowOutput } from '../../engine/row-output.ts';
+import { tagsAt, timeNsAt } from '../../engine/rows.ts';
 import type { Rows } from '../../engine/rows.ts';
 import type { ScaledResource, ScalingCluster } from '../../node-ports.ts';
 import type { AutoscaleNode } from './autoscale-node.ts';
@@ -141,8 +141,7 @@ export class AutoscaleMachine extends Machine<AutoscaleNode> {
 
   private visit(rows: Rows, row: number, origin: Origin): void {
     const { resourceName, resourceNameTag } = this.node;
-    const name =
-      resourceName === '' ? (rows.tagTable.at(rows.tagIds[row] ?? 0).get(resourceNameTag) ?? '') : resourceName;
+    const name = resourceName === '' ? (tagsAt(rows, row).get(resourceNameTag) ?? '') : resourceName;
     const state = this.states.get(name);
     if (name === '') this.refuse(origin, 'could not determine the name of the resource');
     else if (state === undefined) this.ask(this.node.resource(name), { kind: 'point', rows, row, origin });
@@ -175,7 +174,7 @@ export class AutoscaleMachine extends Machine<AutoscaleNode> {
     if (replicas === state.current) return;
     const { lastIncreaseNs, lastDecreaseNs } = state;
     const isIncrease = replicas > state.current;
-    const atNs = timeNs(rows.seconds[row] ?? 0, rows.nanos[row] ?? 0);
+    const atNs = timeNsAt(rows, row);
     const lastNs = isIncrease ? lastIncreaseNs : lastDecreaseNs;
     const cooldownNs = isIncrease ? this.node.increaseCooldownNs : this.node.decreaseCooldownNs;
     if (lastNs !== undefined && atNs < lastNs + cooldownNs) {
@@ -234,7 +233,7 @@ export class AutoscaleMachine extends Machine<AutoscaleNode> {
   private tell({ rows, row, origin }: Point, { resource, from, state }: Change): void {
     const { groups } = this.context;
     const { dimensions } = origin.group ?? groups.at(rows.groups[row] ?? 0);
-    const old = rows.tagTable.at(rows.tagIds[row] ?? 0);
+    const old = tagsAt(rows, row);
     const record: Record<string, string> = {};
     for (const tag of dimensions.tagNames) setOwn(record, tag, old.get(tag) ?? '');
     for (const [tag, value] of this.node.resourceTags(resource)) if (tag !== '') setOwn(record, tag, value);
@@ -245,7 +244,7 @@ export class AutoscaleMachine extends Machine<AutoscaleNode> {
     const block = this.output.rowWith(origin.name, fields);
     const group = groups.of(origin.name, tags, dimensions);
     block.addRow(rows.seconds[row] ?? 0, rows.nanos[row] ?? 0, tags.id, group.number);
-    for (const part of this.output.take()) this.emitRows(part.rows, part.selected, part.count);
+    this.emitParts(this.output.take());
   }
 
   private refuse({ group }: Origin, error: string): void {

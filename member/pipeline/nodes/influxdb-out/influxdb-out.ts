@@ -4,7 +4,6 @@ import type { Result } from '../../../base/result.ts';
 import { earliest } from '../../../base/deadline.ts';
 import type { Millis } from '../../../base/deadline.ts';
 import { parseGoDuration } from '../../../base/duration.ts';
-import { timeNs } from '../../../influx/block.ts';
 import { precisionNs, precisionOf } from '../../../influx/line-protocol/scan-time.ts';
 import { formatLine } from '../../../influx/line-protocol/write.ts';
 import type { LineField } from '../../../influx/line-protocol/write.ts';
@@ -13,7 +12,7 @@ import { forEachPoint } from '../../engine/batch.ts';
 import type { Batch } from '../../engine/batch.ts';
 import { Machine } from '../../engine/machine.ts';
 import type { MachineContext } from '../../engine/machine.ts';
-import { isPresent } from '../../engine/rows.ts';
+import { isPresent, tagsAt, timeNsAt } from '../../engine/rows.ts';
 import type { Rows } from '../../engine/rows.ts';
 import { adding, anyNode, chainMethod, nodeDefinition } from '../../graph/chain-node.ts';
 import { PipelineNode } from '../../graph/node.ts';
@@ -156,9 +155,9 @@ class InfluxdbOutMachine extends Machine<InfluxdbOutNode> {
       const isNull = value === undefined || column.type === 'missing';
       return isNull ? [] : [{ name: fieldName, type: column.type, value }];
     });
-    const record = rows.tagTable.at(rows.tagIds[row] ?? 0).toRecord();
+    const record = tagsAt(rows, row).toRecord();
     for (const [tag, value] of tags) setOwn(record, tag, value);
-    const time = timeNs(rows.seconds[row] ?? 0, rows.nanos[row] ?? 0);
+    const time = timeNsAt(rows, row);
     return formatLine(
       { name: measurement === '' ? name : measurement, tags: record, fields, timeNs: time },
       this.unitNs,

@@ -9,7 +9,7 @@ import { GroupStates } from '../../engine/group-states.ts';
 import type { Group } from '../../engine/groups.ts';
 import { rehouse, RehousingTurn } from '../../engine/kept-points.ts';
 import type { Barrier, MachineContext } from '../../engine/machine.ts';
-import { allRows, fieldOf, isPresent } from '../../engine/rows.ts';
+import { allRows, fieldOf, isPresent, tagsAt } from '../../engine/rows.ts';
 import type { Rows } from '../../engine/rows.ts';
 import { RowsBuilder } from '../../engine/rows-builder.ts';
 import { isBefore } from '../../engine/times.ts';
@@ -273,7 +273,7 @@ export class AggregateMachine extends GroupMachine<InfluxqlNode> {
   private tagsOf(values: FieldValues, point: number, group: Group): TagSet {
     const rows = values.sourceOf(point);
     if (!this.aggregate.keepsPointTags || rows === undefined) return group.tags;
-    const tags = rows.tagTable.at(rows.tagIds[values.rows[point] ?? 0] ?? 0);
+    const tags = tagsAt(rows, values.rows[point] ?? 0);
     return this.context.groups.tags.internRecord({ ...group.tags.toRecord(), ...tags.toRecord() });
   }
 }

@@ -6,6 +6,7 @@ import { byteOrder } from '../../../base/byte-order.ts';
 import type { Cell, Int, ValueType } from '../../../tick/lambda/column.ts';
 import { intFromBig } from '../../../tick/lambda/int64.ts';
 import type { FieldValues } from '../../engine/field-values.ts';
+import { fieldOf, isPresent, tagsAt } from '../../engine/rows.ts';
 import { epochPoint, noPoint } from './reduced.ts';
 import type { Reduced } from './reduced.ts';
 
@@ -214,10 +215,10 @@ export function extremes(limit: number, fieldsAndTags: readonly string[], direct
 function fieldOrTag(values: FieldValues, point: number, name: string): string {
   const rows = values.sourceOf(point);
   const row = values.rows[point] ?? 0;
-  const column = rows?.fields.find((field) => field.name === name)?.column;
-  if (column !== undefined && (column.present === undefined || column.present[row] === 1))
-    return String(column.values[row]);
-  return rows?.tagTable.at(rows.tagIds[row] ?? 0).get(name) ?? '';
+  if (rows === undefined) return '';
+  const column = fieldOf(rows, name);
+  if (column !== undefined && isPresent(column, row)) return String(column.values[row]);
+  return tagsAt(rows, row).get(name) ?? '';
 }
 
 /** Sums the values. Integer sums wrap around at 64 bits. */

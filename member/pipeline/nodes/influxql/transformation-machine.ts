@@ -43,7 +43,7 @@ export class TransformationMachine extends GroupMachine<InfluxqlNode> {
       this.running.set(group.number, state);
       this.addResult(state, group);
     }
-    for (const part of this.output.take()) this.emitRows(part.rows, part.selected, part.count);
+    this.emitParts(this.output.take());
   }
 
   override onBatch(batch: Batch): void {

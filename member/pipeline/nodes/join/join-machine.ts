@@ -84,7 +84,7 @@ export class JoinMachine extends Machine<JoinNode> {
   override onDeleteGroup(): void {}
 
   override flush(): void {
-    for (const { rows, selected, count } of this.output.take()) this.emitRows(rows, selected, count);
+    this.emitParts(this.output.take());
   }
 
   override finish(): void {

@@ -15,7 +15,8 @@ import type { Batch } from '../../engine/batch.ts';
 import { Machine } from '../../engine/machine.ts';
 import type { MachineContext } from '../../engine/machine.ts';
 import { Retagger } from '../../engine/retagger.ts';
-import type { RowField, Rows, RowSelection } from '../../engine/rows.ts';
+import { tagsAt, withField } from '../../engine/rows.ts';
+import type { Rows, RowSelection } from '../../engine/rows.ts';
 import { adding, chainMethod, nodeDefinition } from '../../graph/chain-node.ts';
 import { PipelineNode } from '../../graph/node.ts';
 import { entryOf, listOf, textField } from '../../graph/own-field.ts';
@@ -121,8 +122,7 @@ class SideloadMachine extends Machine<SideloadNode> {
   }
 
   override onRows(rows: Rows, selected: Int32Array, count: number): void {
-    for (const part of this.sideloaded({ rows, selected, count }, true))
-      this.emitRows(part.rows, part.selected, part.count);
+    this.emitParts(this.sideloaded({ rows, selected, count }, true));
   }
 
   /** Only the points' tags change, not the batch's own tags. */
@@ -144,7 +144,7 @@ class SideloadMachine extends Machine<SideloadNode> {
     this.refresh();
     const found: Loaded[] = [];
     for (let i = 0; i < count; i++) {
-      const loaded = this.loadedFor(rows.tagTable.at(rows.tagIds[selected[i] ?? 0] ?? 0));
+      const loaded = this.loadedFor(tagsAt(rows, selected[i] ?? 0));
       for (const problem of loaded.problems) this.report(...problem);
       found.push(loaded);
     }
@@ -159,23 +159,18 @@ class SideloadMachine extends Machine<SideloadNode> {
     return parts;
   }
 
-  private withValues(
-    { rows, selected, count }: RowSelection,
-    found: readonly Loaded[],
-    isStream: boolean,
-  ): RowSelection {
-    const { fields, tags } = this;
-    const added = fields.map(({ name, type }, index): RowField => {
+  private withValues(part: RowSelection, found: readonly Loaded[], isStream: boolean): RowSelection {
+    const { selected, count } = part;
+    let { rows } = part;
+    for (const [index, { name, type }] of this.fields.entries()) {
       const filler = type === 'string' ? '' : type === 'bool' ? false : 0;
       const cells = new Array<Cell>(rows.length).fill(filler);
       for (let i = 0; i < count; i++) cells[selected[i] ?? 0] = found[i]?.values?.[index] ?? filler;
-      return { name, column: { type, values: isNumeric(cells) ? Float64Array.from(cells) : cells } };
-    });
-    const names = new Set(fields.map(({ name }) => name));
-    const withFields = { ...rows, fields: [...rows.fields.filter(({ name }) => !names.has(name)), ...added] };
-    if (tags.length === 0) return { rows: withFields, selected, count };
-    const tagged = this.retagger.mapped(withFields, selected, count, isStream, (old) => this.loadedFor(old).tags);
-    return { rows: tagged, selected, count };
+      rows = withField(rows, name, { type, values: isNumeric(cells) ? Float64Array.from(cells) : cells });
+    }
+    if (this.tags.length > 0)
+      rows = this.retagger.mapped(rows, selected, count, isStream, (old) => this.loadedFor(old).tags);
+    return { rows, selected, count };
   }
 
   /** Clears the cache of loaded values (one entry per tag set) if the files have been reloaded. */

@@ -8,7 +8,7 @@ import type { TagSet, TagTable } from '../../../influx/tag-table.ts';
 import type { ValueType } from '../../../tick/lambda/column.ts';
 import type { BatchHeader } from '../../engine/batch.ts';
 import type { Group, GroupTable } from '../../engine/groups.ts';
-import { isPresent } from '../../engine/rows.ts';
+import { isPresent, timeNsAt } from '../../engine/rows.ts';
 import type { Rows } from '../../engine/rows.ts';
 import { messageField, optionTypes } from './messages.ts';
 import type { InitRequest } from './messages.ts';
@@ -114,7 +114,7 @@ export class PointWriter {
     const { writer } = this;
     if (rows.fields.some(({ column }) => !isSupported(column.type) && isPresent(column, row))) return false;
     writer.fork().uint32(sized(messageField.point)).fork();
-    writeField(writer, 1, timeNs(rows.seconds[row] ?? 0, rows.nanos[row] ?? 0));
+    writeField(writer, 1, timeNsAt(rows, row));
     if (batchGroup === undefined) {
       writeText(writer, 2, rows.name);
       writeText(writer, 3, rows.database);
