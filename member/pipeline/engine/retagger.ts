@@ -1,4 +1,3 @@
-import { byteOrder } from '../../base/byte-order.ts';
 import { setOwn } from '../../base/own-members.ts';
 import type { TagSet } from '../../influx/tag-table.ts';
 import type { GroupTable } from './groups.ts';
@@ -24,9 +23,10 @@ export class Retagger {
       for (const { column } of tags) key += `\u0000${String(column.values[row])}`;
       let made = known.get(key);
       if (made === undefined) {
-        const record = old.toRecord();
-        for (const { name, column } of tags) setOwn(record, name, String(column.values[row]));
-        made = this.groups.tags.internRecord(record);
+        made = this.with(
+          old,
+          tags.map(({ name, column }) => [name, String(column.values[row])]),
+        );
         known.set(key, made);
       }
       return made;
@@ -57,9 +57,16 @@ export class Retagger {
     return { ...rows, tagTable: this.groups.tags, tagIds, groups };
   }
 
+  /** Returns `old` with these tags added or replaced. The resulting tag set is interned in `groups.tags`. */
+  with(old: TagSet, tags: Iterable<readonly [name: string, value: string]>): TagSet {
+    const record = old.toRecord();
+    for (const [name, value] of tags) setOwn(record, name, value);
+    return this.groups.tags.internRecord(record);
+  }
+
   /** Returns `old` without the tags in `names`. The resulting tag set is interned in `groups.tags`. */
   without(old: TagSet, names: ReadonlySet<string>): TagSet {
-    const keys = old.keys.filter((key) => !names.has(key)).sort(byteOrder);
+    const keys = old.keys.filter((key) => !names.has(key));
     return this.groups.tags.intern(
       keys,
       keys.map((key) => old.get(key) ?? ''),

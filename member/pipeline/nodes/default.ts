@@ -1,6 +1,4 @@
 import { present } from '../../base/assert.ts';
-import { byteOrder } from '../../base/byte-order.ts';
-import { setOwn } from '../../base/own-members.ts';
 import { ok } from '../../base/result.ts';
 import type { TagSet } from '../../influx/tag-table.ts';
 import type { ObjectDefinition } from '../../tick/evaluate/describe.ts';
@@ -125,16 +123,11 @@ class DefaultMachine extends Machine<DefaultNode> {
   private tagged(old: TagSet): TagSet {
     const missing = [...this.node.tags].filter(([name]) => (old.get(name) ?? '') === '');
     this.ownStats.tags_defaulted += missing.length;
-    const known = this.known.get(old);
-    if (known !== undefined) return known;
-    const record = old.toRecord();
-    for (const [name, value] of missing) setOwn(record, name, value);
-    const keys = Object.keys(record).sort(byteOrder);
-    const made = this.context.groups.tags.intern(
-      keys,
-      keys.map((key) => record[key] ?? ''),
-    );
-    this.known.set(old, made);
+    let made = this.known.get(old);
+    if (made === undefined) {
+      made = this.retagger.with(old, missing);
+      this.known.set(old, made);
+    }
     return made;
   }
 }

@@ -1,10 +1,9 @@
 import { goQuote } from '../../base/go-quote.ts';
 import { err, ok } from '../../base/result.ts';
 import type { Result } from '../../base/result.ts';
-import type { Block, Field, FieldType, WriteBody } from '../../influx/block.ts';
+import type { Block, Field, WriteBody } from '../../influx/block.ts';
 import type { TagSet } from '../../influx/tag-table.ts';
 import type { ObjectDefinition } from '../../tick/evaluate/describe.ts';
-import type { Column } from '../../tick/lambda/column.ts';
 import type { Batch } from '../engine/batch.ts';
 import { Machine } from '../engine/machine.ts';
 import type { MachineContext } from '../engine/machine.ts';
@@ -109,7 +108,7 @@ class KapacitorLoopbackMachine extends Machine<KapacitorLoopbackNode> {
   private tagged(old: TagSet): TagSet {
     let made = this.known.get(old);
     if (made === undefined) {
-      made = this.context.groups.tags.internRecord({ ...old.toRecord(), ...Object.fromEntries(this.node.tags) });
+      made = this.retagger.with(old, this.node.tags);
       this.known.set(old, made);
     }
     return made;
@@ -125,15 +124,10 @@ function isWhole(rows: Rows, selected: Int32Array, count: number): boolean {
 
 /** Converts a field to a writable form: durations are written as nanoseconds, and nulls are skipped. */
 function writtenField({ name, column }: RowField): readonly Field[] {
-  const type = writtenType(column);
-  if (type === undefined) return [];
+  const type = column.type === 'duration' ? 'int' : column.type;
+  if (type !== 'float' && type !== 'int' && type !== 'string' && type !== 'bool') return [];
   const { values, present } = column;
   return [{ name, column: present === undefined ? { type, values } : { type, values, present } }];
-}
-
-function writtenType({ type }: Column): FieldType | undefined {
-  if (type === 'duration') return 'int';
-  return type === 'float' || type === 'int' || type === 'string' || type === 'bool' ? type : undefined;
 }
 
 export const kapacitorLoopbackModule = chainMethod('kapacitorLoopback', adding(KapacitorLoopbackNode), [

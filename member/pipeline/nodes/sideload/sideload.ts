@@ -1,7 +1,6 @@
 import { compileTemplate, renderTemplate } from '../../../alerts/template/template.ts';
 import type { Template } from '../../../alerts/template/template.ts';
 import { stringMap } from '../../../alerts/template/value.ts';
-import { setOwn } from '../../../base/own-members.ts';
 import { ok } from '../../../base/result.ts';
 import type { Result } from '../../../base/result.ts';
 import type { TagSet } from '../../../influx/tag-table.ts';
@@ -204,8 +203,8 @@ class SideloadMachine extends Machine<SideloadNode> {
     const problems: Problem[] = [];
     const values = this.fields.map((field) => this.valueFor(field, order, problems));
     if (this.tags.length === 0) return { values, tags, problems };
-    for (const tag of this.tags) setOwn(record, tag.name, String(this.valueFor(tag, order, problems)));
-    return { values, tags: this.context.groups.tags.internRecord(record), problems };
+    const added = this.tags.map((tag) => [tag.name, String(this.valueFor(tag, order, problems))] as const);
+    return { values, tags: this.retagger.with(tags, added), problems };
   }
 
   private valueFor(wanted: Default, order: readonly string[], problems: Problem[]): Cell {
