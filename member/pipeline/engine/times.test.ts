@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { nanosOf, secondsOf, timeNs } from '../../influx/block.ts';
-import { roundNs, roundTimes, TimeGrid, truncateNs, truncateTimes } from './times.ts';
+import { alignTimes, roundNs, TimeGrid, truncateNs } from './times.ts';
 import type { Times } from './times.ts';
 
 const yearOneNs = -62_135_596_800_000_000_000n;
@@ -91,8 +91,10 @@ test('whole columns give the same results as single times', () => {
   fc.assert(
     fc.property(fc.array(time, { maxLength: 8 }), unit, (all, unitNs) => {
       const times = { seconds: Float64Array.from(all, secondsOf), nanos: Int32Array.from(all, nanosOf) };
-      expect(listed(truncateTimes(times, all.length, unitNs))).toEqual(all.map((ns) => truncateNs(ns, unitNs)));
-      expect(listed(roundTimes(times, all.length, unitNs))).toEqual(all.map((ns) => roundNs(ns, unitNs)));
+      expect(listed(alignTimes(times, all.length, 'truncate', unitNs))).toEqual(
+        all.map((ns) => truncateNs(ns, unitNs)),
+      );
+      expect(listed(alignTimes(times, all.length, 'round', unitNs))).toEqual(all.map((ns) => roundNs(ns, unitNs)));
     }),
   );
 });

@@ -1,5 +1,11 @@
 /** Arithmetic on timestamps stored as seconds since 1970 plus nanoseconds. Durations are in nanoseconds. */
+import type { Millis } from '../../base/deadline.ts';
 import { nanosOf, secondsOf, timeNs } from '../../influx/block.ts';
+
+export interface Time {
+  readonly seconds: number;
+  readonly nanos: number;
+}
 
 export interface Times {
   readonly seconds: Float64Array;
@@ -37,24 +43,14 @@ function positiveRemainder(value: bigint, unit: bigint): bigint {
   return rest < 0n ? rest + unit : rest;
 }
 
-export function truncateTimes(times: Times, length: number, unitNs: bigint): Times {
+/** Truncates or rounds the first `length` times to multiples of the unit. */
+export function alignTimes(times: Times, length: number, how: 'truncate' | 'round', unitNs: bigint): Times {
   const grid = new TimeGrid(unitNs);
   const seconds = new Float64Array(length);
   const nanos = new Int32Array(length);
   for (let i = 0; i < length; i++) {
-    grid.truncate(times.seconds[i] ?? 0, times.nanos[i] ?? 0);
-    seconds[i] = grid.seconds;
-    nanos[i] = grid.nanos;
-  }
-  return { seconds, nanos };
-}
-
-export function roundTimes(times: Times, length: number, unitNs: bigint): Times {
-  const grid = new TimeGrid(unitNs);
-  const seconds = new Float64Array(length);
-  const nanos = new Int32Array(length);
-  for (let i = 0; i < length; i++) {
-    grid.round(times.seconds[i] ?? 0, times.nanos[i] ?? 0);
+    if (how === 'round') grid.round(times.seconds[i] ?? 0, times.nanos[i] ?? 0);
+    else grid.truncate(times.seconds[i] ?? 0, times.nanos[i] ?? 0);
     seconds[i] = grid.seconds;
     nanos[i] = grid.nanos;
   }
@@ -63,6 +59,15 @@ export function roundTimes(times: Times, length: number, unitNs: bigint): Times 
 
 export function isBefore(seconds: number, nanos: number, otherSeconds: number, otherNanos: number): boolean {
   return seconds < otherSeconds || (seconds === otherSeconds && nanos < otherNanos);
+}
+
+export function isEarlier(a: Time, b: Time): boolean {
+  return isBefore(a.seconds, a.nanos, b.seconds, b.nanos);
+}
+
+/** Returns the time of the next tick after `now`. Ticks stay evenly spaced, and missed ticks are skipped. */
+export function nextTick(last: Millis, intervalMs: Millis, now: Millis): Millis {
+  return last + intervalMs * (Math.floor((now - last) / intervalMs) + 1);
 }
 
 const nanosPerSecond = 1_000_000_000;

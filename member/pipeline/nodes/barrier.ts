@@ -10,7 +10,7 @@ import type { Group } from '../engine/groups.ts';
 import { Machine } from '../engine/machine.ts';
 import type { Barrier, MachineContext } from '../engine/machine.ts';
 import type { Rows } from '../engine/rows.ts';
-import { isBefore, zeroTimeSeconds } from '../engine/times.ts';
+import { isBefore, nextTick, zeroTimeSeconds } from '../engine/times.ts';
 import { adding, chainMethod, nodeDefinition } from '../graph/chain-node.ts';
 import { PipelineNode } from '../graph/node.ts';
 import { boolField, durationField } from '../graph/own-field.ts';
@@ -135,18 +135,13 @@ class BarrierMachine extends Machine<BarrierNode> {
     progress.barrierNanos = nanosOf(time);
     progress.pointSeconds = progress.barrierSeconds;
     progress.pointNanos = progress.barrierNanos;
-    progress.deadline = this.isIdle ? now + this.intervalMs : this.nextTick(progress.deadline, now);
+    progress.deadline = this.isIdle ? now + this.intervalMs : nextTick(progress.deadline, this.intervalMs, now);
     const { group, barrierSeconds: seconds, barrierNanos: nanos } = progress;
     this.emitBarrier({ group, name: 'barrier', seconds, nanos });
     if (!this.node.isDeleting) return;
     // Act as if the upstream node had deleted the group, which also removes the group's point counts.
     for (const edge of this.inputs) edge.groupCounts?.delete(group);
     this.onDeleteGroup(group);
-  }
-
-  /** Returns the time of the next tick. Ticks stay evenly spaced, and missed ticks are skipped. */
-  private nextTick(last: Millis, now: Millis): Millis {
-    return last + this.intervalMs * (Math.floor((now - last) / this.intervalMs) + 1);
   }
 
   private progressOf(group: number, now: Millis): Progress {

@@ -12,7 +12,7 @@ import type { MachineContext } from '../engine/machine.ts';
 import { Predicate } from '../engine/predicate.ts';
 import { withGroups, withTimes } from '../engine/rows.ts';
 import type { Rows } from '../engine/rows.ts';
-import { roundTimes, truncateTimes } from '../engine/times.ts';
+import { alignTimes } from '../engine/times.ts';
 import type { Times } from '../engine/times.ts';
 import { nodeDefinition } from '../graph/chain-node.ts';
 import { PipelineNode } from '../graph/node.ts';
@@ -140,8 +140,8 @@ class FromMachine extends Machine<FromNode> {
     const { truncateNs, roundNs } = this.node;
     if (truncateNs === 0n && roundNs === 0n) return rows;
     let times: Times = rows;
-    if (truncateNs !== 0n) times = truncateTimes(times, rows.length, truncateNs);
-    if (roundNs !== 0n) times = roundTimes(times, rows.length, roundNs);
+    if (truncateNs !== 0n) times = alignTimes(times, rows.length, 'truncate', truncateNs);
+    if (roundNs !== 0n) times = alignTimes(times, rows.length, 'round', roundNs);
     return withTimes(rows, times);
   }
 }

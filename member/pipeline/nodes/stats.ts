@@ -10,7 +10,7 @@ import type { Group } from '../engine/groups.ts';
 import { Machine } from '../engine/machine.ts';
 import type { MachineContext } from '../engine/machine.ts';
 import { FieldList, RowOutput } from '../engine/row-output.ts';
-import { roundNs, truncateNs } from '../engine/times.ts';
+import { nextTick, roundNs, truncateNs } from '../engine/times.ts';
 import { nodeDefinition } from '../graph/chain-node.ts';
 import type { NodeModule } from '../graph/chain-node.ts';
 import { PipelineNode } from '../graph/node.ts';
@@ -85,7 +85,7 @@ class StatsMachine extends Machine<StatsNode> {
   }
 
   override wake(now: Millis): void {
-    this.deadline += this.intervalMs * (Math.floor((now - this.deadline) / this.intervalMs) + 1);
+    this.deadline = nextTick(this.deadline, this.intervalMs, now);
     const wall = this.startNs ?? this.context.environment.clock.wallNs();
     this.startNs = undefined;
     const time = this.node.isAligned ? roundNs(wall, this.node.intervalNs) : wall;

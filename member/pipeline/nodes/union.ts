@@ -3,12 +3,12 @@ import { variadicMethod } from '../../tick/evaluate/describe.ts';
 import type { ObjectDefinition } from '../../tick/evaluate/describe.ts';
 import { PartBatch } from '../engine/batch.ts';
 import type { Batch } from '../engine/batch.ts';
-import type { Group } from '../engine/groups.ts';
 import { Machine } from '../engine/machine.ts';
 import type { Barrier, MachineContext } from '../engine/machine.ts';
 import { allRows, compacted, tagsAt } from '../engine/rows.ts';
 import type { Rows } from '../engine/rows.ts';
-import { isBefore, zeroTimeSeconds } from '../engine/times.ts';
+import { isEarlier, zeroTimeSeconds } from '../engine/times.ts';
+import type { Time } from '../engine/times.ts';
 import { chainMethod, nodeDefinition } from '../graph/chain-node.ts';
 import { nodeOf, PipelineNode } from '../graph/node.ts';
 import { textField } from '../graph/own-field.ts';
@@ -30,11 +30,6 @@ class UnionNode extends PipelineNode {
   override createMachine(context: MachineContext) {
     return ok(new UnionMachine(context, this));
   }
-}
-
-interface Time {
-  readonly seconds: number;
-  readonly nanos: number;
 }
 
 /** Rows, a batch or a barrier, held back until every source has reached the item's timestamp. */
@@ -148,7 +143,7 @@ class UnionMachine extends Machine<UnionNode> {
   private renamedBatch(batch: Batch): Batch {
     const { header } = batch;
     if (this.node.rename === '') return new PartBatch(header, batch.parts());
-    const group: Group = this.context.groups.ofBatch(this.node.rename, header.tags, header.group.dimensions.byName);
+    const group = this.context.groups.ofBatch(this.node.rename, header.tags, header.group.dimensions.byName);
     return new PartBatch({ ...header, name: this.node.rename, group }, batch.parts());
   }
 }
@@ -161,10 +156,6 @@ function timeOf(waiting: Waiting): Time {
 
 function rowTime(rows: Rows, row: number): Time {
   return { seconds: rows.seconds[row] ?? zeroTimeSeconds, nanos: rows.nanos[row] ?? 0 };
-}
-
-function isEarlier(a: Time, b: Time): boolean {
-  return isBefore(a.seconds, a.nanos, b.seconds, b.nanos);
 }
 
 export const unionModule = chainMethod(

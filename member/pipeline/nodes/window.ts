@@ -5,6 +5,7 @@ import { nanosOf, secondsOf, timeNs } from '../../influx/block.ts';
 import { method } from '../../tick/evaluate/describe.ts';
 import type { ObjectDefinition } from '../../tick/evaluate/describe.ts';
 import { GroupMachine } from '../engine/group-machine.ts';
+import type { Time } from '../engine/times.ts';
 import { durationField, flag, intField } from '../graph/own-field.ts';
 import type { Group } from '../engine/groups.ts';
 import type { Barrier, Machine, MachineContext } from '../engine/machine.ts';
@@ -220,7 +221,7 @@ class TimeWindowMachine extends WindowMachine {
     const { every, grid } = this;
     const sum = nanos + every.nanos;
     const carry = sum >= 1_000_000_000 ? 1 : 0;
-    let next: Span = { seconds: seconds + every.seconds + carry, nanos: sum - carry * 1_000_000_000 };
+    let next: Time = { seconds: seconds + every.seconds + carry, nanos: sum - carry * 1_000_000_000 };
     if (this.node.isAligned) {
       grid.truncate(next.seconds, next.nanos);
       next = grid;
@@ -267,12 +268,7 @@ class CountWindowMachine extends WindowMachine {
   }
 }
 
-interface Span {
-  readonly seconds: number;
-  readonly nanos: number;
-}
-
-function spanOf(ns: bigint): Span {
+function spanOf(ns: bigint): Time {
   return { seconds: secondsOf(ns), nanos: nanosOf(ns) };
 }
 

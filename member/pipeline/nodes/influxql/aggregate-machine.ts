@@ -13,6 +13,7 @@ import { allRows, fieldOf, isPresent, tagsAt } from '../../engine/rows.ts';
 import type { Rows } from '../../engine/rows.ts';
 import { RowsBuilder } from '../../engine/rows-builder.ts';
 import { isBefore } from '../../engine/times.ts';
+import type { Time } from '../../engine/times.ts';
 import type { Aggregate } from './aggregates.ts';
 import type { InfluxqlNode } from './influxql.ts';
 import { epochPoint, noPoint, ownTime, Reduced } from './reduced.ts';
@@ -231,7 +232,7 @@ export class AggregateMachine extends GroupMachine<InfluxqlNode> {
     return this.builder;
   }
 
-  private timeOf(result: number, values: FieldValues, header: BatchHeader): { seconds: number; nanos: number } {
+  private timeOf(result: number, values: FieldValues, header: BatchHeader): Time {
     const point = this.reduced.points[result] ?? noPoint;
     if (!this.node.usesPointTimes || point === noPoint || !this.reduced.hasPointTime) return header;
     if (point === epochPoint) return { seconds: 0, nanos: 0 };

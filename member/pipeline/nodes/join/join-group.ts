@@ -1,11 +1,7 @@
 import type { Batch } from '../../engine/batch.ts';
 import type { KeptPoint } from '../../engine/kept-points.ts';
-import { isBefore } from '../../engine/times.ts';
-
-export interface Time {
-  readonly seconds: number;
-  readonly nanos: number;
-}
+import { isEarlier } from '../../engine/times.ts';
+import type { Time } from '../../engine/times.ts';
 
 /** A point or batch that is waiting to be joined. Its timestamp is rounded to a multiple of the tolerance. */
 export type Joinable = { readonly time: Time } & (
@@ -140,10 +136,6 @@ export class JoinGroup {
     const first = this.sets[0];
     return first !== undefined && first.size >= needed && areEqual(first.time, oldest);
   }
-}
-
-export function isEarlier(a: Time, b: Time): boolean {
-  return isBefore(a.seconds, a.nanos, b.seconds, b.nanos);
 }
 
 export function areEqual(a: Time | undefined, b: Time | undefined): boolean {

@@ -9,10 +9,11 @@ import { RowOutput } from '../../engine/row-output.ts';
 import { rehouse, RehousingTurn } from '../../engine/kept-points.ts';
 import type { KeptPoint } from '../../engine/kept-points.ts';
 import type { Rows } from '../../engine/rows.ts';
-import { TimeGrid } from '../../engine/times.ts';
+import { isEarlier, TimeGrid } from '../../engine/times.ts';
+import type { Time } from '../../engine/times.ts';
 import type { Fill, JoinNode } from './join.ts';
-import { areEqual, isEarlier, JoinGroup } from './join-group.ts';
-import type { Joinable, JoinSet, Time } from './join-group.ts';
+import { areEqual, JoinGroup } from './join-group.ts';
+import type { Joinable, JoinSet } from './join-group.ts';
 import { JoinOn } from './join-on.ts';
 
 export class JoinMachine extends Machine<JoinNode> {

@@ -1,6 +1,8 @@
 import type { KeptPoint } from '../../engine/kept-points.ts';
-import { areEqual, isEarlier } from './join-group.ts';
-import type { Joinable, Time } from './join-group.ts';
+import { isEarlier } from '../../engine/times.ts';
+import type { Time } from '../../engine/times.ts';
+import { areEqual } from './join-group.ts';
+import type { Joinable } from './join-group.ts';
 
 /** A point or batch that has arrived from the parent node `source`, but has not been passed on for joining yet. */
 export interface Arrival {

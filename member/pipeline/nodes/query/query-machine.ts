@@ -13,7 +13,7 @@ import type { QueriedBatch } from '../../../influx/queried-batch.ts';
 import type { Batch } from '../../engine/batch.ts';
 import { Machine } from '../../engine/machine.ts';
 import type { MachineContext } from '../../engine/machine.ts';
-import { truncateNs } from '../../engine/times.ts';
+import { nextTick, truncateNs } from '../../engine/times.ts';
 import { batchOf } from './batch-rows.ts';
 import { refusedSource } from './planned-queries.ts';
 import type { QuerySettings } from './query-settings.ts';
@@ -76,8 +76,7 @@ export class QueryMachine extends Machine<QueryNode> {
     if (now < this.deadline) return;
     const wall = this.context.environment.clock.wallNs();
     if (this.dueNs === undefined) {
-      const everyMs = Number(this.node.everyNs) / 1e6;
-      this.deadline += everyMs * (Math.floor((now - this.deadline) / everyMs) + 1);
+      this.deadline = nextTick(this.deadline, Number(this.node.everyNs) / 1e6, now);
       this.tick(wall);
       return;
     }

@@ -5,9 +5,10 @@
  * a full period, the UDF is considered dead. After the first failure, nothing more is written or processed.
  */
 import { BinaryWriter } from '@bufbuild/protobuf/wire';
+import { timeText } from '../../../alerts/template/go-time.ts';
+import { GoTime } from '../../../alerts/template/value.ts';
 import { earliest, never } from '../../../base/deadline.ts';
 import type { Millis } from '../../../base/deadline.ts';
-import { civilTime } from '../../../base/rfc3339.ts';
 import { errorText } from '../../../base/error-text.ts';
 import { FrameReader } from './frame-reader.ts';
 import type { InitRequest, messageField, UdfInfo } from './messages.ts';
@@ -155,7 +156,8 @@ export class UdfConversation {
       // fault.
       const hasAsked = nowMs < this.keepaliveAt + halfMs;
       if (this.phase === 'ending') this.fail('UDF did not end after its input was closed');
-      else if (hasAsked) this.fail(`keepalive timedout, last keepalive received was: ${goTime(this.lastHeardNs)}`);
+      else if (hasAsked)
+        this.fail(`keepalive timedout, last keepalive received was: ${timeText(new GoTime(this.lastHeardNs))}`);
       else this.silenceAt = nowMs + halfMs;
     }
     if (nowMs < this.keepaliveAt) return;
@@ -249,12 +251,4 @@ export class UdfConversation {
     this.output.odd('received message without requesting it', `did not expect ${goTypes[kind]} message`);
     return false;
   }
-}
-
-/** Formats a time as Go does, in UTC. */
-function goTime(ns: bigint): string {
-  const { year, month, day, hour, minute, second, nanosecond } = civilTime(ns);
-  const two = (part: number): string => String(part).padStart(2, '0');
-  const fraction = nanosecond === 0 ? '' : `.${String(nanosecond).padStart(9, '0').replace(/0+$/, '')}`;
-  return `${year}-${two(month)}-${two(day)} ${two(hour)}:${two(minute)}:${two(second)}${fraction} +0000 UTC`;
 }
