@@ -9,7 +9,7 @@ import type { Barrier } from './machine.ts';
 import type { Rows } from './rows.ts';
 
 export abstract class GroupMachine<Node> extends Machine<Node> {
-  private readonly seen = new SeenGroups();
+  protected readonly seen = new SeenGroups();
 
   override onBarrier(barrier: Barrier): void {
     this.see(barrier.group);

@@ -1,6 +1,7 @@
 import { byteOrder } from '../../base/byte-order.ts';
 import { grown } from '../../base/grown.ts';
 import type { TagTable } from '../../influx/tag-table.ts';
+import { goTypeOf } from '../../tick/evaluate/value.ts';
 import type { Dimensions, GroupSpace, GroupTable } from './groups.ts';
 import { noGroups } from './rows.ts';
 import type { Rows } from './rows.ts';
@@ -32,11 +33,7 @@ const longestKey = 65_535;
 /**
  * Validates the dimensions. Error messages match Kapacitor 1.5.4, except that we also reject names that are too long.
  */
-export function checkDimensions(
-  dimensions: readonly ScriptValue[],
-  excluded: readonly string[],
-  goTypeOf: (value: ScriptValue) => string,
-): string | undefined {
+export function checkDimensions(dimensions: readonly ScriptValue[], excluded: readonly string[]): string | undefined {
   let hasStar = false;
   let length = 0;
   for (const value of dimensions) {

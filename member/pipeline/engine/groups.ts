@@ -109,10 +109,6 @@ export class GroupTable {
       this.lastDimensions = dimensions;
       this.lastSpace = space;
     }
-    return this.ofPoint(space, tags);
-  }
-
-  ofPoint(space: GroupSpace, tags: TagSet): Group {
     return this.ofTags(space, tags.keys, tags.values);
   }
 

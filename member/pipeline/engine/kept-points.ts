@@ -2,9 +2,9 @@
  * Some nodes keep points from each group until later points arrive. A kept point pins its whole block in memory, so a
  * few inactive groups could pin many blocks. To prevent that, all kept points are periodically copied into new blocks.
  */
-import { assert } from '../../base/assert.ts';
+import { present } from '../../base/assert.ts';
 import type { Rows } from './rows.ts';
-import { RowsBuilder } from './rows-builder.ts';
+import { RowsCollector } from './rows-collector.ts';
 
 /** A point, identified by its row in a block. `rehouse` may move it to another block. */
 export interface KeptPoint {
@@ -38,25 +38,11 @@ export class RehousingTurn {
  * types are compatible.
  */
 export function rehouse(points: Iterable<KeptPoint>): void {
-  let builder: RowsBuilder | undefined;
-  let moved: KeptPoint[] = [];
-  const settle = (): void => {
-    const rows = builder?.finish();
-    if (rows !== undefined) moved.forEach((point, row) => Object.assign(point, { rows, row }));
-    moved = [];
-  };
-  for (const point of points) {
-    if (builder?.copyRow(point.rows, point.row, groupOf(point)) !== true) {
-      settle();
-      builder = new RowsBuilder(point.rows);
-      const isCopied = builder.copyRow(point.rows, point.row, groupOf(point));
-      assert(isCopied, 'a row must fit into an empty block');
-    }
-    moved.push(point);
+  const kept = [...points];
+  const copies = new RowsCollector();
+  for (const { rows, row } of kept) copies.add(rows, row, rows.groups[row] ?? 0);
+  let index = 0;
+  for (const { rows, count } of copies.take()) {
+    for (let row = 0; row < count; row++) Object.assign(present(kept[index++], 'kept point'), { rows, row });
   }
-  settle();
-}
-
-function groupOf({ rows, row }: KeptPoint): number {
-  return rows.groups[row] ?? 0;
 }

@@ -269,3 +269,14 @@ function timedBatch(edge: Edge, batch: Batch): void {
   edge.child.onBatch(batch, edge.source);
   timer.end(edge.span, batch.count, edge.child.executionTime);
 }
+
+/** Passes everything on unchanged. Runs the source nodes `stream` and `batch`, and the placeholder node `noop`. */
+export class PassingMachine extends Machine {
+  override onRows(rows: Rows, selected: Int32Array, count: number): void {
+    this.emitRows(rows, selected, count);
+  }
+
+  override onBatch(batch: Batch): void {
+    this.emitBatch(batch);
+  }
+}

@@ -1,5 +1,6 @@
 import { assert } from '../../base/assert.ts';
-import { wholeOf } from './rows.ts';
+import type { KeptPoint } from './kept-points.ts';
+import { pointsOf, wholeOf } from './rows.ts';
 import type { Rows, RowSelection } from './rows.ts';
 import { RowsBuilder } from './rows-builder.ts';
 
@@ -31,10 +32,8 @@ export class RowsCollector {
   /** Returns the points sorted by time. Points with equal timestamps keep their order. */
   sortedByTime(): readonly RowSelection[] {
     const parts = this.take();
-    const points = parts.flatMap(({ rows, selected, count }) =>
-      Array.from({ length: count }, (_, i) => ({ rows, row: selected[i] ?? 0 })),
-    );
-    const compare = (a: Point, b: Point): number =>
+    const points = pointsOf(parts);
+    const compare = (a: KeptPoint, b: KeptPoint): number =>
       (a.rows.seconds[a.row] ?? 0) - (b.rows.seconds[b.row] ?? 0) ||
       (a.rows.nanos[a.row] ?? 0) - (b.rows.nanos[b.row] ?? 0);
     if (points.every((point, index) => index === 0 || compare(points[index - 1] ?? point, point) <= 0)) return parts;
@@ -54,9 +53,4 @@ export class RowsCollector {
     if (this.builder !== undefined && this.builder.length > 0) this.finished.push(wholeOf(this.builder.finish()));
     this.builder = undefined;
   }
-}
-
-interface Point {
-  readonly rows: Rows;
-  readonly row: number;
 }

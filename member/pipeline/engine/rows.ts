@@ -2,6 +2,7 @@ import { timeNs } from '../../influx/block.ts';
 import type { Block } from '../../influx/block.ts';
 import type { TagSet } from '../../influx/tag-table.ts';
 import type { Column } from '../../tick/lambda/column.ts';
+import type { KeptPoint } from './kept-points.ts';
 
 /** A named field. Lambdas can also create durations, a type that InfluxDB does not have. */
 export interface RowField {
@@ -37,6 +38,12 @@ export function allRows(length: number): Int32Array {
 
 export function wholeOf(rows: Rows): RowSelection {
   return { rows, selected: allRows(rows.length), count: rows.length };
+}
+
+export function pointsOf(parts: readonly RowSelection[]): KeptPoint[] {
+  return parts.flatMap(({ rows, selected, count }) =>
+    Array.from(selected.subarray(0, count), (row) => ({ rows, row })),
+  );
 }
 
 /** Returns the numbers from `start` to `end - 1`. */

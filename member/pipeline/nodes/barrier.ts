@@ -84,10 +84,12 @@ class BarrierMachine extends Machine<BarrierNode> {
   override onBatch(batch: Batch): void {
     const now = this.context.environment.clock.monotonicMs();
     const progress = this.progressOf(batch.header.group.number, now);
-    const parts = batch.parts().map(({ rows, selected, count }) => ({
-      rows,
-      ...this.taken(progress, rows, selected.subarray(0, count), now),
-    }));
+    const parts = batch.parts().map(({ rows, selected, count }) => {
+      const kept = selected
+        .subarray(0, count)
+        .filter((row) => this.takes(progress, rows.seconds[row] ?? 0, rows.nanos[row] ?? 0, now));
+      return { rows, selected: kept, count: kept.length };
+    });
     this.emitBatch(new PartBatch(batch.header, parts));
   }
 
@@ -169,11 +171,6 @@ class BarrierMachine extends Machine<BarrierNode> {
     progress.pointNanos = nanos;
     if (this.isIdle) progress.deadline = now + this.intervalMs;
     return true;
-  }
-
-  private taken(progress: Progress, rows: Rows, selected: Int32Array, now: Millis) {
-    const kept = selected.filter((row) => this.takes(progress, rows.seconds[row] ?? 0, rows.nanos[row] ?? 0, now));
-    return { selected: kept, count: kept.length };
   }
 }
 

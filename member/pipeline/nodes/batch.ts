@@ -1,8 +1,7 @@
 import { ok } from '../../base/result.ts';
 import { method } from '../../tick/evaluate/describe.ts';
 import type { ObjectDefinition } from '../../tick/evaluate/describe.ts';
-import type { Batch } from '../engine/batch.ts';
-import { Machine } from '../engine/machine.ts';
+import { PassingMachine } from '../engine/machine.ts';
 import type { MachineContext } from '../engine/machine.ts';
 import { anyNode, nodeDefinition } from '../graph/chain-node.ts';
 import { PipelineNode } from '../graph/node.ts';
@@ -39,11 +38,5 @@ export class BatchNode extends PipelineNode {
 
   override createMachine(context: MachineContext) {
     return ok(new PassingMachine(context, this));
-  }
-}
-
-class PassingMachine extends Machine {
-  override onBatch(batch: Batch): void {
-    this.emitBatch(batch);
   }
 }

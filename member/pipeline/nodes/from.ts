@@ -2,7 +2,6 @@ import { err, ok } from '../../base/result.ts';
 import type { Result } from '../../base/result.ts';
 import { method } from '../../tick/evaluate/describe.ts';
 import type { ObjectDefinition } from '../../tick/evaluate/describe.ts';
-import { goTypeOf } from '../../tick/evaluate/value.ts';
 import type { ScriptValue } from '../../tick/evaluate/value.ts';
 import type { LambdaNode } from '../../tick/syntax/node.ts';
 import { durationField, flag, listOf, textField } from '../graph/own-field.ts';
@@ -90,7 +89,7 @@ export class FromNode extends PipelineNode {
   }
 
   override validate(): string | undefined {
-    return checkDimensions(this.dimensions, [], goTypeOf);
+    return checkDimensions(this.dimensions, []);
   }
 
   override createMachine(context: MachineContext): Result<Machine, string> {

@@ -1,12 +1,10 @@
 import { ok } from '../../base/result.ts';
 import { variadicMethod } from '../../tick/evaluate/describe.ts';
 import type { ObjectDefinition } from '../../tick/evaluate/describe.ts';
-import { goTypeOf } from '../../tick/evaluate/value.ts';
 import type { ScriptValue } from '../../tick/evaluate/value.ts';
 import { PartBatch } from '../engine/batch.ts';
 import type { Batch, BatchHeader } from '../engine/batch.ts';
 import { checkDimensions, dimensionsFor, Grouper, groupingOf } from '../engine/grouper.ts';
-import type { Group } from '../engine/groups.ts';
 import { inHalves } from '../engine/lambda-input.ts';
 import { Machine } from '../engine/machine.ts';
 import type { Barrier, MachineContext } from '../engine/machine.ts';
@@ -47,7 +45,7 @@ class GroupByNode extends PipelineNode {
   }
 
   override validate(): string | undefined {
-    return checkDimensions(this.dimensions, this.excluded, goTypeOf);
+    return checkDimensions(this.dimensions, this.excluded);
   }
 
   override createMachine(context: MachineContext) {
@@ -112,10 +110,6 @@ class GroupByMachine extends Machine<GroupByNode> {
   override onBarrier(barrier: Barrier): void {
     this.emitBefore(barrier.seconds, barrier.nanos);
     this.emitBarrier(barrier);
-  }
-
-  override onDeleteGroup(group: Group): void {
-    this.emitDeleteGroup(group);
   }
 
   override cardinality(): number {

@@ -4,6 +4,7 @@ import type { ObjectDefinition } from '../../tick/evaluate/describe.ts';
 import { PartBatch } from '../engine/batch.ts';
 import type { Batch } from '../engine/batch.ts';
 import { GroupMachine } from '../engine/group-machine.ts';
+import { GroupStates } from '../engine/group-states.ts';
 import type { Group } from '../engine/groups.ts';
 import { LatestPoints } from '../engine/latest-points.ts';
 import type { Barrier, MachineContext } from '../engine/machine.ts';
@@ -43,8 +44,7 @@ export class HttpOutMachine extends GroupMachine<HttpOutNode> {
   readonly endpoint = this.node.endpoint;
   /** Each group's latest point. Used when the input is a stream. */
   private readonly points = new LatestPoints();
-  /** The latest batch, by group number. */
-  private readonly batches: (Batch | undefined)[] = [];
+  private readonly batches = new GroupStates<Batch>();
   /**
    * The order in which the groups first appeared, indexed by group number: 1 for the first group, 2 for the second, and
    * so on. 0 means that the group does not exist.
@@ -77,8 +77,7 @@ export class HttpOutMachine extends GroupMachine<HttpOutNode> {
     const { group } = batch.header;
     this.see(group);
     this.show(group.number);
-    while (this.batches.length <= group.number) this.batches.push(undefined);
-    this.batches[group.number] = new PartBatch(batch.header, batch.parts());
+    this.batches.set(group.number, new PartBatch(batch.header, batch.parts()));
     this.emitBatch(batch);
   }
 
@@ -91,14 +90,14 @@ export class HttpOutMachine extends GroupMachine<HttpOutNode> {
     // A group is deleted only after the node has seen it, so `places` already has this entry and needs no bounds check.
     this.places[group.number] = 0;
     this.points.delete(group.number);
-    if (group.number < this.batches.length) this.batches[group.number] = undefined;
+    this.batches.delete(group);
   }
 
   /** Returns a group's latest result row, or null if the group has received only a barrier. */
   private latestOf(group: number): ResultRow | null {
     const point = this.points.at(group);
     if (point !== undefined) return pointRow(point.rows, point.row);
-    const batch = this.batches[group];
+    const batch = this.batches.get(group);
     return batch === undefined ? null : batchRow(batch);
   }
 

@@ -3,14 +3,13 @@ import type { Result } from '../../base/result.ts';
 import { method } from '../../tick/evaluate/describe.ts';
 import type { ObjectDefinition } from '../../tick/evaluate/describe.ts';
 import type { ResultRow } from '../../influx/result.ts';
+import { GroupMachine } from '../engine/group-machine.ts';
 import { withField } from '../engine/rows.ts';
 import type { HttpOutcome, HttpRequest } from '../environment.ts';
 import { PartBatch } from '../engine/batch.ts';
 import type { Batch } from '../engine/batch.ts';
-import { SeenGroups } from '../engine/group-states.ts';
 import type { Group } from '../engine/groups.ts';
-import { Machine } from '../engine/machine.ts';
-import type { Barrier, MachineContext } from '../engine/machine.ts';
+import type { Barrier, Machine, MachineContext } from '../engine/machine.ts';
 import { Queue } from '../engine/queue.ts';
 import { batchRow, pointRow } from '../engine/result-rows.ts';
 import { plainBody, rowTemplate } from '../engine/row-template.ts';
@@ -90,10 +89,9 @@ type Waiting =
   | { readonly kind: 'barrier'; readonly barrier: Barrier }
   | { readonly kind: 'delete'; readonly group: Group };
 
-class HttpPostMachine extends Machine<HttpPostNode> {
+class HttpPostMachine extends GroupMachine<HttpPostNode> {
   private readonly target: HttpRequest['target'];
   private readonly template: RowTemplate | undefined;
-  private readonly seen = new SeenGroups();
   /** Items that have not been posted yet. While `isPosting` is true, the request for the first item is in flight. */
   private readonly waiting = new Queue<Waiting>();
   private isPosting = false;
@@ -111,19 +109,19 @@ class HttpPostMachine extends Machine<HttpPostNode> {
   }
 
   override onRows(rows: Rows, selected: Int32Array, count: number): void {
-    this.seen.addRows(rows.groups, selected, count, this.context.groups.size);
+    this.seeRows(rows, selected, count);
     for (let i = 0; i < count; i++) this.waiting.push({ kind: 'point', rows, row: selected[i] ?? 0 });
     this.proceed();
   }
 
   override onBatch(batch: Batch): void {
-    this.seen.add(batch.header.group);
+    this.see(batch.header.group);
     this.waiting.push({ kind: 'batch', batch: new PartBatch(batch.header, batch.parts()) });
     this.proceed();
   }
 
   override onBarrier(barrier: Barrier): void {
-    this.seen.add(barrier.group);
+    this.see(barrier.group);
     this.waiting.push({ kind: 'barrier', barrier });
     this.proceed();
   }
@@ -132,10 +130,6 @@ class HttpPostMachine extends Machine<HttpPostNode> {
     if (!this.seen.delete(group)) return;
     this.waiting.push({ kind: 'delete', group });
     this.proceed();
-  }
-
-  override cardinality(): number {
-    return this.seen.size;
   }
 
   override backlog(): number {

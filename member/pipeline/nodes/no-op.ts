@@ -1,9 +1,7 @@
 import { ok } from '../../base/result.ts';
 import type { ObjectDefinition } from '../../tick/evaluate/describe.ts';
-import type { Batch } from '../engine/batch.ts';
-import { Machine } from '../engine/machine.ts';
+import { PassingMachine } from '../engine/machine.ts';
 import type { MachineContext } from '../engine/machine.ts';
-import type { Rows } from '../engine/rows.ts';
 import { anyNode, nodeDefinition } from '../graph/chain-node.ts';
 import { PipelineNode } from '../graph/node.ts';
 
@@ -21,16 +19,6 @@ export class NoOpNode extends PipelineNode {
   readonly kind = 'noop';
 
   override createMachine(context: MachineContext) {
-    return ok(new NoOpMachine(context, this));
-  }
-}
-
-class NoOpMachine extends Machine {
-  override onRows(rows: Rows, selected: Int32Array, count: number): void {
-    this.emitRows(rows, selected, count);
-  }
-
-  override onBatch(batch: Batch): void {
-    this.emitBatch(batch);
+    return ok(new PassingMachine(context, this));
   }
 }

@@ -1,9 +1,8 @@
 import { ok } from '../../base/result.ts';
 import { method } from '../../tick/evaluate/describe.ts';
 import type { ObjectDefinition } from '../../tick/evaluate/describe.ts';
-import { Machine } from '../engine/machine.ts';
+import { PassingMachine } from '../engine/machine.ts';
 import type { MachineContext } from '../engine/machine.ts';
-import type { Rows } from '../engine/rows.ts';
 import { anyNode, nodeDefinition } from '../graph/chain-node.ts';
 import { PipelineNode } from '../graph/node.ts';
 import type { Graph } from '../graph/node.ts';
@@ -30,12 +29,6 @@ export class StreamNode extends PipelineNode {
   }
 
   override createMachine(context: MachineContext) {
-    return ok(new StreamMachine(context, this));
-  }
-}
-
-class StreamMachine extends Machine {
-  override onRows(rows: Rows, selected: Int32Array, count: number): void {
-    this.emitRows(rows, selected, count);
+    return ok(new PassingMachine(context, this));
   }
 }

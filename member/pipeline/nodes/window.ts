@@ -261,11 +261,6 @@ class CountWindowMachine extends WindowMachine {
     this.nextEmits[group] = count + this.every;
     this.emitWindow(group, rows.seconds[row] ?? 0, rows.nanos[row] ?? 0);
   }
-
-  override onBarrier(barrier: Barrier): void {
-    this.see(barrier.group);
-    this.emitBarrier(barrier);
-  }
 }
 
 function spanOf(ns: bigint): Time {

@@ -7,9 +7,8 @@ import { goQuote } from '../../../base/go-quote.ts';
 import { setOwn } from '../../../base/own-members.ts';
 import { forEachPoint } from '../../engine/batch.ts';
 import type { Batch } from '../../engine/batch.ts';
-import { SeenGroups } from '../../engine/group-states.ts';
+import { GroupMachine } from '../../engine/group-machine.ts';
 import type { Group } from '../../engine/groups.ts';
-import { Machine } from '../../engine/machine.ts';
 import type { Barrier, MachineContext } from '../../engine/machine.ts';
 import { Queue } from '../../engine/queue.ts';
 import { FieldList, RowOutput } from '../../engine/row-output.ts';
@@ -53,11 +52,10 @@ interface Change {
   readonly state: ResourceState;
 }
 
-export class AutoscaleMachine extends Machine<AutoscaleNode> {
+export class AutoscaleMachine extends GroupMachine<AutoscaleNode> {
   private readonly cluster: ScalingCluster;
   private readonly expression: ReplicasExpression;
   private readonly output = new RowOutput(this.context.groups.tags);
-  private readonly seen = new SeenGroups();
   private readonly states = new Map<string, ResourceState>();
   private readonly waiting = new Queue<Waiting>();
   private isAsking = false;
@@ -71,29 +69,25 @@ export class AutoscaleMachine extends Machine<AutoscaleNode> {
   }
 
   override onRows(rows: Rows, selected: Int32Array, count: number): void {
-    this.seen.addRows(rows.groups, selected, count, this.context.groups.size);
+    this.seeRows(rows, selected, count);
     const origin: Origin = { name: rows.name, group: undefined };
     for (let i = 0; i < count; i++) this.takePoint(rows, selected[i] ?? 0, origin);
   }
 
   override onBatch(batch: Batch): void {
     const { name, group } = batch.header;
-    this.seen.add(group);
+    this.see(group);
     const origin: Origin = { name, group };
     forEachPoint(batch, (rows, row) => this.takePoint(rows, row, origin));
   }
 
   override onBarrier(barrier: Barrier): void {
-    this.seen.add(barrier.group);
+    this.see(barrier.group);
     this.take({ kind: 'barrier', barrier });
   }
 
   override onDeleteGroup(group: Group): void {
     if (this.seen.delete(group)) this.take({ kind: 'delete', group });
-  }
-
-  override cardinality(): number {
-    return this.seen.size;
   }
 
   override backlog(): number {

@@ -8,6 +8,7 @@ import { PrefixedFields } from '../../engine/prefixed-fields.ts';
 import { RowOutput } from '../../engine/row-output.ts';
 import { rehouse, RehousingTurn } from '../../engine/kept-points.ts';
 import type { KeptPoint } from '../../engine/kept-points.ts';
+import { pointsOf } from '../../engine/rows.ts';
 import type { Rows } from '../../engine/rows.ts';
 import { isEarlier, TimeGrid } from '../../engine/times.ts';
 import type { Time } from '../../engine/times.ts';
@@ -231,7 +232,7 @@ class BatchCursor {
 
   /** If `batch` is undefined, the cursor has no points. */
   constructor(batch: Batch | undefined) {
-    this.points = batch === undefined ? [] : pointsOf(batch);
+    this.points = pointsOf(batch?.parts() ?? []);
   }
 
   /** The current point, or undefined once the batch is exhausted. */
@@ -250,10 +251,4 @@ function earliestOf(cursors: readonly BatchCursor[]): Time | undefined {
     if (time !== undefined && (earliest === undefined || isEarlier(time, earliest))) earliest = time;
   }
   return earliest;
-}
-
-function pointsOf(batch: Batch): readonly KeptPoint[] {
-  return batch
-    .parts()
-    .flatMap(({ rows, selected, count }) => Array.from({ length: count }, (_, i) => ({ rows, row: selected[i] ?? 0 })));
 }
