@@ -4,20 +4,19 @@ import type { ValueType } from '../../../tick/lambda/column.ts';
 import { PartBatch } from '../../engine/batch.ts';
 import type { Batch, BatchHeader } from '../../engine/batch.ts';
 import { FieldValues } from '../../engine/field-values.ts';
-import { GroupMachine } from '../../engine/group-machine.ts';
 import { GroupStates } from '../../engine/group-states.ts';
 import type { Group } from '../../engine/groups.ts';
 import { rehouse, RehousingTurn } from '../../engine/kept-points.ts';
 import type { Barrier, MachineContext } from '../../engine/machine.ts';
-import { allRows, fieldOf, isPresent, tagsAt } from '../../engine/rows.ts';
+import { allRows, fieldOf, isPresent, tagsAt, wholeOf } from '../../engine/rows.ts';
 import type { Rows } from '../../engine/rows.ts';
 import { RowsBuilder } from '../../engine/rows-builder.ts';
 import { isBefore } from '../../engine/times.ts';
 import type { Time } from '../../engine/times.ts';
 import type { Aggregate } from './aggregates.ts';
 import type { InfluxqlNode } from './influxql.ts';
+import { InfluxqlMachine } from './influxql-machine.ts';
 import { epochPoint, noPoint, ownTime, Reduced } from './reduced.ts';
-import { reportLeftOut } from './value-errors.ts';
 
 /**
  * The stream points in one group that share a timestamp. The set is complete once a point with a different timestamp
@@ -34,11 +33,11 @@ interface Collecting {
 const blockLimit = 4096;
 
 /** Creates one result (or a batch of results) from each batch, or from stream points that share a timestamp. */
-export class AggregateMachine extends GroupMachine<InfluxqlNode> {
+export class AggregateMachine extends InfluxqlMachine {
   private readonly aggregate: Aggregate;
   private readonly collecting = new GroupStates<Collecting>();
   /** The measurement name of each group's first batch. All of the group's results use this name. */
-  private readonly names: (string | undefined)[] = [];
+  private readonly names = new GroupStates<string>();
   private readonly values: FieldValues;
   private readonly reduced = new Reduced();
   private builder: RowsBuilder | undefined;
@@ -55,12 +54,11 @@ export class AggregateMachine extends GroupMachine<InfluxqlNode> {
     this.see(group);
     const { values } = this;
     batch.readField(this.node.field, values);
-    if (values.leftOut > 0) this.reportLeftOut(values, 'batch');
+    if (values.leftOut > 0) this.reportLeftOut(values, 'point in batch');
     const isUsable = values.count > 0;
     if (isUsable || this.aggregate.isEmptyOk) {
-      while (this.names.length <= group.number) this.names.push(undefined);
-      const name = this.names[group.number] ?? batch.header.name;
-      this.names[group.number] = name;
+      const name = this.names.get(group.number) ?? batch.header.name;
+      this.names.set(group.number, name);
       if (!isUsable) values.reset();
       const header = name === batch.header.name ? batch.header : { ...batch.header, name };
       this.reduce(values, isUsable ? values.type : 'float', header);
@@ -89,7 +87,7 @@ export class AggregateMachine extends GroupMachine<InfluxqlNode> {
 
   protected override forget(group: Group): void {
     this.collecting.delete(group);
-    this.names[group.number] = undefined;
+    this.names.delete(group);
     this.flush();
   }
 
@@ -142,11 +140,14 @@ export class AggregateMachine extends GroupMachine<InfluxqlNode> {
   private readonly accepts = (type: ValueType): boolean => this.aggregate.resultType(type) !== undefined;
 
   /**
-   * Reports the points that were skipped because the field is missing or has the wrong type. In a stream, such a point
-   * is reported when it arrives rather than during aggregation, as in Kapacitor 1.5.4.
+   * Reports an error for each point whose field was missing or had the wrong type. In a stream, such a point is
+   * reported when it arrives rather than during aggregation, as in Kapacitor 1.5.4.
    */
-  private reportLeftOut(values: FieldValues, context: 'batch' | 'point'): void {
-    reportLeftOut(values, this.node, context, (message, error) => this.report(message, error));
+  private reportLeftOut(values: FieldValues, what: 'point in batch' | 'point'): void {
+    for (let i = 0; i < values.missingBefore; i++) this.reportUnusable(undefined);
+    for (const type of values.refused) this.reportUnusable(type);
+    for (let i = 0; i < values.missingAfter; i++) this.reportMismatch(what, undefined, values.type);
+    for (const type of values.mistyped) this.reportMismatch(what, type, values.type);
     values.forgetLeftOut();
   }
 
@@ -258,17 +259,11 @@ export class AggregateMachine extends GroupMachine<InfluxqlNode> {
     for (let i = 0; i < this.reduced.count; i++) {
       const time = this.timeOf(i, values, header);
       builder.setField(this.node.as, type, this.reduced.values[i] ?? 0);
-      builder.addRow(
-        time.seconds,
-        time.nanos,
-        this.tagsOf(values, this.reduced.points[i] ?? noPoint, group).id,
-        group.number,
-      );
+      const tags = this.tagsOf(values, this.reduced.points[i] ?? noPoint, group);
+      builder.addRow(time.seconds, time.nanos, tags.id, group.number);
       if (isBefore(seconds, nanos, time.seconds, time.nanos)) ({ seconds, nanos } = time);
     }
-    const rows = builder.finish();
-    const parts = rows.length === 0 ? [] : [{ rows, selected: allRows(rows.length), count: rows.length }];
-    return new PartBatch({ name: header.name, group, tags: group.tags, seconds, nanos }, parts);
+    return new PartBatch({ name: header.name, group, tags: group.tags, seconds, nanos }, [wholeOf(builder.finish())]);
   }
 
   private tagsOf(values: FieldValues, point: number, group: Group): TagSet {

@@ -4,7 +4,7 @@
  */
 import { byteOrder } from '../../../base/byte-order.ts';
 import type { Cell, Int, ValueType } from '../../../tick/lambda/column.ts';
-import { intFromBig } from '../../../tick/lambda/int64.ts';
+import { addInt, intFromBig, subtractInt } from '../../../tick/lambda/int64.ts';
 import type { FieldValues } from '../../engine/field-values.ts';
 import { fieldOf, isPresent, tagsAt } from '../../engine/rows.ts';
 import { epochPoint, noPoint } from './reduced.ts';
@@ -24,21 +24,23 @@ export interface Aggregate {
 
 type Reduce = (values: FieldValues, into: Reduced) => void;
 
-const numbersOnly = (type: ValueType): ValueType | undefined => (type === 'float' || type === 'int' ? type : undefined);
-const toFloat = (type: ValueType): ValueType | undefined => (type === 'float' || type === 'int' ? 'float' : undefined);
-const anyType = (type: ValueType): ValueType | undefined =>
-  type === 'string' || type === 'bool' ? type : numbersOnly(type);
+type ResultType = Aggregate['resultType'];
 
-function plain(resultType: Aggregate['resultType'], reduce: Reduce, isEmptyOk = false): Aggregate {
+export const numbersOnly: ResultType = (type) => (type === 'float' || type === 'int' ? type : undefined);
+const anyType: ResultType = (type) => (type === 'string' || type === 'bool' ? type : numbersOnly(type));
+export const toFloat: ResultType = (type) => (numbersOnly(type) === undefined ? undefined : 'float');
+export const toInt: ResultType = (type) => (anyType(type) === undefined ? undefined : 'int');
+
+export function plain(resultType: ResultType, reduce: Reduce, isEmptyOk = false): Aggregate {
   return { resultType, isSelector: false, isEmptyOk, keepsPointTags: false, reduce };
 }
 
-function selector(resultType: Aggregate['resultType'], reduce: Reduce): Aggregate {
+function selector(resultType: ResultType, reduce: Reduce): Aggregate {
   return { resultType, isSelector: true, isEmptyOk: false, keepsPointTags: false, reduce };
 }
 
 export const count = plain(
-  (type) => (anyType(type) === undefined ? undefined : 'int'),
+  toInt,
   (values, into) => into.add(values.count, values.count === 0 ? epochPoint : noPoint),
   true,
 );
@@ -75,7 +77,10 @@ export const mode = plain(numbersOnly, (values, into) => {
       continue;
     }
     run.frequency++;
-    if (most.frequency > run.frequency || (most.frequency === run.frequency && isLater(values, run.point, most.point)))
+    if (
+      most.frequency > run.frequency ||
+      (most.frequency === run.frequency && isEarlier(values, most.point, run.point))
+    )
       continue;
     most = { value, point, frequency: run.frequency };
   }
@@ -95,7 +100,7 @@ export const spread = plain(numbersOnly, (values, into) => {
       if (value > high) high = value;
     }
   }
-  into.add(values.type === 'float' ? Number(high) - Number(low) : subtractInt(high, low), noPoint);
+  into.add(minus(values.type, high, low), noPoint);
 });
 
 export const stddev = plain(toFloat, (values, into) => {
@@ -182,7 +187,8 @@ export function percentile(percent: number): Aggregate {
     if (index < 0 || index >= values.count || Number.isNaN(index)) return;
     const point =
       values.cells === undefined ? ranked(values.numbers, values.count, index) : (byValue(values)[index] ?? 0);
-    into.addSelected(values.cell(point), point, values.type === 'float');
+    into.hasPointTime = values.type === 'float';
+    into.add(values.cell(point), point);
   });
 }
 
@@ -233,24 +239,17 @@ function total(values: FieldValues): Cell {
   return intFromBig(sum);
 }
 
-export function subtractInt(a: Cell, b: Cell): Int {
-  if (typeof a === 'number' && typeof b === 'number') {
-    const difference = a - b;
-    if (Number.isSafeInteger(difference)) return difference;
-  }
-  return intFromBig(BigInt(a) - BigInt(b));
+/** Adds two floats or two integers, as `type` says. Integers wrap around at 64 bits. */
+export function plus(type: ValueType, a: Cell, b: Cell): Cell {
+  return type === 'float' ? Number(a) + Number(b) : addInt(a as Int, b as Int);
 }
 
-export function addInt(a: Cell, b: Cell): Int {
-  if (typeof a === 'number' && typeof b === 'number') {
-    const sum = a + b;
-    if (Number.isSafeInteger(sum)) return sum;
-  }
-  return intFromBig(BigInt(a) + BigInt(b));
+export function minus(type: ValueType, a: Cell, b: Cell): Cell {
+  return type === 'float' ? Number(a) - Number(b) : subtractInt(a as Int, b as Int);
 }
 
 function difference(high: Cell, low: Cell): number {
-  return typeof high === 'number' && typeof low === 'number' ? high - low : Number(subtractInt(high, low));
+  return typeof high === 'number' && typeof low === 'number' ? high - low : Number(minus('int', high, low));
 }
 
 function compareCells(a: Cell, b: Cell): number {
@@ -264,10 +263,6 @@ function compareTimes(values: FieldValues, a: number, b: number): number {
 
 function isEarlier(values: FieldValues, a: number, b: number): boolean {
   return compareTimes(values, a, b) < 0;
-}
-
-function isLater(values: FieldValues, a: number, b: number): boolean {
-  return compareTimes(values, a, b) > 0;
 }
 
 function byValue(values: FieldValues): number[] {

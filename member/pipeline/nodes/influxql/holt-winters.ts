@@ -1,6 +1,7 @@
 import { timeNs } from '../../../influx/block.ts';
 import { frexp } from '../../../tick/lambda/functions/special.ts';
 import type { FieldValues } from '../../engine/field-values.ts';
+import { plain, toFloat } from './aggregates.ts';
 import type { Aggregate } from './aggregates.ts';
 import { minimize } from './nelder-mead.ts';
 import type { Reduced } from './reduced.ts';
@@ -29,13 +30,7 @@ const guesses: readonly number[] = [0.3, 0.3 + 0.4];
 
 /** Damped Holt-Winters with multiplicative seasonality, fitted by least squares, as in InfluxDB 1.1. */
 export function holtWinters(options: HoltWintersOptions): Aggregate {
-  return {
-    resultType: (type) => (type === 'float' || type === 'int' ? 'float' : undefined),
-    isSelector: false,
-    isEmptyOk: false,
-    keepsPointTags: false,
-    reduce: (values, into) => reduce(values, into, options),
-  };
+  return plain(toFloat, (values, into) => reduce(values, into, options));
 }
 
 function reduce(values: FieldValues, into: Reduced, options: HoltWintersOptions): void {

@@ -6,7 +6,7 @@ import type { MachineContext } from '../../engine/machine.ts';
 import { nodeDefinition } from '../../graph/chain-node.ts';
 import type { NodeModule } from '../../graph/chain-node.ts';
 import { PipelineNode } from '../../graph/node.ts';
-import type { EdgeType, Graph } from '../../graph/node.ts';
+import type { EdgeType } from '../../graph/node.ts';
 import { flag, textField } from '../../graph/own-field.ts';
 import { AggregateMachine } from './aggregate-machine.ts';
 import * as aggregates from './aggregates.ts';
@@ -33,14 +33,12 @@ const influxqlDefinition: ObjectDefinition<InfluxqlNode> = nodeDefinition({
   },
 });
 
-type Work =
-  | { readonly kind: 'aggregate'; readonly aggregate: Aggregate }
-  | { readonly kind: 'transformation'; readonly transformation: Transformation };
+type Work = Aggregate | Transformation;
 
 export class InfluxqlNode extends PipelineNode {
   readonly definition = influxqlDefinition;
   readonly kind: string;
-  readonly work: Work;
+  private readonly work: Work;
   field: string;
   as: string;
   usesPointTimes = false;
@@ -50,8 +48,8 @@ export class InfluxqlNode extends PipelineNode {
    */
   problem: string | undefined;
 
-  constructor(graph: Graph, name: string, fieldName: string, edges: readonly [EdgeType, EdgeType], work: Work) {
-    super(graph, edges[0], edges[1]);
+  constructor(parent: PipelineNode, name: string, fieldName: string, provides: EdgeType, work: Work) {
+    super(parent.graph, parent.provides, provides);
     this.kind = name;
     this.field = fieldName;
     this.as = name;
@@ -63,41 +61,27 @@ export class InfluxqlNode extends PipelineNode {
   }
 
   override createMachine(context: MachineContext) {
+    const { work } = this;
     return ok(
-      this.work.kind === 'aggregate'
-        ? new AggregateMachine(context, this, this.work.aggregate)
-        : new TransformationMachine(context, this, this.work.transformation),
+      'reduce' in work ? new AggregateMachine(context, this, work) : new TransformationMachine(context, this, work),
     );
   }
 }
 
-/** Defines the method for an InfluxQL function that takes one field and returns a point. */
-function simple(name: string, aggregate: Aggregate): MethodDefinition<PipelineNode> {
-  return method(['string'], (parent: PipelineNode, [fieldName]) => link(parent, name, fieldName, 'stream', aggregate));
-}
-
+/** Adds a node. An aggregate returns a point unless `provides` says otherwise. A transformation keeps the edge type. */
 function link(
   parent: PipelineNode,
   name: string,
   fieldName: string,
-  provides: EdgeType,
-  aggregate: Aggregate,
+  work: Work,
+  provides: EdgeType = 'reduce' in work ? 'stream' : parent.provides,
 ): InfluxqlNode {
-  return parent.link(
-    new InfluxqlNode(parent.graph, name, fieldName, [parent.provides, provides], { kind: 'aggregate', aggregate }),
-  );
+  return parent.link(new InfluxqlNode(parent, name, fieldName, provides, work));
 }
 
-function linkTransformation(
-  parent: PipelineNode,
-  name: string,
-  fieldName: string,
-  transformation: Transformation,
-): InfluxqlNode {
-  const edges = [parent.provides, parent.provides] as const;
-  return parent.link(
-    new InfluxqlNode(parent.graph, name, fieldName, edges, { kind: 'transformation', transformation }),
-  );
+/** Defines the method for an InfluxQL function whose only argument is the field. */
+function simple(name: string, work: Work, provides?: EdgeType): MethodDefinition<PipelineNode> {
+  return method(['string'], (parent: PipelineNode, [fieldName]) => link(parent, name, fieldName, work, provides));
 }
 
 function holtWintersMethod(includesFit: boolean): MethodDefinition<PipelineNode> {
@@ -105,7 +89,7 @@ function holtWintersMethod(includesFit: boolean): MethodDefinition<PipelineNode>
     ['string', 'int', 'int', 'duration'],
     (parent: PipelineNode, [fieldName, forecasts, season, intervalNs]) => {
       const options = { forecasts: Number(forecasts), season: Number(season), intervalNs, includesFit };
-      const node = link(parent, 'holtWinters', fieldName, 'batch', holtWinters(options));
+      const node = link(parent, 'holtWinters', fieldName, holtWinters(options), 'batch');
       node.usesPointTimes = true;
       if (intervalNs === 0n) node.problem = 'the interval of holtWinters must not be zero';
       return node;
@@ -120,7 +104,7 @@ const longestAverage = 100_000_000n;
 
 function movingAverageMethod(): MethodDefinition<PipelineNode> {
   return method(['string', 'int'], (parent: PipelineNode, [fieldName, window]) => {
-    const node = linkTransformation(parent, 'movingAverage', fieldName, movingAverage(Number(window)));
+    const node = link(parent, 'movingAverage', fieldName, movingAverage(Number(window)));
     if (window <= 0n || window > longestAverage)
       node.problem = `the window of movingAverage must be from 1 to ${longestAverage} points, got ${window}`;
     return node;
@@ -129,7 +113,7 @@ function movingAverageMethod(): MethodDefinition<PipelineNode> {
 
 function elapsedMethod(): MethodDefinition<PipelineNode> {
   return method(['string', 'duration'], (parent: PipelineNode, [fieldName, unitNs]) => {
-    const node = linkTransformation(parent, 'elapsed', fieldName, elapsed(unitNs));
+    const node = link(parent, 'elapsed', fieldName, elapsed(unitNs));
     if (unitNs === 0n) node.problem = 'the unit of elapsed must not be zero';
     return node;
   });
@@ -138,7 +122,7 @@ function elapsedMethod(): MethodDefinition<PipelineNode> {
 function extremesMethod(name: 'top' | 'bottom'): MethodDefinition<PipelineNode> {
   return variadicMethod(['int', 'string'], 'string', (parent: PipelineNode, [limit, fieldName], fieldsAndTags) => {
     const aggregate = aggregates.extremes(Number(limit), fieldsAndTags, name);
-    const node = link(parent, name, fieldName, 'batch', aggregate);
+    const node = link(parent, name, fieldName, aggregate, 'batch');
     if (limit < 0n) node.problem = `the number of points for ${name} must not be negative, got ${limit}`;
     return node;
   });
@@ -179,9 +163,7 @@ export const influxqlModule: NodeModule = {
   },
   chainMethods: {
     count: simple('count', aggregates.count),
-    distinct: method(['string'], (parent: PipelineNode, [fieldName]) =>
-      link(parent, 'distinct', fieldName, 'batch', aggregates.distinct),
-    ),
+    distinct: simple('distinct', aggregates.distinct, 'batch'),
     mean: simple('mean', aggregates.mean),
     median: simple('median', aggregates.median),
     mode: simple('mode', aggregates.mode),
@@ -193,17 +175,13 @@ export const influxqlModule: NodeModule = {
     max: simple('max', aggregates.max),
     stddev: simple('stddev', aggregates.stddev),
     percentile: method(['string', 'float'], (parent: PipelineNode, [fieldName, percent]) =>
-      link(parent, 'percentile', fieldName, 'stream', aggregates.percentile(percent)),
+      link(parent, 'percentile', fieldName, aggregates.percentile(percent)),
     ),
     top: extremesMethod('top'),
     bottom: extremesMethod('bottom'),
     elapsed: elapsedMethod(),
-    difference: method(['string'], (parent: PipelineNode, [fieldName]) =>
-      linkTransformation(parent, 'difference', fieldName, differenceOf),
-    ),
-    cumulativeSum: method(['string'], (parent: PipelineNode, [fieldName]) =>
-      linkTransformation(parent, 'cumulativeSum', fieldName, cumulativeSum),
-    ),
+    difference: simple('difference', differenceOf),
+    cumulativeSum: simple('cumulativeSum', cumulativeSum),
     movingAverage: movingAverageMethod(),
     holtWinters: holtWintersMethod(false),
     holtWintersWithFit: holtWintersMethod(true),

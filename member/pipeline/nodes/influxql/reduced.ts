@@ -34,11 +34,6 @@ export class Reduced {
     this.hasPointTime = true;
   }
 
-  addSelected(value: Cell, point: number, hasPointTime: boolean): void {
-    this.hasPointTime = hasPointTime;
-    this.add(value, point);
-  }
-
   add(value: Cell, point: number): void {
     this.values[this.count] = value;
     this.points[this.count] = point;

@@ -1,7 +1,6 @@
 import type { ValueType } from '../../../tick/lambda/column.ts';
 import { PartBatch } from '../../engine/batch.ts';
 import type { Batch } from '../../engine/batch.ts';
-import { GroupMachine } from '../../engine/group-machine.ts';
 import { GroupStates } from '../../engine/group-states.ts';
 import type { Group } from '../../engine/groups.ts';
 import type { MachineContext } from '../../engine/machine.ts';
@@ -9,8 +8,8 @@ import { FieldList, RowOutput } from '../../engine/row-output.ts';
 import { fieldOf, isPresent } from '../../engine/rows.ts';
 import type { Rows } from '../../engine/rows.ts';
 import type { InfluxqlNode } from './influxql.ts';
+import { InfluxqlMachine } from './influxql-machine.ts';
 import type { Transformation, Transformer } from './transformations.ts';
-import { mistyped, reportInapplicable, reportMissing } from './value-errors.ts';
 
 interface Running {
   readonly type: ValueType;
@@ -22,7 +21,7 @@ interface Running {
  * Runs functions such as `movingAverage`, which compute a new point from each incoming point and the earlier points in
  * its group or batch.
  */
-export class TransformationMachine extends GroupMachine<InfluxqlNode> {
+export class TransformationMachine extends InfluxqlMachine {
   private readonly transformation: Transformation;
   private readonly running = new GroupStates<Running>();
   private readonly output = new RowOutput(this.context.groups.tags);
@@ -68,30 +67,19 @@ export class TransformationMachine extends GroupMachine<InfluxqlNode> {
    * type that the function accepts.
    */
   private advance(state: Running | undefined, rows: Rows, row: number, what: string): Running | undefined {
-    const { field, kind } = this.node;
-    const report = (message: string, error: string): void => this.report(message, error);
-    const column = fieldOf(rows, field);
-    const isThere = column !== undefined && isPresent(column, row);
-    if (state === undefined) {
-      if (!isThere) {
-        reportMissing(field, report);
+    const column = fieldOf(rows, this.node.field);
+    const type = column !== undefined && isPresent(column, row) ? column.type : undefined;
+    let running = state;
+    if (running === undefined) {
+      if (type === undefined || this.transformation.resultType(type) === undefined) {
+        this.reportUnusable(type);
         return undefined;
       }
-      if (this.transformation.resultType(column.type) === undefined) {
-        reportInapplicable(kind, field, column.type, report);
-        return undefined;
-      }
+      running = { type, name: rows.name, transformer: this.transformation.create(type) };
     }
-    const running = state ?? {
-      type: column?.type ?? 'float',
-      name: rows.name,
-      transformer: this.transformation.create(column?.type ?? 'float'),
-    };
     // If the field is missing or has the wrong type, the state stays unchanged. The node then emits its previous result
     // again, as in Kapacitor 1.5.4.
-    if (!isThere) report(`failed to aggregate ${what}`, `field ${field} missing from point cannot aggregate`);
-    else if (column.type !== running.type)
-      report(`failed to aggregate ${what}`, mistyped(field, column.type, running.type));
+    if (column === undefined || type !== running.type) this.reportMismatch(what, type, running.type);
     else running.transformer.add(column.values[row] ?? 0, rows.seconds[row] ?? 0, rows.nanos[row] ?? 0);
     return running;
   }

@@ -2,7 +2,7 @@
 import { timeNs } from '../../../influx/block.ts';
 import type { Cell, ValueType } from '../../../tick/lambda/column.ts';
 import { intFromBig } from '../../../tick/lambda/int64.ts';
-import { addInt, subtractInt } from './aggregates.ts';
+import { minus, numbersOnly, plus, toFloat, toInt } from './aggregates.ts';
 
 export interface TransformedPoint {
   value: Cell;
@@ -22,13 +22,8 @@ export interface Transformation {
   create(type: ValueType): Transformer;
 }
 
-const numbersOnly = (type: ValueType): ValueType | undefined => (type === 'float' || type === 'int' ? type : undefined);
-
 export function elapsed(unitNs: bigint): Transformation {
-  return {
-    resultType: (type) => (type === 'string' || type === 'bool' || numbersOnly(type) !== undefined ? 'int' : undefined),
-    create: () => new Elapsed(unitNs),
-  };
+  return { resultType: toInt, create: () => new Elapsed(unitNs) };
 }
 
 export const differenceOf: Transformation = { resultType: numbersOnly, create: (type) => new Difference(type) };
@@ -36,10 +31,7 @@ export const differenceOf: Transformation = { resultType: numbersOnly, create: (
 export const cumulativeSum: Transformation = { resultType: numbersOnly, create: (type) => new CumulativeSum(type) };
 
 export function movingAverage(window: number): Transformation {
-  return {
-    resultType: (type) => (numbersOnly(type) === undefined ? undefined : 'float'),
-    create: (type) => new MovingAverage(window, type),
-  };
+  return { resultType: toFloat, create: (type) => new MovingAverage(window, type) };
 }
 
 class Elapsed implements Transformer {
@@ -90,9 +82,7 @@ class Difference implements Transformer {
     const { current, previous } = this;
     if (current === undefined || previous === undefined) return undefined;
     this.previous = undefined;
-    const value =
-      this.type === 'float' ? Number(current.value) - Number(previous) : subtractInt(current.value, previous);
-    return { ...current, value };
+    return { ...current, value: minus(this.type, current.value, previous) };
   }
 }
 
@@ -105,12 +95,7 @@ class CumulativeSum implements Transformer {
   }
 
   add(value: Cell, seconds: number, nanos: number): void {
-    const before = this.current?.value ?? 0;
-    this.current = {
-      value: this.type === 'float' ? Number(before) + Number(value) : addInt(before, value),
-      seconds,
-      nanos,
-    };
+    this.current = { value: plus(this.type, this.current?.value ?? 0, value), seconds, nanos };
   }
 
   result(): TransformedPoint | undefined {
@@ -133,13 +118,9 @@ class MovingAverage implements Transformer {
   }
 
   add(value: Cell, seconds: number, nanos: number): void {
-    const isFloat = this.type === 'float';
-    if (this.held.length === this.window) {
-      const oldest = this.held[this.position] ?? 0;
-      this.sum = isFloat ? Number(this.sum) - Number(oldest) : subtractInt(this.sum, oldest);
-    }
+    if (this.held.length === this.window) this.sum = minus(this.type, this.sum, this.held[this.position] ?? 0);
     this.held[this.position] = value;
-    this.sum = isFloat ? Number(this.sum) + Number(value) : addInt(this.sum, value);
+    this.sum = plus(this.type, this.sum, value);
     this.seconds = seconds;
     this.nanos = nanos;
     this.position = this.position + 1 >= this.window ? 0 : this.position + 1;
