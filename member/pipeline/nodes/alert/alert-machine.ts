@@ -1,14 +1,15 @@
+import { present } from '../../../base/assert.ts';
 import { ok } from '../../../base/result.ts';
 import type { Result } from '../../../base/result.ts';
 import { levelOfRank, levelRank } from '../../../alerts/level.ts';
 import type { EventState } from '../../../alerts/alerts-io.ts';
 import type { HandlerSpec } from '../../../alerts/event.ts';
-import type { DataSeries, DataValue, Level, Publication } from '../../../alerts/publication.ts';
-import type { TemplateValue } from '../../../alerts/template/value.ts';
+import type { Level, Publication } from '../../../alerts/publication.ts';
 import { timeNs } from '../../../influx/block.ts';
 import type { Batch } from '../../engine/batch.ts';
 import { GroupStates } from '../../engine/group-states.ts';
 import type { Group } from '../../engine/groups.ts';
+import type { KeptPoint } from '../../engine/kept-points.ts';
 import { Machine } from '../../engine/machine.ts';
 import type { Barrier, MachineContext } from '../../engine/machine.ts';
 import { tagsAt, timeNsAt } from '../../engine/rows.ts';
@@ -30,15 +31,16 @@ export interface EventMark {
   readonly durationNs: bigint;
 }
 
+/** What an event is made from. */
 interface Occasion {
   readonly subject: EventSubject;
   readonly id: string;
-  readonly level: LevelRank;
   readonly timeNs: bigint;
-  readonly fields: Readonly<Record<string, DataValue>>;
-  /** The same values as `fields`, converted for use in templates. */
-  readonly shown: Readonly<Record<string, TemplateValue>>;
-  readonly series: () => DataSeries;
+  /** The point whose fields the event shows. */
+  readonly rows: Rows;
+  readonly row: number;
+  /** The batch that the point belongs to. Undefined in a stream. */
+  readonly batch: Batch | undefined;
 }
 
 const levelStats = {
@@ -105,7 +107,16 @@ export class AlertMachine extends Machine<AlertNode> {
       const at = timeNsAt(rows, row);
       state.trigger(at);
       if (node.hasNoRecoveries && level === 0) continue;
-      const mark = this.publishRow(state, level, at, rows, row);
+      const named = this.namedOf(state, rows, row);
+      if (named === undefined) break;
+      const mark = this.publish(state, {
+        subject: named.subject,
+        id: named.id,
+        timeNs: at,
+        rows,
+        row,
+        batch: undefined,
+      });
       if (mark === undefined) break;
       kept[keptCount++] = row;
       if (this.marks.areWanted) marks.push(mark);
@@ -123,9 +134,9 @@ export class AlertMachine extends Machine<AlertNode> {
     const state = this.states.get(header.group.number) ?? this.newGroup(header.group, subject);
     if (this.failure !== undefined) this.context.fail(this.failure);
     if (state === undefined || batch.count === 0) return;
-    const found = this.levelOfBatch(batch, state.level);
-    const level = node.isAll ? found.lowest : found.highest;
-    const at = node.isAll || level === 0 ? headerTimeNs : found.timeNs;
+    const { lowest, highest, rows, row } = this.levelsOfBatch(batch, state.level);
+    const level = node.isAll ? lowest : highest;
+    const at = node.isAll || level === 0 ? headerTimeNs : timeNsAt(rows, row);
     state.addEvent(level);
     if (node.stateChangesIntervalNs !== 0n) state.expire(at);
     if (level === 0 ? !state.hasChanged : this.holdsBack(state)) return;
@@ -133,15 +144,7 @@ export class AlertMachine extends Machine<AlertNode> {
     if (node.hasNoRecoveries && level === 0) return;
     const id = this.idOf(subject);
     if (id === undefined) return this.context.fail(this.failure ?? '');
-    const mark = this.publish(state, {
-      subject,
-      id,
-      level,
-      timeNs: at,
-      fields: found.fields,
-      shown: found.shown,
-      series: () => batchSeries(batch),
-    });
+    const mark = this.publish(state, { subject, id, timeNs: at, rows, row, batch });
     if (this.failure !== undefined) this.context.fail(this.failure);
     if (mark === undefined) return;
     this.emitBatch(this.marks.areWanted ? this.marks.onBatch(batch, mark) : batch);
@@ -171,31 +174,7 @@ export class AlertMachine extends Machine<AlertNode> {
   }
 
   private holdsBack(state: AlertState): boolean {
-    const { flapping } = this.node;
-    return (
-      (flapping !== undefined && state.isFlapping) || (this.isStateChangesOnly && !state.hasChanged && !state.isExpired)
-    );
-  }
-
-  /**
-   * Publishes the event for one row, or returns undefined on failure. This is a separate method because a closure in
-   * the caller's loop would make V8 allocate memory for every point.
-   */
-  private publishRow(state: AlertState, level: LevelRank, at: bigint, rows: Rows, row: number): EventMark | undefined {
-    const named = this.namedOf(state, rows, row);
-    if (named === undefined) return undefined;
-    const { subject, id } = named;
-    const fields = dataFields(rows, row);
-    const series = (): DataSeries => pointSeries(rows, row, fields, subject.tags);
-    return this.publish(state, {
-      subject,
-      id,
-      level,
-      timeNs: at,
-      fields,
-      shown: shownFields(rows, row, fields),
-      series,
-    });
+    return state.isFlapping || (this.isStateChangesOnly && !state.hasChanged && !state.isExpired);
   }
 
   private readonly onLevelError = (level: LevelRank, message: string, isReset: boolean): void => {
@@ -271,13 +250,11 @@ export class AlertMachine extends Machine<AlertNode> {
     return inline ?? named;
   }
 
-  private levelOfBatch(
-    batch: Batch,
-    current: LevelRank,
-  ): { lowest: LevelRank; highest: LevelRank; timeNs: bigint } & Pick<Occasion, 'fields' | 'shown'> {
+  /** Finds the lowest and highest level in a batch that is not empty, and the first point with the highest level. */
+  private levelsOfBatch(batch: Batch, current: LevelRank): { lowest: LevelRank; highest: LevelRank } & KeptPoint {
     let lowest: LevelRank = critical;
     let highest: LevelRank = -1;
-    let found: Pick<Occasion, 'timeNs' | 'fields' | 'shown'> = { timeNs: 0n, fields: {}, shown: {} };
+    let worst: KeptPoint | undefined;
     for (const { rows, selected, count } of batch.parts()) {
       this.levels.begin(rows, selected, count);
       for (let i = 0; i < count; i++) {
@@ -286,18 +263,17 @@ export class AlertMachine extends Machine<AlertNode> {
         lowest = Math.min(lowest, level);
         if (level <= highest) continue;
         highest = level;
-        const fields = dataFields(rows, row);
-        const at = timeNsAt(rows, row);
-        found = { timeNs: at, fields, shown: shownFields(rows, row, fields) };
+        worst = { rows, row };
       }
     }
-    return { lowest, highest, ...found };
+    return { lowest, highest, ...present(worst, 'a point in the batch') };
   }
 
-  /** Renders the event and publishes it. Undefined if a template failed, which stops the task. */
-  private publish(state: AlertState, occasion: Occasion): EventMark | undefined {
-    const { subject, id, timeNs: at, fields, shown } = occasion;
-    const level = levelOfRank(occasion.level);
+  /** Renders and publishes an event with the state's level. Undefined if a template failed, which stops the task. */
+  private publish(state: AlertState, { subject, id, timeNs: at, rows, row, batch }: Occasion): EventMark | undefined {
+    const fields = dataFields(rows, row);
+    const shown = shownFields(rows, row, fields);
+    const level = levelOfRank(state.level);
     const { durationNs } = state;
     const texts = this.templates.renderTexts(subject, { id, fields: shown, level, timeNs: at, durationNs });
     if (!texts.ok) {
@@ -314,7 +290,7 @@ export class AlertMachine extends Machine<AlertNode> {
       durationNs,
       message,
       details,
-      series: [occasion.series()],
+      series: [batch === undefined ? pointSeries(rows, row, fields, subject.tags) : batchSeries(batch)],
       name: subject.name,
       group: subject.group,
       tags: subject.tags,

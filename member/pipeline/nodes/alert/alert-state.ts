@@ -55,7 +55,7 @@ export class AlertState {
   constructor(node: AlertNode, inhibitors: readonly Inhibitor[]) {
     this.node = node;
     // Without flapping detection, only the last two levels are needed.
-    const length = node.flapping === undefined ? 2 : Math.max(2, Number(node.history));
+    const length = node.usesFlapping ? Math.max(2, Number(node.history)) : 2;
     spend(levelWork * length);
     this.history = new Array<LevelRank>(length).fill(0);
     this.inhibitors = inhibitors;
@@ -71,16 +71,14 @@ export class AlertState {
    * duration.
    */
   get durationNs(): bigint {
-    const duration = this.lastTriggeredNs - this.firstTriggeredNs;
-    return duration > longestNs ? longestNs : duration;
+    return elapsed(this.lastTriggeredNs, this.firstTriggeredNs);
   }
 
   addEvent(level: LevelRank): void {
     this.hasChanged = this.level !== level;
     this.index = this.index + 1 === this.history.length ? 0 : this.index + 1;
     this.history[this.index] = level;
-    const { flapping } = this.node;
-    if (flapping !== undefined) this.updateFlapping(flapping.low, flapping.high);
+    if (this.node.usesFlapping) this.updateFlapping();
     this.isExpired = false;
   }
 
@@ -101,10 +99,10 @@ export class AlertState {
     for (const inhibitor of this.inhibitors) inhibitor.isInhibiting = this.level !== 0;
   }
 
-  private updateFlapping(low: number, high: number): void {
+  private updateFlapping(): void {
     const change = this.changeRate();
-    if (this.isFlapping && change < low) this.isFlapping = false;
-    else if (!this.isFlapping && change > high) this.isFlapping = true;
+    if (this.isFlapping && change < this.node.flapLow) this.isFlapping = false;
+    else if (!this.isFlapping && change > this.node.flapHigh) this.isFlapping = true;
   }
 
   /** The proportion of history entries that are level changes. Newer changes carry more weight. */

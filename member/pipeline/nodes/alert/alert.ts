@@ -21,6 +21,14 @@ export interface InhibitRule {
   readonly equalTags: readonly string[];
 }
 
+function flapThreshold(key: 'flapLow' | 'flapHigh'): PropertyDefinition<AlertNode> {
+  return field(
+    'float',
+    (node, value) => (node[key] = value),
+    (node) => floatValue(node[key]),
+  );
+}
+
 const ownProperties: Readonly<Record<string, PropertyDefinition<AlertNode>>> = {
   category: textField('category'),
   topic: textField('topic'),
@@ -35,24 +43,13 @@ const ownProperties: Readonly<Record<string, PropertyDefinition<AlertNode>>> = {
   critReset: lambdaField('critReset'),
   flapping: method(['float', 'float'], (node, [low, high]) => {
     node.usesFlapping = true;
-    node.flapThresholds = { low, high };
+    node.flapLow = low;
+    node.flapHigh = high;
     return node.data;
   }),
   history: intField('history'),
-  flapLow: field(
-    'float',
-    (node, value) => {
-      node.flapThresholds = { ...node.flapThresholds, low: value };
-    },
-    (node) => floatValue(node.flapThresholds.low),
-  ),
-  flapHigh: field(
-    'float',
-    (node, value) => {
-      node.flapThresholds = { ...node.flapThresholds, high: value };
-    },
-    (node) => floatValue(node.flapThresholds.high),
-  ),
+  flapLow: flapThreshold('flapLow'),
+  flapHigh: flapThreshold('flapHigh'),
   levelTag: textField('levelTag'),
   levelField: textField('levelField'),
   messageField: textField('messageField'),
@@ -139,11 +136,6 @@ const alertDataDefinition: ObjectDefinition<AlertNodeData> = nodeDefinition({
   embeds: [embeddedInHandlers],
 });
 
-interface FlapThresholds {
-  readonly low: number;
-  readonly high: number;
-}
-
 /**
  * What a property call such as `alert().id(…)` returns. As in Kapacitor 1.5.4, it is the same alert node under a
  * different type name.
@@ -178,8 +170,10 @@ export class AlertNode extends PipelineNode {
   infoReset: LambdaNode | undefined;
   warnReset: LambdaNode | undefined;
   critReset: LambdaNode | undefined;
+  /** As in Kapacitor 1.5.4, only `.flapping()` turns this on. Setting `flapLow` and `flapHigh` is not enough. */
   usesFlapping = false;
-  flapThresholds: FlapThresholds = { low: 0, high: 0 };
+  flapLow = 0;
+  flapHigh = 0;
   history = 21n;
   levelTag = '';
   levelField = '';
@@ -193,13 +187,6 @@ export class AlertNode extends PipelineNode {
   stateChangesIntervalNs = 0n;
   readonly inhibits: InhibitRule[] = [];
   readonly handlers: InlineHandler[] = [];
-
-  /**
-   * As in Kapacitor 1.5.4, setting `flapLow` and `flapHigh` is not enough. Only `.flapping()` turns on flap detection.
-   */
-  get flapping(): FlapThresholds | undefined {
-    return this.usesFlapping ? this.flapThresholds : undefined;
-  }
 
   /** SNMP trap handlers are validated before the other handlers, as in 1.5.4. */
   override validate(): string | undefined {
@@ -217,7 +204,7 @@ export class AlertNode extends PipelineNode {
     if (!templates.ok) return templates;
     const levels = Levels.compile(this, context.environment);
     if (!levels.ok) return levels;
-    if (this.flapping !== undefined && (this.flapping.low > 1 || this.flapping.high > 1)) {
+    if (this.usesFlapping && (this.flapLow > 1 || this.flapHigh > 1)) {
       return err('alert flap thresholds are percentages and should be between 0 and 1');
     }
     return ok(new AlertMachine(context, this, templates.value, levels.value));
