@@ -6,7 +6,7 @@
 import { goQuote } from '../../../base/go-quote.ts';
 import { setOwn } from '../../../base/own-members.ts';
 import { forEachPoint } from '../../engine/batch.ts';
-import type { Batch } from '../../engine/batch.ts';
+import type { Batch, BatchHeader } from '../../engine/batch.ts';
 import { GroupMachine } from '../../engine/group-machine.ts';
 import type { Group } from '../../engine/groups.ts';
 import type { Barrier, MachineContext } from '../../engine/machine.ts';
@@ -18,23 +18,12 @@ import type { ScaledResource, ScalingCluster } from '../../node-ports.ts';
 import type { AutoscaleNode } from './autoscale-node.ts';
 import type { ReplicasExpression } from './replicas-expression.ts';
 
-/**
- * A pending point. This object is created only if the point has to wait, or requires a request to Kubernetes, Swarm or
- * EC2.
- */
 interface Point {
   readonly kind: 'point';
   readonly rows: Rows;
   readonly row: number;
-  readonly origin: Origin;
-}
-
-/** Data shared by all points in a block or batch. */
-interface Origin {
-  /** The name of the measurement or the batch. */
-  readonly name: string;
-  /** The batch's group. Undefined for stream data, where each row has its own group. */
-  readonly group: Group | undefined;
+  /** Undefined for stream data, where each row has its own group. */
+  readonly batch: BatchHeader | undefined;
 }
 
 type Waiting =
@@ -70,15 +59,12 @@ export class AutoscaleMachine extends GroupMachine<AutoscaleNode> {
 
   override onRows(rows: Rows, selected: Int32Array, count: number): void {
     this.seeRows(rows, selected, count);
-    const origin: Origin = { name: rows.name, group: undefined };
-    for (let i = 0; i < count; i++) this.takePoint(rows, selected[i] ?? 0, origin);
+    for (let i = 0; i < count; i++) this.take({ kind: 'point', rows, row: selected[i] ?? 0, batch: undefined });
   }
 
   override onBatch(batch: Batch): void {
-    const { name, group } = batch.header;
-    this.see(group);
-    const origin: Origin = { name, group };
-    forEachPoint(batch, (rows, row) => this.takePoint(rows, row, origin));
+    this.see(batch.header.group);
+    forEachPoint(batch, (rows, row) => this.take({ kind: 'point', rows, row, batch: batch.header }));
   }
 
   override onBarrier(barrier: Barrier): void {
@@ -100,18 +86,13 @@ export class AutoscaleMachine extends GroupMachine<AutoscaleNode> {
     this.waiting.clear();
   }
 
-  private takePoint(rows: Rows, row: number, origin: Origin): void {
-    if (this.isAsking) this.waiting.push({ kind: 'point', rows, row, origin });
-    else this.visit(rows, row, origin);
-  }
-
   private take(item: Waiting): void {
     if (this.isAsking) this.waiting.push(item);
     else this.handle(item);
   }
 
   private handle(item: Waiting): void {
-    if (item.kind === 'point') this.visit(item.rows, item.row, item.origin);
+    if (item.kind === 'point') this.visit(item);
     else if (item.kind === 'barrier') this.emitBarrier(item.barrier);
     else {
       this.expression.dropGroup(item.group);
@@ -133,42 +114,42 @@ export class AutoscaleMachine extends GroupMachine<AutoscaleNode> {
     });
   };
 
-  private visit(rows: Rows, row: number, origin: Origin): void {
+  private visit(point: Point): void {
     const { resourceName, resourceNameTag } = this.node;
-    const name = resourceName === '' ? (tagsAt(rows, row).get(resourceNameTag) ?? '') : resourceName;
+    const name = resourceName === '' ? (tagsAt(point.rows, point.row).get(resourceNameTag) ?? '') : resourceName;
     const state = this.states.get(name);
-    if (name === '') this.refuse(origin, 'could not determine the name of the resource');
-    else if (state === undefined) this.ask(this.node.resource(name), { kind: 'point', rows, row, origin });
-    else this.decide(rows, row, origin, name, state);
+    if (name === '') this.refuse(point, 'could not determine the name of the resource');
+    else if (state === undefined) this.ask(this.node.resource(name), point);
+    else this.decide(point, name, state);
   }
 
-  private ask(resource: ScaledResource, { rows, row, origin }: Point): void {
+  private ask(resource: ScaledResource, point: Point): void {
     this.isAsking = true;
     this.cluster.replicas(resource, (outcome) =>
       this.answered(() => {
         if (!outcome.ok) {
           const quoted = goQuote(this.node.describe(resource));
-          this.refuse(origin, `could not determine initial scale for ${quoted}: ${outcome.error}`);
+          this.refuse(point, `could not determine initial scale for ${quoted}: ${outcome.error}`);
           return;
         }
         const found: ResourceState = { current: outcome.value, lastIncreaseNs: undefined, lastDecreaseNs: undefined };
         this.states.set(resource.name, found);
-        this.decide(rows, row, origin, resource.name, found);
+        this.decide(point, resource.name, found);
       }),
     );
   }
 
-  private decide(rows: Rows, row: number, origin: Origin, name: string, state: ResourceState): void {
-    const wanted = this.expression.evaluate(rows, row, state.current);
+  private decide(point: Point, name: string, state: ResourceState): void {
+    const wanted = this.expression.evaluate(point.rows, point.row, state.current);
     if (!wanted.ok) {
-      this.refuse(origin, `failed to evaluate the replicas expression: ${wanted.error}`);
+      this.refuse(point, `failed to evaluate the replicas expression: ${wanted.error}`);
       return;
     }
     const replicas = this.withinBounds(wanted.value);
     if (replicas === state.current) return;
     const { lastIncreaseNs, lastDecreaseNs } = state;
     const isIncrease = replicas > state.current;
-    const atNs = timeNsAt(rows, row);
+    const atNs = timeNsAt(point.rows, point.row);
     const lastNs = isIncrease ? lastIncreaseNs : lastDecreaseNs;
     const cooldownNs = isIncrease ? this.node.increaseCooldownNs : this.node.decreaseCooldownNs;
     if (lastNs !== undefined && atNs < lastNs + cooldownNs) {
@@ -182,7 +163,7 @@ export class AutoscaleMachine extends GroupMachine<AutoscaleNode> {
         ? { current: replicas, lastIncreaseNs: atNs, lastDecreaseNs }
         : { current: replicas, lastIncreaseNs, lastDecreaseNs: atNs },
     };
-    this.apply({ kind: 'point', rows, row, origin }, change);
+    this.apply(point, change);
   }
 
   private withinBounds(replicas: number): number {
@@ -212,7 +193,7 @@ export class AutoscaleMachine extends GroupMachine<AutoscaleNode> {
         if (!outcome.ok) {
           const quoted = goQuote(this.node.describe(resource));
           const cause = `failed to set new replica count for ${quoted}: ${outcome.error}`;
-          this.refuse(point.origin, `failed to apply scaling event: ${cause}`);
+          this.refuse(point, `failed to apply scaling event: ${cause}`);
           return;
         }
         this.states.set(resource.name, state);
@@ -224,9 +205,10 @@ export class AutoscaleMachine extends GroupMachine<AutoscaleNode> {
   }
 
   /** Emits a point that reports the change. It has the group's tags, plus tags that identify the scaled resource. */
-  private tell({ rows, row, origin }: Point, { resource, from, state }: Change): void {
+  private tell({ rows, row, batch }: Point, { resource, from, state }: Change): void {
     const { groups } = this.context;
-    const { dimensions } = origin.group ?? groups.at(rows.groups[row] ?? 0);
+    const { name } = batch ?? rows;
+    const { dimensions } = batch?.group ?? groups.at(rows.groups[row] ?? 0);
     const old = tagsAt(rows, row);
     const record: Record<string, string> = {};
     for (const tag of dimensions.tagNames) setOwn(record, tag, old.get(tag) ?? '');
@@ -235,13 +217,13 @@ export class AutoscaleMachine extends GroupMachine<AutoscaleNode> {
     const fields = new FieldList();
     fields.add('old', 'int', from);
     fields.add('new', 'int', state.current);
-    const block = this.output.rowWith(origin.name, fields);
-    const group = groups.of(origin.name, tags, dimensions);
+    const block = this.output.rowWith(name, fields);
+    const group = groups.of(name, tags, dimensions);
     block.addRow(rows.seconds[row] ?? 0, rows.nanos[row] ?? 0, tags.id, group.number);
     this.emitParts(this.output.take());
   }
 
-  private refuse({ group }: Origin, error: string): void {
-    this.report(group === undefined ? 'error handling point' : 'error batch handling point', error);
+  private refuse({ batch }: Point, error: string): void {
+    this.report(batch === undefined ? 'error handling point' : 'error batch handling point', error);
   }
 }
