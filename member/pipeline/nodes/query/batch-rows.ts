@@ -1,11 +1,9 @@
 import { nanosOf, secondsOf } from '../../../influx/block.ts';
 import type { QueriedBatch } from '../../../influx/queried-batch.ts';
-import type { TagSet, TagTable } from '../../../influx/tag-table.ts';
 import { PartBatch } from '../../engine/batch.ts';
 import type { Batch } from '../../engine/batch.ts';
 import type { GroupTable } from '../../engine/groups.ts';
 import { RowOutput } from '../../engine/row-output.ts';
-import type { RowSelection } from '../../engine/rows.ts';
 import type { RowsBuilder } from '../../engine/rows-builder.ts';
 import { zeroTimeSeconds } from '../../engine/times.ts';
 
@@ -15,24 +13,16 @@ import { zeroTimeSeconds } from '../../engine/times.ts';
 export function batchOf(batch: QueriedBatch, groups: GroupTable): Batch {
   const tags = groups.tags.internRecord(batch.tags);
   const group = groups.ofBatch(batch.name, tags, batch.byName);
-  const { timeNs } = batch;
-  const seconds = timeNs === null ? zeroTimeSeconds : secondsOf(timeNs);
-  const nanos = timeNs === null ? 0 : nanosOf(timeNs);
-  return new PartBatch(
-    { name: batch.name, group, tags, seconds, nanos },
-    partsOf(batch, groups.tags, tags, group.number),
-  );
-}
-
-function partsOf(batch: QueriedBatch, tagTable: TagTable, tags: TagSet, group: number): readonly RowSelection[] {
-  const output = new RowOutput(tagTable);
+  const output = new RowOutput(groups.tags);
   for (const [index, timeNs] of batch.timesNs.entries()) {
     const block = output.rowWith(batch.name, { writeTo: (into) => putFields(into, batch, index) });
     const own = batch.pointTags?.[index];
-    const tagId = own === undefined ? tags.id : tagTable.internRecord(own).id;
-    block.addRow(secondsOf(timeNs), nanosOf(timeNs), tagId, group);
+    const tagId = own === undefined ? tags.id : groups.tags.internRecord(own).id;
+    block.addRow(secondsOf(timeNs), nanosOf(timeNs), tagId, group.number);
   }
-  return output.take();
+  const seconds = batch.timeNs === null ? zeroTimeSeconds : secondsOf(batch.timeNs);
+  const nanos = batch.timeNs === null ? 0 : nanosOf(batch.timeNs);
+  return new PartBatch({ name: batch.name, group, tags, seconds, nanos }, output.take());
 }
 
 /** Returns false if a field has a different type than in earlier rows. */

@@ -10,15 +10,13 @@ import type { QueryNode } from './query.ts';
 /** One plan for each query node, in order. */
 export function planQueries(nodes: readonly QueryNode[], options: PlanOptions): Result<readonly QueryPlan[], string> {
   const plans: QueryPlan[] = [];
-  const settings: QuerySettings[] = [];
+  const settings = new Map<QueryNode, QuerySettings>();
   for (const node of nodes) {
     const read = readSettings(node);
     if (!read.ok) return read;
-    settings.push(read.value);
+    settings.set(node, read.value);
   }
-  for (const [index, node] of nodes.entries()) {
-    const own = settings[index];
-    if (own === undefined) continue;
+  for (const [node, own] of settings) {
     const refused = refusedSource(own.query, options.dbrps);
     if (refused !== undefined) return err(refused);
     plans.push({

@@ -7,17 +7,9 @@ import type { Fill } from '../../../influx/influxql/tree.ts';
 import { goTypeOf } from '../../../tick/evaluate/value.ts';
 import type { ScriptValue } from '../../../tick/evaluate/value.ts';
 import { TimeDimension } from '../../graph/time-dimension.ts';
+import type { QueryNode } from './query.ts';
 import { cronSchedule, everySchedule } from './schedule.ts';
 import type { Schedule } from './schedule.ts';
-
-export interface QueryProperties {
-  readonly query: string;
-  readonly everyNs: bigint;
-  readonly cron: string;
-  readonly isAligned: boolean;
-  readonly fill: ScriptValue;
-  readonly dimensions: readonly ScriptValue[];
-}
 
 export interface QuerySettings {
   readonly query: RangeQuery;
@@ -25,20 +17,20 @@ export interface QuerySettings {
 }
 
 /** Validates the properties in the same order as Kapacitor 1.5.4. */
-export function readSettings(properties: QueryProperties): Result<QuerySettings, string> {
-  const query = RangeQuery.parse(properties.query);
+export function readSettings(node: QueryNode): Result<QuerySettings, string> {
+  const query = RangeQuery.parse(node.query);
   if (!query.ok)
     return err(query.error.startsWith('query ') ? query.error : `failed to parse InfluxQL query: ${query.error}`);
-  const dimensions = readDimensions(properties.dimensions);
+  const dimensions = readDimensions(node.dimensions);
   if (!dimensions.ok) return dimensions;
-  const fill = readFill(properties.fill);
+  const fill = readFill(node.fill);
   if (!fill.ok) return fill;
   const settled = query.value.with({ dimensions: dimensions.value, fill: fill.value });
-  const schedule = readSchedule(properties);
+  const schedule = readSchedule(node);
   return schedule.ok ? ok({ query: settled, schedule: schedule.value }) : schedule;
 }
 
-function readSchedule({ everyNs, cron, isAligned }: QueryProperties): Result<Schedule, string> {
+function readSchedule({ everyNs, cron, isAligned }: QueryNode): Result<Schedule, string> {
   if (everyNs !== 0n && cron !== '') return err("must not set both 'every' and 'cron' properties");
   if (cron !== '') return cronSchedule(cron);
   if (everyNs === 0n) return err("must define one of 'every' or 'cron'");
