@@ -56,26 +56,17 @@ export class UdfNode extends PipelineNode {
 
 function definitionOf(info: UdfInfo): ObjectDefinition<UdfNode> {
   const properties: Record<string, MethodDefinition<UdfNode>> = {};
-  const set = variadicMethod([], 'any', (node: UdfNode, _args, values, call) => {
-    const { name } = call;
-    const types = info.options.get(name);
-    // The evaluator finds this method regardless of the case of its first letter. But an option must be spelt exactly
-    // as the UDF declared it, so any other spelling is rejected here.
-    if (types === undefined) return call.fail(`no method or property "${name}" on *pipeline.UDFNode`);
-    return setOption(node, { name, types, values, call });
-  });
+  const set = variadicMethod([], 'any', (node: UdfNode, _args, values, call) => setOption(node, values, call));
   for (const name of info.options.keys()) properties[`${name.slice(0, 1).toLowerCase()}${name.slice(1)}`] = set;
   return { goType: '*pipeline.UDFNode', isNode: true, embeds: [chainNode], properties, chainMethods: {} };
 }
 
-interface GivenOption {
-  readonly name: string;
-  readonly types: readonly UdfOptionType[];
-  readonly values: readonly ScriptValue[];
-  readonly call: Call;
-}
-
-function setOption(node: UdfNode, { name, types, values, call }: GivenOption): CallOutcome {
+function setOption(node: UdfNode, values: readonly ScriptValue[], call: Call): CallOutcome {
+  const { name } = call;
+  const types = node.info.options.get(name);
+  // The evaluator finds the method regardless of the case of its first letter. But an option must be spelt exactly as
+  // the UDF declared it, so any other spelling is rejected here.
+  if (types === undefined) return call.fail(`no method or property "${name}" on *pipeline.UDFNode`);
   if (values.length !== types.length)
     return call.fail(`unexpected number of args to ${name}, got ${values.length} expected ${types.length}`);
   const taken: UdfOptionValue[] = [];

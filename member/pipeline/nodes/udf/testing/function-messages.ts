@@ -171,13 +171,7 @@ function readMark(reader: Reader, isEnd: boolean): FunctionMark {
   for (let field = reader.field(); field !== 0; field = reader.field()) {
     if (field === 1) mark.name = reader.string();
     else if (field === 2) mark.group = reader.string();
-    else if (field === (isEnd ? 4 : 3))
-      readEntry(
-        reader,
-        '',
-        () => reader.string(),
-        (key, tag) => mark.tags.set(key, tag),
-      );
+    else if (field === (isEnd ? 4 : 3)) mark.tags.set(...readEntry(reader, '', () => reader.string()));
     else if (field === 5) mark.byName = reader.bool();
     else if (isEnd) mark.timeNs = BigInt(reader.int64());
     else mark.size = BigInt(reader.int64());
@@ -187,7 +181,7 @@ function readMark(reader: Reader, isEnd: boolean): FunctionMark {
 
 function readPoint(reader: Reader): FunctionPoint {
   const point = emptyPoint();
-  const add = (key: string, value: FunctionValue): void => {
+  const add = ([key, value]: [string, FunctionValue]): void => {
     assert(!point.fields.some(([known]) => known === key), `duplicate field: ${key}`);
     point.fields.push([key, value]);
   };
@@ -198,26 +192,20 @@ function readPoint(reader: Reader): FunctionPoint {
     else if (field === 4) point.retentionPolicy = reader.string();
     else if (field === 5) point.group = reader.string();
     else if (field === 6) point.dimensions.push(reader.string());
-    else if (field === 7)
-      readEntry(
-        reader,
-        '',
-        () => reader.string(),
-        (key, tag) => point.tags.set(key, tag),
-      );
-    else if (field === 8) readEntry(reader, 0, () => reader.double(), add);
-    else if (field === 9) readEntry(reader, 0n, () => BigInt(reader.int64()), add);
-    else if (field === 10) readEntry(reader, '', () => reader.string(), add);
+    else if (field === 7) point.tags.set(...readEntry(reader, '', () => reader.string()));
+    else if (field === 8) add(readEntry(reader, 0, () => reader.double()));
+    else if (field === 9) add(readEntry(reader, 0n, () => BigInt(reader.int64())));
+    else if (field === 10) add(readEntry(reader, '', () => reader.string()));
     else if (field === 11) point.byName = reader.bool();
     else {
       assert(field === 12, `unknown point field: ${field}`);
-      readEntry(reader, false, () => reader.bool(), add);
+      add(readEntry(reader, false, () => reader.bool()));
     }
   }
   return point;
 }
 
-function readEntry<T>(reader: Reader, none: T, read: () => T, add: (key: string, value: T) => void): void {
+function readEntry<T>(reader: Reader, none: T, read: () => T): [key: string, value: T] {
   let key = '';
   let value = none;
   reader.nested(() => {
@@ -226,7 +214,7 @@ function readEntry<T>(reader: Reader, none: T, read: () => T, add: (key: string,
       else value = read();
     }
   });
-  add(key, value);
+  return [key, value];
 }
 
 export function emptyMark(): FunctionMark {
@@ -354,41 +342,21 @@ export class ResponseWriter {
   }
 
   private tags(field: number, tags: ReadonlyMap<string, string>): void {
-    for (const [key, value] of tags)
-      this.nested(field, () => {
-        this.text(1, key);
-        this.text(2, value);
-      });
+    for (const [key, value] of tags) this.entry(field, key, () => this.text(2, value));
   }
 
   private field(key: string, value: FunctionValue): void {
-    const field = { number: 8, bigint: 9, string: 10, boolean: 12 } as const;
-    switch (typeof value) {
-      case 'number':
-        this.nested(field.number, () => {
-          this.text(1, key);
-          this.writer.tag(2, WireType.Bit64);
-          this.writer.double(value);
-        });
-        return;
-      case 'bigint':
-        this.nested(field.bigint, () => {
-          this.text(1, key);
-          this.int(2, value);
-        });
-        return;
-      case 'string':
-        this.nested(field.string, () => {
-          this.text(1, key);
-          this.text(2, value);
-        });
-        return;
-      default:
-        this.nested(field.boolean, () => {
-          this.text(1, key);
-          this.bool(2, value);
-        });
-    }
+    if (typeof value === 'number') this.entry(8, key, () => this.writer.tag(2, WireType.Bit64).double(value));
+    else if (typeof value === 'bigint') this.entry(9, key, () => this.int(2, value));
+    else if (typeof value === 'string') this.entry(10, key, () => this.text(2, value));
+    else this.entry(12, key, () => this.bool(2, value));
+  }
+
+  private entry(field: number, key: string, writeValue: () => void): void {
+    this.nested(field, () => {
+      this.text(1, key);
+      writeValue();
+    });
   }
 
   private text(field: number, text: string): void {
