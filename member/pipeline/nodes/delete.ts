@@ -16,7 +16,7 @@ const deleteDefinition: ObjectDefinition<DeleteNode> = nodeDefinition({
   goType: '*pipeline.DeleteNode',
   help: {
     field: ['Removes this field.', ".field('usage_guest')"],
-    tag: ["Removes this tag. It can't be one that groups the data.", ".tag('rack')"],
+    tag: ['Removes this tag. The data is then no longer grouped by it.', ".tag('rack')"],
   },
   properties: {
     field: method(['string'], (node, [name]) => {

@@ -81,7 +81,7 @@ export abstract class AutoscaleNode extends PipelineNode {
 export const scalingHelp = {
   cluster: ['The cluster to scale, by its name in the configuration.', ".cluster('default')"],
   currentField: [
-    'The field that holds the current number of replicas. By default, the cluster is queried.',
+    'The name under which replicas() can read the current number of replicas.',
     ".currentField('replicas')",
   ],
   max: ['Never scales to more than this.', '.max(20)'],

@@ -9,7 +9,7 @@ const k8sAutoscaleDefinition: ObjectDefinition<K8sAutoscaleNode> = nodeDefinitio
   help: {
     ...scalingHelp,
     namespace: ['The namespace of the resource. If unset, the default namespace is used.', ".namespace('production')"],
-    kind: ['What is scaled: deployments, replicasets or replicationcontrollers.', ".kind('deployments')"],
+    kind: ['What is scaled: deployments, replicasets or replicationcontroller.', ".kind('deployments')"],
     resourceName: ['The name of the resource.', ".resourceName('web')"],
     resourceNameTag: ['The tag that holds the name of the resource.', ".resourceNameTag('deployment')"],
     namespaceTag: ['The tag that gets the namespace when it changes.', ".namespaceTag('namespace')"],
