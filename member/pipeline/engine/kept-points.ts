@@ -12,12 +12,9 @@ export interface KeptPoint {
   row: number;
 }
 
-/**
- * Kept points are copied into new blocks each time `4 * kept + spareRows` new rows have arrived, where `kept` is the
- * number of kept points.
- */
 const spareRows = 262_144;
 
+/** Decides when to call `rehouse`: each time `4 * kept + spareRows` new rows have arrived. */
 export class RehousingTurn {
   private arrived = 0;
 

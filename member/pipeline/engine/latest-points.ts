@@ -15,6 +15,7 @@ export class LatestPoints {
   private banks: Bank[] = [];
   /** Indexed by group number. */
   private readonly bankOf: (Bank | undefined)[] = [];
+  /** Each group's row within its bank, indexed by group number. */
   private places = new Int32Array(64);
 
   /** Stores one row for each of these groups. `rowOf[group]` is the row's index. Each group may appear only once. */

@@ -86,7 +86,7 @@ export interface Edge {
   readonly span: TimedSpan;
   /** Number of points if `type` is `stream`, otherwise number of batches. */
   collected: number;
-  /** Points per group. Undefined unless a `stats` node needs them. */
+  /** The number of points that have passed, per group. Undefined unless a `stats` node needs them. */
   groupCounts: GroupCounts | undefined;
 }
 

@@ -126,7 +126,7 @@ export function isPresent(column: Column, row: number): boolean {
   return column.present === undefined || column.present[row] === 1;
 }
 
-/** A copy with only the selected rows. */
+/** Copies the selected rows into a new block, so that the old block can be freed. */
 export function compacted(rows: Rows, selected: Int32Array, count: number): Rows {
   const seconds = new Float64Array(count);
   const nanos = new Int32Array(count);

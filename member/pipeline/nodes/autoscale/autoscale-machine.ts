@@ -47,6 +47,7 @@ export class AutoscaleMachine extends GroupMachine<AutoscaleNode> {
   private readonly output = new RowOutput(this.context.groups.tags);
   private readonly states = new Map<string, ResourceState>();
   private readonly waiting = new Queue<Waiting>();
+  /** True while a request to the scaled cluster is in flight. */
   private isAsking = false;
   private isClosed = false;
   override readonly ownStats = { increase_events: 0, decrease_events: 0, cooldown_drops: 0 };

@@ -1,7 +1,4 @@
-/**
- * Shared by the three autoscale nodes: their common properties, and the runtime code (`Machine`) that decides how to
- * scale.
- */
+/** The properties, validation and help that the three autoscale nodes share. */
 import { err, ok } from '../../../base/result.ts';
 import type { Result } from '../../../base/result.ts';
 import type { LambdaNode } from '../../../tick/syntax/node.ts';

@@ -24,7 +24,7 @@ const ec2AutoscaleDefinition: ObjectDefinition<Ec2AutoscaleNode> = nodeDefinitio
 
 /**
  * `ec2Autoscale`: sets the desired capacity of an AWS auto scaling group. `cluster` is the `id` of an `[[ec2]]`
- * element.
+ * section in the configuration.
  */
 class Ec2AutoscaleNode extends AutoscaleNode {
   readonly definition = ec2AutoscaleDefinition;
