@@ -119,6 +119,13 @@ describe('a file for 1.5.4 has the same meaning here', () => {
     ]);
   });
 
+  test('environment variables do not carry over to the next configuration that is loaded', () => {
+    const file = 'data_dir = "/d"';
+    const before = printConfig(loaded(file).config);
+    loaded(file, { environment: { KAPACITOR_INFLUXDB_0_USERNAME: 'alice' } });
+    expect(printConfig(loaded(file).config)).toBe(before);
+  });
+
   test('environment variables can set keys inside tables', () => {
     const { config } = loaded('data_dir = "/d"\n[[httppost]]\n[httppost.headers]\nx = "file"\n', {
       environment: { KAPACITOR_HTTPPOST_0_HEADERS_x: 'env', KAPACITOR_HTTPPOST_0_BASIC_AUTH_USERNAME: 'u' },

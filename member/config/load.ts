@@ -118,7 +118,7 @@ function withBuiltInElements(file: RawConfig): RawConfig {
   for (const [name, { repeats, builtIn, soleIsBuiltIn, allowsTable }] of Object.entries(sections)) {
     if (!repeats) continue;
     const value = raw[name];
-    if (value === undefined && builtIn !== null) raw[name] = [builtIn];
+    if (value === undefined && builtIn !== null) raw[name] = [{ ...builtIn }];
     else if (isTable(value) && allowsTable) raw[name] = [value];
     else if (isSole(value) && soleIsBuiltIn) raw[name] = [{ ...builtIn, ...value[0] }];
   }
