@@ -3,6 +3,7 @@
  * memberlist library, and follow the syntax of Go's `flag` package.
  */
 import { parseGoDuration } from '../base/duration.ts';
+import { parseGoBool } from '../base/go-bool.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import type { Endpoint } from '../gossip/input.ts';
 import { lanSettings, limits, type GossipSettings } from '../gossip/settings.ts';
@@ -178,8 +179,7 @@ function normalize(kind: FlagKind, value: string): string | null {
       return ns !== undefined && ns >= 0n ? value : null;
     }
     case 'boolean':
-      if (/^(1|t|T|true|TRUE|True)$/.test(value)) return 'true';
-      return /^(0|f|F|false|FALSE|False)$/.test(value) ? 'false' : null;
+      return parseGoBool(value)?.toString() ?? null;
   }
 }
 

@@ -1,4 +1,5 @@
 import { parseGoDuration } from '../base/duration.ts';
+import { parseGoBool } from '../base/go-bool.ts';
 import { hidePasswords } from '../base/hide-passwords.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import type { Field, FieldKind } from '../base/config-fields.ts';
@@ -70,9 +71,7 @@ export function valueFromText(kind: FieldKind, text: string): unknown {
     case 'duration':
       return text;
     case 'bool':
-      if (['1', 't', 'T', 'true', 'TRUE', 'True'].includes(text)) return true;
-      if (['0', 'f', 'F', 'false', 'FALSE', 'False'].includes(text)) return false;
-      return undefined;
+      return parseGoBool(text);
     case 'int':
       return /^[+-]?(?:\d+|0x[0-9a-fA-F]+)$/.test(text) ? Number(text) : undefined;
     case 'float':

@@ -2,6 +2,7 @@
  * Go-style flags: `-name value` or `-name=value`, with one or two dashes. A boolean needs no value but accepts
  * `=false`. Parsing stops at the first argument that is not a flag, unless `interleaved` allows flags anywhere.
  */
+import { parseGoBool } from '../../base/go-bool.ts';
 import { badArguments } from './failure.ts';
 
 export type FlagKind = 'text' | 'texts' | 'bool';
@@ -63,7 +64,7 @@ export function parseFlags(
  * @throws Failure with exit code 2 for anything else.
  */
 export function parseBool(text: string, what: string): boolean {
-  if (['1', 't', 'T', 'true', 'TRUE', 'True'].includes(text)) return true;
-  if (['0', 'f', 'F', 'false', 'FALSE', 'False'].includes(text)) return false;
+  const value = parseGoBool(text);
+  if (value !== undefined) return value;
   throw badArguments(`invalid boolean value ${JSON.stringify(text)} for ${what}: it must be true or false`);
 }
