@@ -1,6 +1,6 @@
 /**
- * The field types for the configuration schema. Each field has a type, a default, a set of allowed values, and help text.
- * TypeScript infers a section's type from its fields.
+ * The field types for the configuration schema. Each field has a type, a default, a set of allowed values, and help
+ * text. TypeScript infers a section's type from its fields.
  */
 import { parseGoDuration } from './duration.ts';
 
@@ -54,30 +54,22 @@ export type MapValue = Readonly<
   Record<string, string | number | boolean | readonly string[] | Readonly<Record<string, unknown>>>
 >;
 
-interface FieldOptions<T> {
-  readonly check?: Check<T>;
-  readonly choices?: readonly string[];
-  readonly secret?: boolean;
-  readonly needed?: boolean;
-  readonly zeroIsDefault?: boolean;
-  readonly keys?: readonly string[];
-  readonly emptyIsNull?: boolean;
-  readonly tradeOff?: TradeOff;
-}
+type FieldOptions<T> = Partial<Omit<Field<T>, 'kind' | 'help' | 'default' | 'check'>> & { readonly check?: Check<T> };
 
 function field<T>(kind: FieldKind, help: string, value: T, options: FieldOptions<T>): Field<T> {
   return {
     kind,
     help,
     default: value,
-    check: options.check ?? (() => null),
-    choices: options.choices ?? [],
-    secret: options.secret ?? false,
-    needed: options.needed ?? false,
-    zeroIsDefault: options.zeroIsDefault ?? false,
-    keys: options.keys ?? [],
-    emptyIsNull: options.emptyIsNull ?? false,
-    tradeOff: options.tradeOff ?? null,
+    check: () => null,
+    choices: [],
+    secret: false,
+    needed: false,
+    zeroIsDefault: false,
+    keys: [],
+    emptyIsNull: false,
+    tradeOff: null,
+    ...options,
   };
 }
 
@@ -89,27 +81,19 @@ export const unsetList: readonly string[] = [];
 export const unsetMap: MapValue = {};
 
 /**
- * The zero value for a field type, such as "" or 0. An option omitted from a `[[list]]` entry usually gets this value
+ * The zero value of each field type, such as "" or 0. An option omitted from a `[[list]]` entry usually gets this value
  * instead of its default.
  */
-export function zeroOf(kind: FieldKind): unknown {
-  switch (kind) {
-    case 'string':
-      return '';
-    case 'bool':
-      return false;
-    case 'int':
-    case 'float':
-      return 0;
-    case 'duration':
-      return 0n;
-    case 'strings':
-      return unsetList;
-    case 'map':
-    case 'tables':
-      return unsetMap;
-  }
-}
+export const zeroValues: Readonly<Record<FieldKind, unknown>> = {
+  string: '',
+  bool: false,
+  int: 0,
+  float: 0,
+  duration: 0n,
+  strings: unsetList,
+  map: unsetMap,
+  tables: unsetMap,
+};
 
 export function isEmpty(value: unknown): boolean {
   if (typeof value === 'object' && value !== null) return Object.keys(value).length === 0;

@@ -10,8 +10,15 @@ export interface Section<F extends Fields> {
    * empty in that case.
    */
   readonly builtIn: Readonly<Record<string, string | boolean>> | null;
-  /** This flag and `allowsTable` are explained in `RepeatingOptions`. */
+  /**
+   * If true and the file has only one `[[name]]` element, any options that the element omits are taken from `builtIn`
+   * or from their defaults.
+   */
   readonly soleIsBuiltIn: boolean;
+  /**
+   * If true, a repeating section may also be written as `[name]`, which defines a single element. That syntax dates
+   * from before the section allowed multiple elements.
+   */
   readonly allowsTable: boolean;
   /** The option that identifies the elements of a repeating section. */
   readonly elementKey: string | null;
@@ -21,60 +28,25 @@ export interface Section<F extends Fields> {
   readonly hasEffect: boolean;
 }
 
-interface SectionOptions {
-  readonly overridable?: boolean;
-  readonly hasEffect?: boolean;
-}
-
-/**
- * Options for a repeating section (`[[name]]`). As in Kapacitor 1.5.4, defaults are not applied to the elements in the
- * file, so each element must set all the options that it needs. `soleIsBuiltIn` is the one exception.
- */
-interface RepeatingOptions extends SectionOptions {
-  readonly builtIn?: Readonly<Record<string, string | boolean>>;
-  /**
-   * If true and the file has only one `[[name]]` element, any options that the element omits are taken from `builtIn`
-   * or from their defaults.
-   */
-  readonly soleIsBuiltIn?: boolean;
-  /**
-   * If true, `[name]` is also accepted and defines a single element. That syntax dates from before the section allowed
-   * multiple elements.
-   */
-  readonly allowsTable?: boolean;
-}
+const defaults = { builtIn: null, soleIsBuiltIn: false, allowsTable: false, overridable: false, hasEffect: true };
 
 export function single<F extends Fields>(
   fields: F,
-  options: SectionOptions = {},
+  options: Partial<Pick<Section<F>, 'overridable' | 'hasEffect'>> = {},
 ): Section<F> & { readonly repeats: false } {
-  return {
-    fields,
-    repeats: false,
-    builtIn: null,
-    soleIsBuiltIn: false,
-    allowsTable: true,
-    elementKey: null,
-    overridable: options.overridable ?? false,
-    hasEffect: options.hasEffect ?? true,
-  };
+  return { ...defaults, ...options, fields, repeats: false, allowsTable: true, elementKey: null };
 }
 
+/**
+ * Defines a repeating section (`[[name]]`). As in Kapacitor 1.5.4, defaults are not applied to the elements in the
+ * file, so each element must set all the options that it needs. `soleIsBuiltIn` is the one exception.
+ */
 export function repeating<F extends Fields>(
   fields: F,
   elementKey: string | null,
-  options: RepeatingOptions = {},
+  options: Partial<Pick<Section<F>, keyof typeof defaults>> = {},
 ): Section<F> & { readonly repeats: true } {
-  return {
-    fields,
-    repeats: true,
-    builtIn: options.builtIn ?? null,
-    soleIsBuiltIn: options.soleIsBuiltIn ?? false,
-    allowsTable: options.allowsTable ?? false,
-    elementKey,
-    overridable: options.overridable ?? false,
-    hasEffect: options.hasEffect ?? true,
-  };
+  return { ...defaults, ...options, fields, repeats: true, elementKey };
 }
 
 /** A section's parsed value: one element, or a list of them. */

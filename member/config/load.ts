@@ -9,7 +9,7 @@ import toml from '@iarna/toml';
 import { err, ok, type Result } from '../base/result.ts';
 import { applyEnvironment, type Environment, type RawConfig } from './environment.ts';
 import { elementProblem, fileProblem, listProblem } from './cross-checks.ts';
-import { isEmpty, zeroOf, type Field, type Fields } from '../base/config-fields.ts';
+import { isEmpty, zeroValues, type Field, type Fields } from '../base/config-fields.ts';
 import { nearest } from './nearest.ts';
 import type { Section } from '../base/config-section.ts';
 import { isSectionName, sections, top, type MemberConfig } from './schema.ts';
@@ -188,7 +188,7 @@ function readElements(
 ): Result<unknown, string> {
   if (value === undefined) return ok([]);
   if (!Array.isArray(value)) return err(`[${name}]: must be written as [[${name}]]`);
-  const start = soleIsBuiltIn && value.length === 1 ? defaultOf : ({ kind }: Field<unknown>) => zeroOf(kind);
+  const start = soleIsBuiltIn && value.length === 1 ? defaultOf : ({ kind }: Field<unknown>) => zeroValues[kind];
   const elements: unknown[] = [];
   for (const [index, element] of value.entries()) {
     const read = readTable({ place: `[[${name}]] number ${index + 1}`, fields, start }, element, warnings);
