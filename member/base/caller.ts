@@ -58,7 +58,7 @@ export function callingUser(tables: string, connection: Connection): number | un
   const [caller, called] = [hexAddress(remoteAddress), hexAddress(localAddress)];
   const [callerPort, calledPort] = [remotePort, localPort].map((port) => hex(port, 4));
   // An IPv4 connection appears in /proc/net/tcp6 if the caller uses IPv6 sockets for everything, as Java does.
-  for (const digits of isIpv4(remoteAddress) ? [8, 32] : [32]) {
+  for (const digits of ipv4.test(remoteAddress) ? [8, 32] : [32]) {
     // Compare both the caller's and the server's address, because another user may have a connection from the same
     // source port to a different destination.
     const ends = ` ${caller.slice(-digits)}:${callerPort} ${called.slice(-digits)}:${calledPort} `;
@@ -74,10 +74,6 @@ export function callingUser(tables: string, connection: Connection): number | un
 }
 
 const ipv4 = /^(?:::ffff:)?(\d+)\.(\d+)\.(\d+)\.(\d+)$/i;
-
-function isIpv4(address: string): boolean {
-  return ipv4.test(address);
-}
 
 /**
  * Formats a 16-byte address as the kernel prints it: four words in host byte order. IPv4 addresses are mapped to IPv6.

@@ -28,13 +28,8 @@ export function clusterId(text: string): ClusterId {
 /** A random UUIDv4. */
 export function randomUuid(random: Random): string {
   const bytes = new Uint8Array(16);
-  for (let i = 0; i < 16; i += 4) {
-    const word = random.nextUint32();
-    bytes[i] = word & 0xff;
-    bytes[i + 1] = (word >>> 8) & 0xff;
-    bytes[i + 2] = (word >>> 16) & 0xff;
-    bytes[i + 3] = word >>> 24;
-  }
+  const view = new DataView(bytes.buffer);
+  for (let i = 0; i < 16; i += 4) view.setUint32(i, random.nextUint32(), true);
   bytes[6] = ((bytes[6] ?? 0) & 0x0f) | 0x40;
   bytes[8] = ((bytes[8] ?? 0) & 0x3f) | 0x80;
   const hex = Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');

@@ -137,19 +137,11 @@ export function tomlChanges(before: string, now: string): readonly TomlChange[] 
 /** Removes whole lines: either a key, or a table and everything in it. */
 function without(text: string, entries: readonly TomlEntry[], gone: TomlEntry): string {
   const from = lineStart(text, gone.from);
-  const next =
-    gone.kind === 'key'
-      ? undefined
-      : entries.find(
-          ({ kind, path, from: start }) => kind === 'table' && start > gone.from && !path.startsWith(`${gone.path}.`),
-        );
-  const to =
-    gone.kind === 'key'
-      ? after(restOfLine, text, gone.to) + 1
-      : next === undefined
-        ? text.length
-        : lineStart(text, next.from);
-  return text.slice(0, from) + text.slice(to);
+  if (gone.kind === 'key') return text.slice(0, from) + text.slice(after(restOfLine, text, gone.to) + 1);
+  const next = entries.find(
+    ({ kind, path, from: start }) => kind === 'table' && start > gone.from && !path.startsWith(`${gone.path}.`),
+  );
+  return text.slice(0, from) + (next === undefined ? '' : text.slice(lineStart(text, next.from)));
 }
 
 /** A value ends at the end of its line, unless a list or a multi-line string is still open. */
