@@ -6,8 +6,8 @@
  */
 import { formatGoDuration } from '../base/duration.ts';
 import { isEmpty } from '../base/config-fields.ts';
+import { isObject } from '../base/shape.ts';
 import { sections, type MemberConfig, type SectionName } from './schema.ts';
-import { isTable } from './value.ts';
 import { udfFunctions } from './udf-functions.ts';
 
 type ConfigCheck = (config: MemberConfig) => string | null;
@@ -44,7 +44,7 @@ function neededOptions(config: MemberConfig): string | null {
     const needed = Object.entries(fields).filter(([, field]) => field.needed);
     const section: unknown = config[name as SectionName];
     for (const element of needed.length === 0 ? [] : Array.isArray(section) ? section : [section]) {
-      if (!isTable(element) || element['enabled'] !== true) continue;
+      if (!isObject(element) || element['enabled'] !== true) continue;
       const missing = needed.find(([key]) => isEmpty(element[key]));
       const place = repeats ? `[[${name}]] ${JSON.stringify(element[elementKey ?? ''])}` : `[${name}]`;
       if (missing !== undefined) return `${place} ${missing[0]}: must be set when enabled`;
@@ -95,7 +95,7 @@ function workspacesOf(config: MemberConfig): readonly (readonly [section: string
   return Object.entries(sections).flatMap(([name, { elementKey }]) => {
     const elements: unknown = config[name as SectionName];
     return elementKey === 'workspace' && Array.isArray(elements)
-      ? elements.filter(isTable).map((element) => [name, element] as const)
+      ? elements.filter(isObject).map((element) => [name, element] as const)
       : [];
   });
 }

@@ -1,6 +1,8 @@
 import type { Field, Fields } from '../base/config-fields.ts';
+import { err, ok, type Result } from '../base/result.ts';
+import { isObject } from '../base/shape.ts';
 import { sections, top } from './schema.ts';
-import { isTable, shown, valueFromText } from './value.ts';
+import { shown, valueFromText } from './value.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -13,111 +15,72 @@ export type RawConfig = Record<string, unknown>;
 /**
  * Applies `KAPACITOR_<SECTION>_<KEY>` variables to the raw configuration. Lists need an index
  * (`KAPACITOR_INFLUXDB_0_URLS_0`), and only existing elements can be set, as in Kapacitor 1.5.4. Returns an error
- * message for each invalid value.
+ * for the first invalid value.
  */
-export function applyEnvironment(raw: RawConfig, environment: Environment): string[] {
-  const problems: string[] = [];
-  applyFields(raw, top, 'KAPACITOR', environment, problems);
-  for (const [name, section] of Object.entries(sections)) {
-    const prefix = `KAPACITOR_${variablePart(name)}`;
+export function withEnvironment(file: RawConfig, environment: Environment): Result<RawConfig, string> {
+  let problem: string | undefined;
+  const apply = (table: RawConfig, fields: Fields, prefix: string): RawConfig => {
+    const applied = { ...table };
+    for (const [key, field] of Object.entries(fields)) {
+      const variable = `${prefix}_${variablePart(key)}`;
+      // An empty variable counts as unset.
+      const read: ReadVariable = (suffix) => environment[variable + suffix] || undefined;
+      const value = optionValue(field, table[key], read);
+      if (!value.ok) problem ??= `environment variable ${variable}: ${value.error}`;
+      else if (value.value !== undefined) applied[key] = value.value;
+    }
+    return applied;
+  };
+  const raw = apply(file, top, 'KAPACITOR');
+  for (const [name, { repeats, fields }] of Object.entries(sections)) {
+    const prefix = variableOf(name);
     const value = raw[name];
-    if (!section.repeats) {
-      applySingle(raw, name, section.fields, prefix, environment, problems);
+    if (!repeats) {
+      const table = apply(isObject(value) ? value : {}, fields, prefix);
+      if (Object.keys(table).length > 0) raw[name] = table;
     } else if (Array.isArray(value)) {
-      for (const [index, element] of value.entries()) {
-        if (isTable(element)) applyFields(element, section.fields, `${prefix}_${index}`, environment, problems);
-      }
-      const sole: unknown = value.length === 1 ? value[0] : undefined;
-      // If there is only one `[[kubernetes]]` element, its environment variables may omit the index, as in Kapacitor
-      // 1.5.4: `KAPACITOR_KUBERNETES_ID` works like `KAPACITOR_KUBERNETES_0_ID`.
-      if (name === 'kubernetes' && isTable(sole)) applyFields(sole, section.fields, prefix, environment, problems);
+      raw[name] = value.map((element: unknown, index) => {
+        if (!isObject(element)) return element;
+        const applied = apply(element, fields, `${prefix}_${index}`);
+        // If there is only one `[[kubernetes]]` element, its environment variables may omit the index, as in Kapacitor
+        // 1.5.4: `KAPACITOR_KUBERNETES_ID` works like `KAPACITOR_KUBERNETES_0_ID`.
+        return name === 'kubernetes' && value.length === 1 ? apply(applied, fields, prefix) : applied;
+      });
     }
   }
-  return problems;
+  return problem === undefined ? ok(raw) : err(problem);
 }
 
-function applySingle(
-  raw: RawConfig,
-  name: string,
-  fields: Fields,
-  prefix: string,
-  environment: Environment,
-  problems: string[],
-): void {
-  const present = raw[name];
-  const table = isTable(present) ? present : {};
-  applyFields(table, fields, prefix, environment, problems);
-  if (Object.keys(table).length > 0) raw[name] = table;
+/** Reads an option's environment variable. `suffix` selects a list item or a table entry, as in `_0`. */
+type ReadVariable = (suffix: string) => string | undefined;
+
+/** Returns the option's new value, or undefined if no variable sets it. `held` is the value in the file. */
+function optionValue(field: Field<unknown>, held: unknown, read: ReadVariable): Result<unknown, string> {
+  if (field.kind === 'strings') return ok(listValue(held ?? field.default, read));
+  if (field.kind === 'map') return ok(mapValue(held ?? {}, field.keys, read));
+  const given = read('');
+  if (given === undefined) return ok(undefined);
+  const value = valueFromText(field.kind, given);
+  return value === undefined ? err(`${shown(field, given)} cannot be used for a ${field.kind}`) : ok(value);
 }
 
-function applyFields(
-  table: RawConfig,
-  fields: Fields,
-  prefix: string,
-  environment: Environment,
-  problems: string[],
-): void {
-  for (const [key, field] of Object.entries(fields)) {
-    const variable = `${prefix}_${variablePart(key)}`;
-    if (field.kind === 'strings') {
-      applyList(table, key, field, variable, environment);
-      continue;
-    }
-    if (field.kind === 'map') {
-      applyMap(table, key, field, variable, environment);
-      continue;
-    }
-    const given = environment[variable];
-    if (given === undefined || given === '') continue;
-    const value = valueFromText(field.kind, given);
-    if (value === undefined)
-      problems.push(`environment variable ${variable}: ${shown(field, given)} cannot be used for a ${field.kind}`);
-    else table[key] = value;
-  }
-}
-
-function applyList(
-  table: RawConfig,
-  key: string,
-  field: Field<unknown>,
-  variable: string,
-  environment: Environment,
-): void {
-  const present: unknown = table[key] ?? field.default;
-  if (!Array.isArray(present)) return;
-  let changed = false;
-  const items = present.map((item: unknown, index) => {
-    const given = environment[`${variable}_${index}`];
-    if (given === undefined || given === '') return item;
-    changed = true;
-    return given;
-  });
-  if (changed) table[key] = items;
+function listValue(held: unknown, read: ReadVariable): unknown {
+  if (!Array.isArray(held) || held.every((_, index) => read(`_${index}`) === undefined)) return undefined;
+  return held.map((item: unknown, index) => read(`_${index}`) ?? item);
 }
 
 /**
  * Sets string entries in a table from environment variables. For example, `KAPACITOR_HTTPPOST_0_HEADERS_x` sets the
  * entry `x` in `headers`. A user-defined key like `x` must already be in the configuration file, and the variable's
- * name must use the same case. A predefined key (`field.keys`) is upper-cased in the variable's name.
+ * name must use the same case. A predefined key (one of `keys`) is upper-cased in the variable's name.
  */
-function applyMap(
-  table: RawConfig,
-  key: string,
-  field: Field<unknown>,
-  variable: string,
-  environment: Environment,
-): void {
-  const present = table[key] ?? {};
-  if (!isTable(present)) return;
-  const names = new Map([
-    ...Object.entries(present).flatMap(([name, value]) => (typeof value === 'string' ? [[name, name] as const] : [])),
-    ...field.keys.map((name) => [name, variablePart(name)] as const),
-  ]);
-  const given = [...names].flatMap(([name, part]) => {
-    const value = environment[`${variable}_${part}`];
-    return value === undefined || value === '' ? [] : [[name, value] as const];
+function mapValue(held: unknown, keys: readonly string[], read: ReadVariable): unknown {
+  if (!isObject(held)) return undefined;
+  const given = [...Object.keys(held).filter((name) => typeof held[name] === 'string'), ...keys].flatMap((name) => {
+    const value = read(`_${keys.includes(name) ? variablePart(name) : name}`);
+    return value === undefined ? [] : [[name, value] as const];
   });
-  if (given.length > 0) table[key] = { ...present, ...Object.fromEntries(given) };
+  return given.length === 0 ? undefined : { ...held, ...Object.fromEntries(given) };
 }
 
 /**

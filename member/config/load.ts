@@ -7,14 +7,15 @@
  */
 import toml from '@iarna/toml';
 import { err, ok, type Result } from '../base/result.ts';
-import { applyEnvironment, type Environment, type RawConfig } from './environment.ts';
+import { withEnvironment, type Environment, type RawConfig } from './environment.ts';
 import { elementProblem, fileProblem, listProblem } from './cross-checks.ts';
 import { isEmpty, zeroValues, type Field, type Fields } from '../base/config-fields.ts';
 import { nearest } from './nearest.ts';
 import type { Section } from '../base/config-section.ts';
+import { isObject } from '../base/shape.ts';
 import { isSectionName, sections, top, type MemberConfig } from './schema.ts';
 import { udfFunctionKeys } from './udf-functions.ts';
-import { checkValue, isTable, shown, typedValue } from './value.ts';
+import { checkValue, shown, typedValue } from './value.ts';
 
 export interface ConfigFlags {
   readonly hostname?: string;
@@ -41,12 +42,12 @@ export function loadConfig(sources: ConfigSources): Result<LoadedConfig, string>
   if (!parsed.ok) return parsed;
   // A file with no settings is treated as if there were no file.
   const hasSettings = !isEmpty(parsed.value);
-  const raw = withBuiltInElements(hasSettings ? inKnownCase(parsed.value) : withoutFile(sources.dataDirWithoutFile));
-  const problems = applyEnvironment(raw, licenseVariables(sources.environment));
-  if (problems[0] !== undefined) return err(problems[0]);
-  applyFlags(raw, sources.flags);
+  const file = withBuiltInElements(hasSettings ? inKnownCase(parsed.value) : withoutFile(sources.dataDirWithoutFile));
+  const raw = withEnvironment(file, licenseVariables(sources.environment));
+  if (!raw.ok) return raw;
+  applyFlags(raw.value, sources.flags);
   const warnings: string[] = [];
-  const config = readAll(raw, warnings);
+  const config = readAll(raw.value, warnings);
   if (!config.ok) return config;
   warnings.push(...unknownFunctionKeys(config.value), ...unknownLevel(config.value));
   const conflict = elementProblem(config.value) ?? listProblem(config.value) ?? fileProblem(config.value);
@@ -85,15 +86,15 @@ function inKnownCase(file: RawConfig): RawConfig {
   for (const [name, section] of Object.entries(sections)) {
     const known = Object.keys(section.fields);
     const value = raw[name];
-    if (isTable(value)) raw[name] = withKnownKeys(value, known);
+    if (isObject(value)) raw[name] = withKnownKeys(value, known);
     else if (Array.isArray(value))
-      raw[name] = value.map((item: unknown) => (isTable(item) ? withKnownKeys(item, known) : item));
+      raw[name] = value.map((item: unknown) => (isObject(item) ? withKnownKeys(item, known) : item));
   }
-  const functions = isTable(raw['udf']) ? raw['udf']['functions'] : undefined;
-  if (!isTable(functions)) return raw;
+  const functions = isObject(raw['udf']) ? raw['udf']['functions'] : undefined;
+  if (!isObject(functions)) return raw;
   const known = Object.entries(functions).map(([name, table]) => [
     name,
-    isTable(table) ? withKnownKeys(table, udfFunctionKeys) : table,
+    isObject(table) ? withKnownKeys(table, udfFunctionKeys) : table,
   ]);
   raw['udf'] = { functions: Object.fromEntries(known) };
   return raw;
@@ -118,15 +119,15 @@ function withBuiltInElements(file: RawConfig): RawConfig {
   for (const [name, { repeats, builtIn, soleIsBuiltIn, allowsTable }] of Object.entries(sections)) {
     if (!repeats) continue;
     const value = raw[name];
-    if (value === undefined && builtIn !== null) raw[name] = [{ ...builtIn }];
-    else if (isTable(value) && allowsTable) raw[name] = [value];
+    if (value === undefined && builtIn !== null) raw[name] = [builtIn];
+    else if (isObject(value) && allowsTable) raw[name] = [value];
     else if (isSole(value) && soleIsBuiltIn) raw[name] = [{ ...builtIn, ...value[0] }];
   }
   return raw;
 }
 
 function isSole(value: unknown): value is readonly [RawConfig] {
-  return Array.isArray(value) && value.length === 1 && isTable(value[0]);
+  return Array.isArray(value) && value.length === 1 && isObject(value[0]);
 }
 
 /**
@@ -143,20 +144,20 @@ function licenseVariables(environment: Environment): Environment {
 
 function applyFlags(raw: RawConfig, flags: ConfigFlags): void {
   if (flags.hostname !== undefined) raw['hostname'] = flags.hostname;
-  const logging = isTable(raw['logging']) ? { ...raw['logging'] } : {};
+  const logging = isObject(raw['logging']) ? { ...raw['logging'] } : {};
   if (flags.logFile !== undefined) logging['file'] = flags.logFile;
   if (flags.logLevel !== undefined) logging['level'] = flags.logLevel;
   if (Object.keys(logging).length > 0) raw['logging'] = logging;
 }
 
 function readAll(raw: RawConfig, warnings: string[]): Result<MemberConfig, string> {
-  const config: Record<string, unknown> = {};
   for (const name of Object.keys(raw)) {
     if (!isSectionName(name) && !Object.hasOwn(top, name))
       warnings.push(unknown('', name, [...Object.keys(top), ...Object.keys(sections)]));
   }
-  const topLevel = readFields({ place: '', fields: top, start: defaultOf }, raw, config);
+  const topLevel = readFields({ place: '', fields: top, start: defaultOf }, raw);
   if (!topLevel.ok) return topLevel;
+  const config = topLevel.value;
   for (const [name, section] of Object.entries(sections)) {
     const value = raw[name];
     const read = section.repeats
@@ -200,29 +201,24 @@ function readElements(
 
 function readTable(schema: TableSchema, value: unknown, warnings: string[]): Result<unknown, string> {
   const table = value ?? {};
-  if (!isTable(table)) return err(`${schema.place}: must be a table`);
+  if (!isObject(table)) return err(`${schema.place}: must be a table`);
   for (const key of Object.keys(table)) {
     if (!Object.hasOwn(schema.fields, key)) warnings.push(unknown(schema.place, key, Object.keys(schema.fields)));
   }
-  const values: Record<string, unknown> = {};
-  const read = readFields(schema, table, values);
-  return read.ok ? ok(values) : read;
+  return readFields(schema, table);
 }
 
-function readFields(
-  { place, fields, start }: TableSchema,
-  table: RawConfig,
-  into: Record<string, unknown>,
-): Result<null, string> {
+function readFields({ place, fields, start }: TableSchema, table: RawConfig): Result<Record<string, unknown>, string> {
+  const values: Record<string, unknown> = {};
   for (const [key, field] of Object.entries(fields)) {
     const value = readField(field, table[key], start(field));
     if (!value.ok) {
       const given = table[key] ?? (field.kind === 'duration' ? '' : start(field));
       return err(`${place === '' ? '' : `${place} `}${key} = ${shown(field, given)}: ${value.error}`);
     }
-    into[key] = value.value;
+    values[key] = value.value;
   }
-  return ok(null);
+  return ok(values);
 }
 
 /**
@@ -233,7 +229,7 @@ function readField(field: Field<unknown>, raw: unknown, start: unknown): Result<
   const isDuration = field.kind === 'duration';
   let value: Result<unknown, string>;
   if (raw === undefined || (isDuration && raw === '')) value = ok(start);
-  else if (field.kind === 'map' && isTable(raw) && isTable(start)) value = ok({ ...start, ...raw });
+  else if (field.kind === 'map' && isObject(raw) && isObject(start)) value = ok({ ...start, ...raw });
   else value = typedValue(field, isDuration && raw === 0 ? '0s' : raw);
   if (!value.ok) return value;
   return checkValue(field, field.zeroIsDefault && isEmpty(value.value) ? field.default : value.value);

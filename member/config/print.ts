@@ -1,7 +1,7 @@
 import { formatGoDuration } from '../base/duration.ts';
 import type { Field, Fields } from '../base/config-fields.ts';
+import { isObject } from '../base/shape.ts';
 import { sections, top, type MemberConfig } from './schema.ts';
-import { isTable } from './value.ts';
 
 /**
  * Prints the effective configuration as TOML, with every key. Sections that have no effect in this version are marked
@@ -71,7 +71,7 @@ function mapLines(path: string, value: unknown): string[] {
   const lines = [`  [${path}]`];
   const nested: string[] = [];
   for (const [key, item] of entries) {
-    if (isTable(item)) nested.push(...mapLines(`${path}.${bareKey(key)}`, item));
+    if (isObject(item)) nested.push(...mapLines(`${path}.${bareKey(key)}`, item));
     else lines.push(`    ${bareKey(key)} = ${plainValue(item)}`);
   }
   return [...lines, ...nested];
@@ -86,7 +86,7 @@ export function tomlValue(field: Field<unknown>, value: unknown): string {
 
 function plainValue(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(plainValue).join(', ')}]`;
-  if (isTable(value)) {
+  if (isObject(value)) {
     const members = Object.entries(value).map(([key, member]) => `${bareKey(key)} = ${plainValue(member)}`);
     return members.length === 0 ? '{}' : `{ ${members.join(', ')} }`;
   }
@@ -98,9 +98,9 @@ function bareKey(key: string): string {
 }
 
 function valueOf(values: unknown, key: string): unknown {
-  return isTable(values) ? values[key] : undefined;
+  return isObject(values) ? values[key] : undefined;
 }
 
 function recordOf(value: unknown): Record<string, unknown> {
-  return isTable(value) ? value : {};
+  return isObject(value) ? value : {};
 }

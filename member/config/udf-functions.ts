@@ -3,8 +3,8 @@
  */
 import { formatGoDuration, parseGoDuration } from '../base/duration.ts';
 import { err, ok, type Result } from '../base/result.ts';
+import { isObject } from '../base/shape.ts';
 import type { MemberConfig } from './schema.ts';
-import { isTable } from './value.ts';
 
 export interface UdfFunction {
   /** The socket to connect to. Empty if the UDF is a program that the member starts. */
@@ -28,7 +28,7 @@ const leastTimeoutNs = 1_000_000n;
 export function udfFunctions({ udf }: Pick<MemberConfig, 'udf'>): Result<ReadonlyMap<string, UdfFunction>, string> {
   const functions = new Map<string, UdfFunction>();
   for (const [name, table] of Object.entries(udf.functions)) {
-    const read = isTable(table) ? readFunction(table) : err('must be a table');
+    const read = isObject(table) ? readFunction(table) : err('must be a table');
     if (!read.ok) return err(`[udf.functions.${name}] ${read.error}`);
     functions.set(name, read.value);
   }
@@ -41,26 +41,19 @@ function readFunction(table: Readonly<Record<string, unknown>>): Result<UdfFunct
   if (typeof prog !== 'string') return refused('prog', prog, 'a string in quotes');
   if (!Array.isArray(args) || !args.every((arg) => typeof arg === 'string'))
     return refused('args', args, 'a list of strings');
-  const variables = readEnv(env);
-  if (variables === undefined) return refused('env', env, 'a table of strings');
+  if (!isTableOfStrings(env)) return refused('env', env, 'a table of strings');
   const timeoutNs = typeof timeout === 'string' ? parseGoDuration(timeout) : undefined;
   if (timeoutNs === undefined) return refused('timeout', timeout, 'a duration such as "10s" or "1m30s"');
   if (timeoutNs <= leastTimeoutNs)
     return err(`timeout = "${formatGoDuration(timeoutNs)}": timeout is too small, it must be longer than 1ms`);
-  if (socket !== '' && (prog !== '' || args.length > 0 || Object.keys(variables).length > 0))
+  if (socket !== '' && (prog !== '' || args.length > 0 || Object.keys(env).length > 0))
     return err('both socket and process config provided: must be socket alone, or prog with args and env');
   if (socket === '' && prog === '') return err('must set either prog or socket');
-  return ok({ socket, program: prog, args, env: variables, timeoutNs });
+  return ok({ socket, program: prog, args, env: { ...env }, timeoutNs });
 }
 
-function readEnv(env: unknown): Record<string, string> | undefined {
-  if (!isTable(env)) return undefined;
-  const variables: Record<string, string> = {};
-  for (const [name, value] of Object.entries(env)) {
-    if (typeof value !== 'string') return undefined;
-    variables[name] = value;
-  }
-  return variables;
+function isTableOfStrings(value: unknown): value is Readonly<Record<string, string>> {
+  return isObject(value) && Object.values(value).every((item) => typeof item === 'string');
 }
 
 function refused(key: string, value: unknown, allowed: string): Result<never, string> {

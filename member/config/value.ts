@@ -3,6 +3,7 @@ import { parseGoBool } from '../base/go-bool.ts';
 import { hidePasswords } from '../base/hide-passwords.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import type { Field, FieldKind } from '../base/config-fields.ts';
+import { isObject } from '../base/shape.ts';
 
 /** A human-readable description of the expected value for each kind. */
 export const wanted: Readonly<Record<FieldKind, string>> = {
@@ -42,7 +43,6 @@ function coerce(kind: FieldKind, raw: unknown): unknown {
     case 'bool':
       return typeof raw === 'boolean' ? raw : undefined;
     case 'int':
-      if (typeof raw === 'bigint') return undefined;
       return typeof raw === 'number' && Number.isSafeInteger(raw) ? raw : undefined;
     case 'float':
       return typeof raw === 'number' && Number.isFinite(raw) ? raw : undefined;
@@ -51,14 +51,10 @@ function coerce(kind: FieldKind, raw: unknown): unknown {
     case 'strings':
       return Array.isArray(raw) && raw.every((item) => typeof item === 'string') ? raw : undefined;
     case 'map':
-      return isTable(raw) ? raw : undefined;
+      return isObject(raw) ? raw : undefined;
     case 'tables':
-      return isTable(raw) && Object.values(raw).every(isTable) ? raw : undefined;
+      return isObject(raw) && Object.values(raw).every(isObject) ? raw : undefined;
   }
-}
-
-export function isTable(raw: unknown): raw is Record<string, unknown> {
-  return typeof raw === 'object' && raw !== null && !Array.isArray(raw);
 }
 
 /**
