@@ -5,12 +5,18 @@
  */
 export { loadConfig, type ConfigFlags, type ConfigSources, type LoadedConfig } from './load.ts';
 export { printConfig, tomlValue } from './print.ts';
-export { isAlertService, isSectionName, optionAt, sections, type MemberConfig, type SectionName } from './schema.ts';
+export {
+  elementsOf,
+  isAlertService,
+  isSectionName,
+  optionAt,
+  sections,
+  type MemberConfig,
+  type SectionName,
+} from './schema.ts';
 export { handlerSections } from '../handlers/registry.ts';
 export { hideIn } from './overrides/hidden-options.ts';
 export { variableOf } from './environment.ts';
-export { isEmpty, unsetList, unsetMap, type Field } from '../base/config-fields.ts';
-export { elementProblem, listProblem } from './cross-checks.ts';
+export type { Field } from '../base/config-fields.ts';
 export { udfFunctions, type UdfFunction } from './udf-functions.ts';
-export { checkValue, readValue } from './value.ts';
 export { explainConfig, withOverrides, type ExplainedValues, type ShownSections } from './explain.ts';

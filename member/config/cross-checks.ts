@@ -6,8 +6,7 @@
  */
 import { formatGoDuration } from '../base/duration.ts';
 import { isEmpty } from '../base/config-fields.ts';
-import { isObject } from '../base/shape.ts';
-import { sections, type MemberConfig, type SectionName } from './schema.ts';
+import { elementsOf, sections, type MemberConfig } from './schema.ts';
 import { udfFunctions } from './udf-functions.ts';
 
 type ConfigCheck = (config: MemberConfig) => string | null;
@@ -42,9 +41,7 @@ function firstOf(...checks: readonly ConfigCheck[]): ConfigCheck {
 function neededOptions(config: MemberConfig): string | null {
   for (const [name, { fields, repeats, elementKey }] of Object.entries(sections)) {
     const needed = Object.entries(fields).filter(([, field]) => field.needed);
-    const section: unknown = config[name as SectionName];
-    for (const element of needed.length === 0 ? [] : Array.isArray(section) ? section : [section]) {
-      if (!isObject(element) || element['enabled'] !== true) continue;
+    for (const element of elementsOf(config, name).filter(({ enabled }) => enabled === true)) {
       const missing = needed.find(([key]) => isEmpty(element[key]));
       const place = repeats ? `[[${name}]] ${JSON.stringify(element[elementKey ?? ''])}` : `[${name}]`;
       if (missing !== undefined) return `${place} ${missing[0]}: must be set when enabled`;
@@ -65,39 +62,29 @@ function httppost({ httppost }: MemberConfig): string | null {
   return null;
 }
 
-/** Checks every element of the sections that are keyed by `workspace`, such as `[[slack]]`. */
-function workspaces(config: MemberConfig): string | null {
-  return workspaceProblem(config, () => true);
-}
+/** The sections whose elements are named by their `workspace` option, such as `[[slack]]`. */
+const workspaceSections = Object.entries(sections).flatMap(([name, { elementKey }]) =>
+  elementKey === 'workspace' ? [name] : [],
+);
 
-/**
- * Like `workspaces`, but checks only an element whose `workspace` option is empty, as 1.5.4 does for changes made
- * through the API.
- */
-function unnamedWorkspace(config: MemberConfig): string | null {
-  return workspaceProblem(config, (name) => name === '');
-}
-
-function workspaceProblem(config: MemberConfig, isChecked: (workspace: unknown) => boolean): string | null {
-  for (const [section, element] of workspacesOf(config)) {
-    const { workspace, global } = element;
-    if (!isChecked(workspace)) continue;
-    const place = `[[${section}]] ${JSON.stringify(workspace)}`;
-    if (global === true && element['default'] !== true)
-      return `${place} global: must be false unless it is the default`;
-    if (element['state-changes-only'] === true && global !== true)
-      return `${place} state-changes-only: must be false unless it is global`;
+function workspaces(config: MemberConfig, isChecked: (workspace: unknown) => boolean = () => true): string | null {
+  for (const section of workspaceSections) {
+    for (const element of elementsOf(config, section)) {
+      const { workspace, global } = element;
+      if (!isChecked(workspace)) continue;
+      const place = `[[${section}]] ${JSON.stringify(workspace)}`;
+      if (global === true && element['default'] !== true)
+        return `${place} global: must be false unless it is the default`;
+      if (element['state-changes-only'] === true && global !== true)
+        return `${place} state-changes-only: must be false unless it is global`;
+    }
   }
   return null;
 }
 
-function workspacesOf(config: MemberConfig): readonly (readonly [section: string, element: Record<string, unknown>])[] {
-  return Object.entries(sections).flatMap(([name, { elementKey }]) => {
-    const elements: unknown = config[name as SectionName];
-    return elementKey === 'workspace' && Array.isArray(elements)
-      ? elements.filter(isObject).map((element) => [name, element] as const)
-      : [];
-  });
+/** For changes made through the API, 1.5.4 checks only an element whose `workspace` option is empty. */
+function unnamedWorkspace(config: MemberConfig): string | null {
+  return workspaces(config, (name) => name === '');
 }
 
 function dns({ dns }: MemberConfig): string | null {
@@ -184,9 +171,8 @@ function namedElements(config: MemberConfig): string | null {
   const { kubernetes } = config;
   if (kubernetes.length > 1 && kubernetes.some(({ id }) => id === ''))
     return '[[kubernetes]] id = "": must be set for each element when there are several';
-  const all = workspacesOf(config);
-  for (const [section] of all) {
-    const elements = all.filter(([name]) => name === section).map(([, element]) => element);
+  for (const section of workspaceSections) {
+    const elements = elementsOf(config, section);
     if (elements.length < 2) continue;
     if (elements.some(({ workspace }) => workspace === ''))
       return `[[${section}]] workspace = "": must be set for each element when there are several`;

@@ -1,7 +1,7 @@
 import { formatGoDuration } from '../base/duration.ts';
 import type { Field, Fields } from '../base/config-fields.ts';
 import { isObject } from '../base/shape.ts';
-import { sections, top, type MemberConfig } from './schema.ts';
+import { elementsOf, sections, top, type MemberConfig, type SectionElement } from './schema.ts';
 
 /**
  * Prints the effective configuration as TOML, with every key. Sections that have no effect in this version are marked
@@ -10,9 +10,7 @@ import { sections, top, type MemberConfig } from './schema.ts';
 export function printConfig(config: MemberConfig): string {
   const lines = fieldLines(top, config, '');
   for (const [name, section] of Object.entries(sections)) {
-    const value: unknown = Reflect.get(config, name);
-    const elements: readonly unknown[] = Array.isArray(value) ? value : [value];
-    for (const element of elements) {
+    for (const element of elementsOf(config, name)) {
       lines.push('');
       if (!section.hasEffect) lines.push('# Read and checked, but has no effect in this version.');
       lines.push(section.repeats ? `[[${name}]]` : `[${name}]`);
@@ -26,39 +24,33 @@ export function printConfig(config: MemberConfig): string {
 /** Every option by its path, such as `alert.redundancy` or `influxdb.0.urls`, with its value as written in TOML. */
 export function optionTexts(config: MemberConfig): ReadonlyMap<string, string> {
   const texts = new Map<string, string>();
-  const add = (place: string, fields: Fields, values: unknown): void => {
-    for (const [key, field] of Object.entries(fields))
-      texts.set(`${place}${key}`, tomlValue(field, valueOf(values, key)));
+  const add = (place: string, fields: Fields, values: SectionElement): void => {
+    for (const [key, field] of Object.entries(fields)) texts.set(`${place}${key}`, tomlValue(field, values[key]));
   };
   add('', top, config);
-  for (const [name, { fields }] of Object.entries(sections)) {
-    const value: unknown = Reflect.get(config, name);
-    if (Array.isArray(value)) value.forEach((element, index) => add(`${name}.${index}.`, fields, element));
-    else add(`${name}.`, fields, value);
+  for (const [name, { fields, repeats }] of Object.entries(sections)) {
+    for (const [index, element] of elementsOf(config, name).entries())
+      add(repeats ? `${name}.${index}.` : `${name}.`, fields, element);
   }
   return texts;
 }
 
-function fieldLines(fields: Fields, values: unknown, indent: string): string[] {
-  return plainFields(fields).map(
-    ([key, field]) => `${indent}${bareKey(key)} = ${tomlValue(field, valueOf(values, key))}`,
-  );
-}
-
-function plainFields(fields: Fields): [string, Field<unknown>][] {
-  return Object.entries(fields).filter(([, field]) => field.kind !== 'map' && field.kind !== 'tables');
+function fieldLines(fields: Fields, values: SectionElement, indent: string): string[] {
+  return Object.entries(fields)
+    .filter(([, field]) => field.kind !== 'map' && field.kind !== 'tables')
+    .map(([key, field]) => `${indent}${bareKey(key)} = ${tomlValue(field, values[key])}`);
 }
 
 /**
  * Prints a section's map options as TOML sub-tables. They must come after the section's plain keys, because in TOML
  * every key after a table's header belongs to that table.
  */
-function tableLines(section: string, fields: Fields, values: unknown): string[] {
+function tableLines(section: string, fields: Fields, values: SectionElement): string[] {
   const lines: string[] = [];
   for (const [key, field] of Object.entries(fields)) {
-    if (field.kind === 'map') lines.push(...mapLines(`${section}.${bareKey(key)}`, valueOf(values, key)));
+    if (field.kind === 'map') lines.push(...mapLines(`${section}.${bareKey(key)}`, values[key]));
     if (field.kind === 'tables') {
-      for (const [name, table] of Object.entries(recordOf(valueOf(values, key)))) {
+      for (const [name, table] of Object.entries(recordOf(values[key]))) {
         lines.push(...mapLines(`${section}.${bareKey(key)}.${bareKey(name)}`, table));
       }
     }
@@ -97,10 +89,6 @@ function bareKey(key: string): string {
   return /^[A-Za-z0-9_-]+$/.test(key) ? key : JSON.stringify(key);
 }
 
-function valueOf(values: unknown, key: string): unknown {
-  return isObject(values) ? values[key] : undefined;
-}
-
-function recordOf(value: unknown): Record<string, unknown> {
+function recordOf(value: unknown): SectionElement {
   return isObject(value) ? value : {};
 }

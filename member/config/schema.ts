@@ -55,7 +55,7 @@ export const sections = {
 
 export const top = core.top;
 
-export type Sections = typeof sections;
+type Sections = typeof sections;
 export type SectionName = keyof Sections;
 
 /** The effective configuration. Keys are written as in the file, and durations are nanoseconds. */
@@ -63,6 +63,14 @@ export type MemberConfig = ValuesOf<typeof top> & { readonly [S in SectionName]:
 
 export function isSectionName(name: string): name is SectionName {
   return Object.hasOwn(sections, name);
+}
+
+/** One `[name]` table or one `[[name]]` block, as a map from option to value. */
+export type SectionElement = Readonly<Record<string, unknown>>;
+
+/** A section's elements. A section that can't repeat has exactly one. */
+export function elementsOf(config: MemberConfig, name: string): readonly SectionElement[] {
+  return isSectionName(name) ? [config[name]].flat() : [];
 }
 
 /** Whether this section configures a service that alerts are sent to, such as `slack`. */

@@ -2,7 +2,7 @@
  * Finds options that are parsed and validated but have no effect in this member. An existing installation may depend on
  * them, so each enabled one is logged at startup, along with what to use instead.
  */
-import { sections, type MemberConfig } from '../config/config.ts';
+import { elementsOf, sections, type MemberConfig } from '../config/config.ts';
 
 const receivers = new Set(['collectd', 'opentsdb']);
 
@@ -18,19 +18,10 @@ function idleSections(config: MemberConfig): readonly string[] {
   return Object.entries(sections).flatMap(([name, { repeats, hasEffect }]) => {
     // `[reporting]` would send usage data to the vendor. Nobody depends on that, so it needs no message.
     if (hasEffect || name === 'reporting') return [];
-    const elements: unknown = Reflect.get(config, name);
-    const isEnabled = [elements].flat().some((element) => isOn(element));
-    const shown = repeats ? `[[${name}]]` : `[${name}]`;
-    return isEnabled ? [`${shown} is enabled but has no effect: ${instead(name)}`] : [];
+    if (!elementsOf(config, name).some(({ enabled }) => enabled === true)) return [];
+    const instead = receivers.has(name) ? insteadOfReceiving : insteadOfScraping;
+    return [`${repeats ? `[[${name}]]` : `[${name}]`} is enabled but has no effect: ${instead}`];
   });
-}
-
-function isOn(element: unknown): boolean {
-  return typeof element === 'object' && element !== null && 'enabled' in element && element.enabled === true;
-}
-
-function instead(name: string): string {
-  return receivers.has(name) ? insteadOfReceiving : insteadOfScraping;
 }
 
 function idleKeys({ http, tls }: MemberConfig): readonly string[] {

@@ -6,20 +6,17 @@
 import { formatGoDuration } from '../../base/duration.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { JsonValue, StoreRows, StoreWrite } from '../../base/store.ts';
+import { isEmpty, unsetList, unsetMap, type Field } from '../../base/config-fields.ts';
+import { elementProblem, listProblem } from '../cross-checks.ts';
 import {
-  checkValue,
-  elementProblem,
-  isEmpty,
+  elementsOf,
   isSectionName,
-  listProblem,
-  readValue,
   sections,
-  unsetList,
-  unsetMap,
-  type Field,
   type MemberConfig,
+  type SectionElement,
   type SectionName,
-} from '../config.ts';
+} from '../schema.ts';
+import { checkValue, readValue } from '../value.ts';
 import {
   isWireList,
   isWireObject,
@@ -73,16 +70,12 @@ export function loadOverrides(rows: StoreRows): {
 }
 
 function overrideOfRow(row: JsonValue): Override | undefined {
-  if (typeof row !== 'object' || row === null || Array.isArray(row)) return undefined;
-  const { section, element, isAdded, options } = row as { readonly [key: string]: JsonValue };
+  if (!isWireObject(row)) return undefined;
+  const { section, element, isAdded, options } = row;
   if (typeof section !== 'string' || !isSectionName(section) || typeof element !== 'string') return undefined;
-  if (typeof options !== 'object' || options === null || Array.isArray(options)) return undefined;
-  return {
-    section,
-    element,
-    isAdded: isAdded === true,
-    options: { ...(options as { readonly [key: string]: JsonValue }) },
-  };
+  return isWireObject(options)
+    ? { section, element, isAdded: isAdded === true, options: plainObject(options) }
+    : undefined;
 }
 
 /** The error for a rejected request. The configuration is unchanged. */
@@ -112,14 +105,12 @@ export function withSection(
   return conflict === null ? ok(config) : err({ status: 500, message: conflict });
 }
 
-type Element = Readonly<Record<string, unknown>>;
-
 function overriddenElements(
   base: MemberConfig,
   overrides: Overrides,
   name: SectionName,
-): Result<readonly Element[], string> {
-  const elements: Element[] = [];
+): Result<readonly SectionElement[], string> {
+  const elements: SectionElement[] = [];
   for (const element of elementsOf(base, name)) {
     const override = overrides.get(overrideKey(name, elementName(name, element)));
     const laid = override === undefined ? ok(element) : lay(name, element, override.options);
@@ -138,9 +129,9 @@ function overriddenElements(
 
 function lay(
   name: SectionName,
-  element: Element,
+  element: SectionElement,
   options: Readonly<Record<string, JsonValue>>,
-): Result<Element, string> {
+): Result<SectionElement, string> {
   const fields = fieldsOf(name);
   const unknown = Object.keys(options).filter((key) => !Object.hasOwn(fields, key));
   if (unknown.length > 0) return err(`unknown options [${unknown.join(' ')}] in section ${name}`);
@@ -193,7 +184,7 @@ export function planOverride(
       `failed to override configuration ${section}/${element}: unknown options [${options.join(' ')}] in section ${section}`,
     );
   }
-  const held = elementsOf(current, section).find((item) => elementName(section, item) === element);
+  const held = findElement(current, section, element);
   const set: Record<string, WireValue> = {};
   for (const [name, value] of Object.entries(action.value.set)) {
     const filled = fillHidden(value, held?.[name] as WireValue | undefined);
@@ -280,9 +271,7 @@ function changedOptions(
   const key = overrideKey(section, element);
   const held = overrides.get(key);
   const place = `failed to override configuration ${section}/${element}`;
-  const isKnown =
-    held !== undefined || elementsOf(base, section).some((item) => elementName(section, item) === element);
-  if (!isKnown) {
+  if (held === undefined && findElement(base, section, element) === undefined) {
     if (Object.keys(action.set).length === 0) return ok(new Map());
     return err(`${place}: unknown options [${Object.keys(action.set).join(' ')}] in section ${section}`);
   }
@@ -318,7 +307,7 @@ function addedElement(base: MemberConfig, overrides: Overrides, section: Section
   if (typeof element !== 'string')
     return err(`failed to apply update: expected ${JSON.stringify(elementKey)} key to be a string`);
   const key = overrideKey(section, element);
-  if (overrides.has(key) || elementsOf(base, section).some((item) => elementName(section, item) === element)) {
+  if (overrides.has(key) || findElement(base, section, element) !== undefined) {
     return err(`failed to apply update: element ${JSON.stringify(element)} of section ${section} exists already`);
   }
   const options = plainObject(add);
@@ -330,7 +319,7 @@ function addedElement(base: MemberConfig, overrides: Overrides, section: Section
  * they are set.
  */
 export function sectionView(config: MemberConfig, section: SectionName): readonly ElementView[] {
-  const elements = [...elementsOf(config, section)].sort((a, b) =>
+  const elements = elementsOf(config, section).toSorted((a, b) =>
     elementName(section, a) < elementName(section, b) ? -1 : 1,
   );
   return elements.map((element) => {
@@ -358,13 +347,11 @@ function shownValue(field: Field<unknown>, value: unknown): WireValue {
   return hideIn(value as WireValue);
 }
 
-function elementsOf(config: MemberConfig, name: SectionName): readonly Element[] {
-  const value: unknown = config[name];
-  const list: readonly unknown[] = Array.isArray(value) ? value : [value];
-  return list.filter((item): item is Element => typeof item === 'object' && item !== null);
+function findElement(config: MemberConfig, section: SectionName, name: string | undefined): SectionElement | undefined {
+  return elementsOf(config, section).find((element) => elementName(section, element) === name);
 }
 
-function elementName(name: SectionName, element: Element): string {
+function elementName(name: SectionName, element: SectionElement): string {
   const { repeats, elementKey } = sections[name];
   const value = repeats && elementKey !== null ? element[elementKey] : '';
   return typeof value === 'string' ? value : '';
