@@ -8,6 +8,10 @@ export function badRequest(message: string): ApiError {
   return { status: 400, message };
 }
 
+export function invalidId(kind: 'task' | 'template' | 'recording' | 'replay', id: string): ApiError {
+  return badRequest(`${kind} ID must contain only letters, numbers, '-', '.' and '_'. ${JSON.stringify(id)}`);
+}
+
 export function notFound(message: string): ApiError {
   return { status: 404, message };
 }

@@ -4,7 +4,7 @@
  */
 import { err, ok, type Result } from '../base/result.ts';
 import type { DefineError, Dbrp, PipelineDefinition } from '../pipeline/definition.ts';
-import { badRequest, notFound, serverError, type ApiError } from './api-error.ts';
+import { badRequest, invalidId, notFound, serverError, type ApiError } from './api-error.ts';
 import {
   noTasks,
   noTemplates,
@@ -23,7 +23,7 @@ export function createTask(catalog: Catalog, body: WireValue, context: ChangeCon
   if (!read.ok) return read;
   const request = read.value;
   const id = request.id === '' ? context.newId() : request.id;
-  if (!isValidId(id)) return err(badRequest(invalidId('task', id)));
+  if (!isValidId(id)) return err(invalidId('task', id));
   if (catalog.tasks.has(id)) return err(badRequest(`task ${id} already exists`));
 
   let script = request.script;
@@ -69,7 +69,7 @@ export function patchTask(
   const original = catalog.tasks.get(id);
   if (original === undefined) return err(notFound('task does not exist, cannot update'));
   const newId = request.id === '' ? id : request.id;
-  if (!isValidId(newId)) return err(badRequest(invalidId('task', newId)));
+  if (!isValidId(newId)) return err(invalidId('task', newId));
 
   const content = patchedContent(catalog, original, request, context);
   if (!content.ok) return content;
@@ -189,10 +189,6 @@ export function startProblem(task: Pick<Task, 'dbrps'>): string | null {
 
 export function defineMessage(error: DefineError): string {
   return error.kind === 'script' ? `invalid TICKscript: ${error.message}` : error.message;
-}
-
-export function invalidId(kind: 'task' | 'template', id: string): string {
-  return `${kind} ID must contain only letters, numbers, '-', '.' and '_'. ${JSON.stringify(id)}`;
 }
 
 function unknownTemplate(id: string): string {

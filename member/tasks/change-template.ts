@@ -1,9 +1,9 @@
 /** Creates, updates and deletes templates. An update is applied to every task that uses the template. */
 import { err, ok, type Result } from '../base/result.ts';
 import type { Dbrp, PipelineDefinition } from '../pipeline/definition.ts';
-import { badRequest, notFound, serverError, type ApiError } from './api-error.ts';
+import { badRequest, invalidId, notFound, serverError, type ApiError } from './api-error.ts';
 import { noTasks, inOrder, type Catalog, type CatalogChange, type ChangeContext, type RunOrder } from './catalog.ts';
-import { compileTask, dbrpsAfter, defineMessage, invalidId, startProblem } from './change-task.ts';
+import { compileTask, dbrpsAfter, defineMessage, startProblem } from './change-task.ts';
 import { isValidId, type Task, type Template } from './task.ts';
 import { readTemplateRequest } from './task-request.ts';
 import type { WireValue } from '../base/wire-value.ts';
@@ -16,7 +16,7 @@ export function createTemplate(
   const read = readTemplateRequest(body);
   if (!read.ok) return read;
   const id = read.value.id === '' ? context.newId() : read.value.id;
-  if (!isValidId(id)) return err(badRequest(invalidId('template', id)));
+  if (!isValidId(id)) return err(invalidId('template', id));
   if (catalog.templates.has(id)) return err(badRequest(`template ${id} already exists`));
   if (read.value.script === '') return err(badRequest('must provide TICKscript'));
   const definition = defineTemplate(read.value.script, context);
@@ -48,7 +48,7 @@ export function patchTemplate(
   const original = catalog.templates.get(id);
   if (original === undefined) return err(notFound('template does not exist, cannot update'));
   const newId = read.value.id === '' ? id : read.value.id;
-  if (!isValidId(newId)) return err(badRequest(invalidId('template', newId)));
+  if (!isValidId(newId)) return err(invalidId('template', newId));
   const script = read.value.script === '' ? original.script : read.value.script;
   const definition = defineTemplate(script, context);
   if (!definition.ok) return definition;

@@ -3,7 +3,7 @@
  * templates.
  */
 import { err, ok, type Result } from '../base/result.ts';
-import type { Dbrp, TaskType } from '../pipeline/definition.ts';
+import type { Dbrp } from '../pipeline/definition.ts';
 import { badRequest, type ApiError } from './api-error.ts';
 import type { TaskStatus } from './task.ts';
 import { readVars, type TaskVars } from './task-vars.ts';
@@ -22,61 +22,58 @@ export interface TaskRequest {
   readonly status: TaskStatus | undefined;
 }
 
-export interface TemplateRequest {
-  readonly id: string;
-  readonly script: string;
-}
-
 export function readTaskRequest(body: WireValue): Result<TaskRequest, ApiError> {
-  if (!isWireObject(body)) return err(badRequest('invalid JSON: expected an object'));
-  const texts = readTexts(body, ['id', 'template-id', 'script']);
-  if (!texts.ok) return texts;
-  const type = readType(body['type']);
-  if (!type.ok) return type;
-  const status = body['status'];
-  if (status !== undefined && status !== null && status !== 'enabled' && status !== 'disabled') {
+  const read = readBody(body, ['id', 'template-id', 'script']);
+  if (!read.ok) return read;
+  const { object, texts } = read.value;
+  const refusal = typeRefusal(object['type']);
+  if (refusal !== null) return err(refusal);
+  const status = object['status'] ?? undefined;
+  if (status !== undefined && status !== 'enabled' && status !== 'disabled') {
     return err(
       badRequest(`invalid JSON: unknown status ${JSON.stringify(describe(status))}, use "enabled" or "disabled"`),
     );
   }
-  const dbrps = readDbrps(body['dbrps']);
+  const dbrps = readDbrps(object['dbrps']);
   if (!dbrps.ok) return dbrps;
-  const vars = readVars(body['vars']);
+  const vars = readVars(object['vars']);
   if (!vars.ok) return err(badRequest(`invalid JSON: ${vars.error}`));
-  return ok({
-    id: texts.value['id'] ?? '',
-    templateId: texts.value['template-id'] ?? '',
-    script: texts.value['script'] ?? '',
-    dbrps: dbrps.value,
-    vars: vars.value,
-    status: status ?? undefined,
-  });
+  const { id, 'template-id': templateId, script } = texts;
+  return ok({ id, templateId, script, dbrps: dbrps.value, vars: vars.value, status });
 }
 
-export function readTemplateRequest(body: WireValue): Result<TemplateRequest, ApiError> {
+export function readTemplateRequest(body: WireValue): Result<Pick<TaskRequest, 'id' | 'script'>, ApiError> {
+  const read = readBody(body, ['id', 'script']);
+  if (!read.ok) return read;
+  const refusal = typeRefusal(read.value.object['type']);
+  return refusal === null ? ok(read.value.texts) : err(refusal);
+}
+
+export interface RequestBody<Name extends string> {
+  readonly object: WireObject;
+  /** The request's string properties. An omitted property is an empty string. */
+  readonly texts: Readonly<Record<Name, string>>;
+}
+
+/** Checks that the body is an object, and that the properties listed in `names` are strings. */
+export function readBody<Name extends string>(
+  body: WireValue,
+  names: readonly Name[],
+): Result<RequestBody<Name>, ApiError> {
   if (!isWireObject(body)) return err(badRequest('invalid JSON: expected an object'));
-  const texts = readTexts(body, ['id', 'script']);
-  if (!texts.ok) return texts;
-  const type = readType(body['type']);
-  if (!type.ok) return type;
-  return ok({ id: texts.value['id'] ?? '', script: texts.value['script'] ?? '' });
-}
-
-function readTexts(body: WireObject, names: readonly string[]): Result<Readonly<Record<string, string>>, ApiError> {
   const texts: Record<string, string> = {};
   for (const name of names) {
     const value = body[name] ?? '';
     if (typeof value !== 'string') return err(badRequest(`invalid JSON: ${name} must be a string`));
     texts[name] = value;
   }
-  return ok(texts);
+  return ok({ object: body, texts: texts as Record<Name, string> });
 }
 
 /** Validates the request's `type`, if given. The value is otherwise ignored, because the script determines the type. */
-function readType(value: WireValue | undefined): Result<TaskType | undefined, ApiError> {
-  if (value === undefined || value === null) return ok(undefined);
-  if (value === 'stream' || value === 'batch') return ok(value);
-  return err(badRequest(`invalid JSON: unknown task type ${JSON.stringify(describe(value))}, use "stream" or "batch"`));
+function typeRefusal(value: WireValue | undefined): ApiError | null {
+  if (value === undefined || value === null || value === 'stream' || value === 'batch') return null;
+  return badRequest(`invalid JSON: unknown task type ${JSON.stringify(describe(value))}, use "stream" or "batch"`);
 }
 
 function readDbrps(value: WireValue | undefined): Result<readonly Dbrp[], ApiError> {

@@ -2,17 +2,12 @@
 import { err, ok, type Result } from '../../base/result.ts';
 import { parseRfc3339 } from '../../base/rfc3339.ts';
 import type { TaskType } from '../../pipeline/definition.ts';
-import { badRequest, type ApiError } from '../api-error.ts';
+import { badRequest, invalidId, type ApiError } from '../api-error.ts';
 import { isValidId } from '../task.ts';
+import { readBody, type RequestBody } from '../task-request.ts';
 import { isWireList, isWireObject, type WireObject, type WireValue } from '../../base/wire-value.ts';
 import type { RecordedWrite } from './recorded-data.ts';
 import type { ReplayClock } from './recording.ts';
-
-export interface RecordStreamRequest {
-  readonly id: string;
-  readonly task: string;
-  readonly stopNs: bigint;
-}
 
 export interface RecordBatchRequest {
   readonly id: string;
@@ -40,34 +35,34 @@ export interface RequestContext {
   readonly newId: () => string;
 }
 
-export function readRecordStream(body: WireValue, context: RequestContext): Result<RecordStreamRequest, ApiError> {
-  const read = readBody(body, ['task'], ['stop']);
+export function readRecordStream(
+  body: WireValue,
+  context: RequestContext,
+): Result<Omit<RecordBatchRequest, 'startNs'>, ApiError> {
+  const read = readTimedBody(body, ['task'], ['stop']);
   if (!read.ok) return read;
-  const id = readId('recording', read.value.body, context);
+  const id = readId('recording', read.value.object, context);
   // Without a stop time, the recording ends as soon as the first point arrives.
-  return id.ok
-    ? ok({ id: id.value, task: read.value.texts['task'] ?? '', stopNs: read.value.times['stop'] ?? earliest })
-    : id;
+  return id.ok ? ok({ id: id.value, task: read.value.texts.task, stopNs: read.value.times.stop ?? earliest }) : id;
 }
 
 export function readRecordBatch(body: WireValue, context: RequestContext): Result<RecordBatchRequest, ApiError> {
-  const read = readBody(body, ['task'], ['start', 'stop']);
+  const read = readTimedBody(body, ['task'], ['start', 'stop']);
   if (!read.ok) return read;
   const { texts, times } = read.value;
-  const id = readId('recording', read.value.body, context);
+  const id = readId('recording', read.value.object, context);
   if (!id.ok) return id;
-  const startNs = times['start'];
+  const startNs = times.start;
   if (startNs === undefined) return err(badRequest('must provide start time'));
-  return ok({ id: id.value, task: texts['task'] ?? '', startNs, stopNs: times['stop'] ?? context.nowNs });
+  return ok({ id: id.value, task: texts.task, startNs, stopNs: times.stop ?? context.nowNs });
 }
 
 export function readRecordQuery(body: WireValue, context: RequestContext): Result<RecordQueryRequest, ApiError> {
-  const read = readBody(body, ['query', 'type', 'cluster'], []);
+  const read = readBody(body, ['query', 'type', 'cluster']);
   if (!read.ok) return read;
-  const { texts } = read.value;
-  const { query = '', type = '', cluster = '' } = texts;
+  const { query, type, cluster } = read.value.texts;
   if (type !== '' && type !== 'stream' && type !== 'batch') return err(badRequest(`unknown TaskType ${type}`));
-  const id = readId('recording', read.value.body, context);
+  const id = readId('recording', read.value.object, context);
   if (!id.ok) return id;
   if (query === '') return err(badRequest('must provide query'));
   // Kapacitor 1.5.4 accepts an empty type and then crashes, so reject it here.
@@ -81,11 +76,11 @@ interface RecordPointsRequest {
 }
 
 export function readRecordPoints(body: WireValue, context: RequestContext): Result<RecordPointsRequest, ApiError> {
-  const read = readBody(body, [], []);
+  const read = readBody(body, []);
   if (!read.ok) return read;
-  const id = readId('recording', read.value.body, context);
+  const id = readId('recording', read.value.object, context);
   if (!id.ok) return id;
-  const given = read.value.body['writes'];
+  const given = read.value.object['writes'];
   const writes: RecordedWrite[] = [];
   for (const write of isWireList(given) ? given : []) {
     const { db, rp, lines } = isWireObject(write) ? write : {};
@@ -101,7 +96,7 @@ export function readReplay(
   context: RequestContext,
 ): Result<ReplayRequest & { readonly recording: string }, ApiError> {
   const read = readReplayBody(body, ['recording'], [], context);
-  return read.ok ? ok({ ...read.value.request, recording: read.value.texts['recording'] ?? '' }) : read;
+  return read.ok ? ok({ ...read.value.request, recording: read.value.texts.recording }) : read;
 }
 
 export function readReplayBatch(
@@ -111,7 +106,7 @@ export function readReplayBatch(
   const read = readReplayBody(body, [], ['start', 'stop'], context);
   if (!read.ok) return read;
   const { request, times } = read.value;
-  return ok({ ...request, startNs: times['start'], stopNs: times['stop'] ?? context.nowNs });
+  return ok({ ...request, startNs: times.start, stopNs: times.stop ?? context.nowNs });
 }
 
 export function readReplayQuery(
@@ -120,63 +115,61 @@ export function readReplayQuery(
 ): Result<ReplayRequest & { readonly query: string; readonly cluster: string }, ApiError> {
   const read = readReplayBody(body, ['query', 'cluster'], [], context);
   if (!read.ok) return read;
-  const { query = '', cluster = '' } = read.value.texts;
+  const { query, cluster } = read.value.texts;
   return query === '' ? err(badRequest('must provide query')) : ok({ ...read.value.request, query, cluster });
 }
 
+/** Go's zero time, in nanoseconds since 1970. */
 const earliest = -62_135_596_800_000_000_000n;
 
-interface ReadBody {
-  readonly body: WireObject;
-  /** The request's string properties. An omitted property is an empty string. */
-  readonly texts: Readonly<Record<string, string>>;
-  /** The request's timestamps. A value is undefined if it was omitted or is Go's zero time. */
-  readonly times: Readonly<Record<string, bigint | undefined>>;
+type TimeName = 'start' | 'stop';
+
+interface TimedBody<Name extends string> extends RequestBody<Name> {
+  /** The request's timestamps. One that was omitted, or is Go's zero time, is missing here. */
+  readonly times: { readonly [Time in TimeName]?: bigint };
 }
 
-function readReplayBody(
+function readReplayBody<Name extends string>(
   body: WireValue,
-  texts: readonly string[],
-  times: readonly string[],
+  texts: readonly Name[],
+  times: readonly TimeName[],
   context: RequestContext,
-): Result<ReadBody & { readonly request: ReplayRequest }, ApiError> {
-  const read = readBody(body, ['task', 'clock', ...texts], times);
+): Result<TimedBody<Name> & { readonly request: ReplayRequest }, ApiError> {
+  const read = readTimedBody(body, ['task', 'clock', ...texts], times);
   if (!read.ok) return read;
-  const { task = '', clock = '' } = read.value.texts;
+  const { task, clock } = read.value.texts;
   if (clock !== '' && clock !== 'fast' && clock !== 'real') return err(badRequest(`unknown Clock ${clock}`));
-  const hasRecordingTime = read.value.body['recording-time'] ?? false;
+  const hasRecordingTime = read.value.object['recording-time'] ?? false;
   if (typeof hasRecordingTime !== 'boolean')
     return err(badRequest('invalid JSON: recording-time must be true or false'));
-  const id = readId('replay', read.value.body, context);
+  const id = readId('replay', read.value.object, context);
   if (!id.ok) return id;
-  const request = { id: id.value, task, hasRecordingTime, clock: clock === 'real' ? clock : 'fast' } as const;
+  const request = { id: id.value, task, hasRecordingTime, clock: clock === 'real' ? 'real' : 'fast' } as const;
   return ok({ ...read.value, request });
 }
 
-function readBody(body: WireValue, texts: readonly string[], times: readonly string[]): Result<ReadBody, ApiError> {
-  if (!isWireObject(body)) return err(badRequest('invalid JSON: expected an object'));
-  const readTexts: Record<string, string> = {};
-  for (const name of texts) {
-    const value = body[name] ?? '';
-    if (typeof value !== 'string') return err(badRequest(`invalid JSON: ${name} must be a string`));
-    readTexts[name] = value;
-  }
-  const readTimes: Record<string, bigint | undefined> = {};
-  for (const name of times) {
-    const value = body[name] ?? null;
+function readTimedBody<Name extends string>(
+  body: WireValue,
+  texts: readonly Name[],
+  timeNames: readonly TimeName[],
+): Result<TimedBody<Name>, ApiError> {
+  const read = readBody(body, texts);
+  if (!read.ok) return read;
+  const times: { [Time in TimeName]?: bigint } = {};
+  for (const name of timeNames) {
+    const value = read.value.object[name] ?? null;
     if (value === null) continue;
     const time = typeof value === 'string' ? parseRfc3339(value) : undefined;
     if (time === undefined)
       return err(badRequest(`invalid JSON: ${name} must be a time such as "2006-01-02T15:04:05Z"`));
-    readTimes[name] = time === earliest ? undefined : time;
+    if (time !== earliest) times[name] = time;
   }
-  return ok({ body, texts: readTexts, times: readTimes });
+  return ok({ ...read.value, times });
 }
 
 function readId(kind: 'recording' | 'replay', body: WireObject, context: RequestContext): Result<string, ApiError> {
   const given = body['id'] ?? '';
   if (typeof given !== 'string') return err(badRequest('invalid JSON: id must be a string'));
   if (given === '') return ok(context.newId());
-  if (isValidId(given)) return ok(given);
-  return err(badRequest(`${kind} ID must contain only letters, numbers, '-', '.' and '_'. ${JSON.stringify(given)}`));
+  return isValidId(given) ? ok(given) : err(invalidId(kind, given));
 }
