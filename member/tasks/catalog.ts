@@ -116,5 +116,7 @@ export function inOrder<T extends { readonly id: string }>(held: ReadonlyMap<str
   return [...held.values()].sort((a, b) => (a.id < b.id ? -1 : a.id > b.id ? 1 : 0));
 }
 
-export const noTasks: ReadonlyMap<string, Task | null> = new Map();
-export const noTemplates: ReadonlyMap<string, Template | null> = new Map();
+/** The entries of a change that stores `item`. If it had a different ID before, the old entry is deleted. */
+export function replaced<T extends { readonly id: string }>(oldId: string, item: T): ReadonlyMap<string, T | null> {
+  return new Map<string, T | null>([[oldId, null]]).set(item.id, item);
+}

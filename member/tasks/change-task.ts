@@ -3,16 +3,9 @@
  * determines the error.
  */
 import { err, ok, type Result } from '../base/result.ts';
-import type { DefineError, Dbrp, PipelineDefinition } from '../pipeline/definition.ts';
+import type { DefineError, PipelineDefinition } from '../pipeline/definition.ts';
 import { badRequest, invalidId, notFound, serverError, type ApiError } from './api-error.ts';
-import {
-  noTasks,
-  noTemplates,
-  type Catalog,
-  type CatalogChange,
-  type ChangeContext,
-  type RunOrder,
-} from './catalog.ts';
+import { replaced, type Catalog, type CatalogChange, type ChangeContext, type RunOrder } from './catalog.ts';
 import { isValidId, type Task } from './task.ts';
 import { readTaskRequest, type TaskRequest } from './task-request.ts';
 import { scriptVars, type TaskVars } from './task-vars.ts';
@@ -90,15 +83,7 @@ export function patchTask(
     modifiedNs: context.nowNs,
     lastEnabledNs: hasStatusChanged && status === 'enabled' ? context.nowNs : original.lastEnabledNs,
   };
-  const tasks = new Map<string, Task | null>(
-    newId === id
-      ? [[id, task]]
-      : [
-          [id, null],
-          [newId, task],
-        ],
-  );
-  return ok(taskChange(newId, tasks, runs));
+  return ok(taskChange(newId, replaced(id, task), runs));
 }
 
 type TaskContent = Pick<Task, 'templateId' | 'type' | 'script' | 'dbrps' | 'vars'>;
@@ -154,8 +139,7 @@ function patchedRuns(original: Task, newId: string, status: Task['status']): rea
  * Deletes a task. Returns undefined if there is no such task, in which case the request succeeds and changes nothing.
  */
 export function deleteTask(catalog: Catalog, id: string): CatalogChange | undefined {
-  const task = catalog.tasks.get(id);
-  if (task === undefined) return undefined;
+  if (!catalog.tasks.has(id)) return undefined;
   return taskChange(id, new Map([[id, null]]), [{ kind: 'stop', task: id }]);
 }
 
@@ -195,22 +179,6 @@ function unknownTemplate(id: string): string {
   return `unknown template ${id}: err: no template exists`;
 }
 
-function taskChange(
-  subject: string,
-  tasks: ReadonlyMap<string, Task | null>,
-  runs: readonly RunOrder[],
-): CatalogChange {
-  return { subject, tasks: tasks.size === 0 ? noTasks : tasks, templates: noTemplates, runs };
-}
-
-/**
- * The task's dbrps after its script has changed. `before` and `after` are the dbrps that the old and the new script
- * declare. If neither declares any, the task keeps `explicit`, the dbrps that were set through the API.
- */
-export function dbrpsAfter(
-  before: readonly Dbrp[],
-  after: readonly Dbrp[],
-  explicit: readonly Dbrp[],
-): readonly Dbrp[] {
-  return before.length > 0 || after.length > 0 ? after : explicit;
+function taskChange(subject: string, tasks: CatalogChange['tasks'], runs: readonly RunOrder[]): CatalogChange {
+  return { subject, tasks, templates: new Map(), runs };
 }

@@ -2,8 +2,8 @@
 import { err, ok, type Result } from '../base/result.ts';
 import type { Dbrp, PipelineDefinition } from '../pipeline/definition.ts';
 import { badRequest, invalidId, notFound, serverError, type ApiError } from './api-error.ts';
-import { noTasks, inOrder, type Catalog, type CatalogChange, type ChangeContext, type RunOrder } from './catalog.ts';
-import { compileTask, dbrpsAfter, defineMessage, startProblem } from './change-task.ts';
+import { inOrder, replaced, type Catalog, type CatalogChange, type ChangeContext, type RunOrder } from './catalog.ts';
+import { compileTask, defineMessage, startProblem } from './change-task.ts';
 import { isValidId, type Task, type Template } from './task.ts';
 import { readTemplateRequest } from './task-request.ts';
 import type { WireValue } from '../base/wire-value.ts';
@@ -28,7 +28,7 @@ export function createTemplate(
     createdNs: context.nowNs,
     modifiedNs: context.nowNs,
   };
-  return ok({ subject: id, tasks: noTasks, templates: new Map([[id, template]]), runs: [] });
+  return ok({ subject: id, tasks: new Map(), templates: new Map([[id, template]]), runs: [] });
 }
 
 /**
@@ -61,17 +61,9 @@ export function patchTemplate(
   if (!moved.ok) {
     const failure = serverError(moved.error);
     if (newId !== id) return err(failure);
-    return ok({ subject: id, tasks: noTasks, templates: new Map([[id, template]]), runs: [], failure });
+    return ok({ subject: id, tasks: new Map(), templates: new Map([[id, template]]), runs: [], failure });
   }
-  const templates = new Map<string, Template | null>(
-    newId === id
-      ? [[id, template]]
-      : [
-          [id, null],
-          [newId, template],
-        ],
-  );
-  return ok({ subject: newId, ...moved.value, templates });
+  return ok({ subject: newId, ...moved.value, templates: replaced(id, template) });
 }
 
 /**
@@ -85,6 +77,8 @@ function tasksOnTemplate(
   context: ChangeContext,
 ): Result<Pick<CatalogChange, 'tasks' | 'runs'>, string> {
   const before = defineTemplate(original.script, context);
+  // If neither the old nor the new script declares dbrps, each task keeps those that were set through the API.
+  const declaresDbrps = dbrps.length > 0 || (before.ok && before.value.dbrps.length > 0);
   const tasks = new Map<string, Task>();
   const runs: RunOrder[] = [];
   for (const task of inOrder(catalog.tasks)) {
@@ -95,7 +89,7 @@ function tasksOnTemplate(
       templateId: template.id,
       script: template.script,
       type: template.type,
-      dbrps: dbrpsAfter(before.ok ? before.value.dbrps : [], dbrps, task.dbrps),
+      dbrps: declaresDbrps ? dbrps : task.dbrps,
       error: isEnabled ? '' : task.error,
     };
     if (isEnabled) {
@@ -112,7 +106,7 @@ function tasksOnTemplate(
 /** Deletes a template. Its tasks stay unchanged. Undefined if there is no such template. */
 export function deleteTemplate(catalog: Catalog, id: string): CatalogChange | undefined {
   if (!catalog.templates.has(id)) return undefined;
-  return { subject: id, tasks: noTasks, templates: new Map([[id, null]]), runs: [] };
+  return { subject: id, tasks: new Map(), templates: new Map([[id, null]]), runs: [] };
 }
 
 export function defineTemplate(
