@@ -8,29 +8,22 @@ export interface IngressCount {
   readonly points: number;
 }
 
-export interface Ingress {
-  count(body: WriteBody, db: string, rp: string): void;
-  /** The counts, in the order in which their first points arrived. */
-  counts(): readonly IngressCount[];
-}
+export class Ingress {
+  private readonly byDatabase = new Map<string, Map<string, Map<string, number>>>();
 
-export function createIngress(): Ingress {
-  const byDatabase = new Map<string, Map<string, Map<string, number>>>();
-  return {
-    count(body, db, rp) {
-      const measurements = child(child(byDatabase, db), rp);
-      for (const block of body.blocks) measurements.set(block.name, (measurements.get(block.name) ?? 0) + block.length);
-    },
-    counts() {
-      const counts: IngressCount[] = [];
-      for (const [db, policies] of byDatabase) {
-        for (const [rp, measurements] of policies) {
-          for (const [measurement, points] of measurements) counts.push({ db, rp, measurement, points });
-        }
-      }
-      return counts;
-    },
-  };
+  count(body: WriteBody, db: string, rp: string): void {
+    const measurements = child(child(this.byDatabase, db), rp);
+    for (const block of body.blocks) measurements.set(block.name, (measurements.get(block.name) ?? 0) + block.length);
+  }
+
+  /** The counts, in the order in which their first points arrived. */
+  counts(): readonly IngressCount[] {
+    return [...this.byDatabase].flatMap(([db, policies]) =>
+      [...policies].flatMap(([rp, measurements]) =>
+        [...measurements].map(([measurement, points]) => ({ db, rp, measurement, points })),
+      ),
+    );
+  }
 }
 
 function child<V>(parent: Map<string, Map<string, V>>, key: string): Map<string, V> {

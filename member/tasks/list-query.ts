@@ -40,14 +40,7 @@ function integer(text: string, otherwise: number): number | undefined {
 export function selectPage<T>(items: Iterable<T>, query: ListQuery, idOf: (item: T) => string): readonly T[] {
   if (query.limit < 0) return [...items];
   const matcher = compileGlob(query.pattern);
-  if (!matcher.ok || query.limit === 0) return [];
-  const page: T[] = [];
-  let matched = 0;
-  for (const item of items) {
-    if (!matcher.value(idOf(item))) continue;
-    if (matched++ < query.offset) continue;
-    page.push(item);
-    if (page.length === query.limit) break;
-  }
-  return page;
+  if (!matcher.ok) return [];
+  const start = Math.max(0, query.offset);
+  return [...items].filter((item) => matcher.value(idOf(item))).slice(start, start + query.limit);
 }

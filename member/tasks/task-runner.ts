@@ -13,7 +13,7 @@ import type { Dbrp, PipelineDefinition } from '../pipeline/definition.ts';
 import type { PipelineEnvironment } from '../pipeline/environment.ts';
 import type { DotView, PipelineRun, RunStats } from '../pipeline/run.ts';
 import { contain, startContained, type ContainedRun } from './contained-run.ts';
-import { createIngress, type Ingress, type IngressCount } from './ingress.ts';
+import { Ingress, type IngressCount } from './ingress.ts';
 
 export interface StartedTask {
   readonly id: string;
@@ -23,8 +23,8 @@ export interface StartedTask {
 export interface TaskFailure {
   readonly task: string;
   readonly error: string;
-  /** The stack trace. Missing if a node reported the error. */
-  readonly stack?: string;
+  /** The stack trace. Undefined if a node reported the error. */
+  readonly stack: string | undefined;
 }
 
 interface Running extends ContainedRun {
@@ -40,7 +40,7 @@ export const backlogLimit = 10_000;
 
 export class TaskRunner {
   private readonly running = new Map<string, Running>();
-  private readonly received: Ingress = createIngress();
+  private readonly received = new Ingress();
   private routes = new Map<string, readonly string[]>();
   private deadline: Millis = never;
   private failures: TaskFailure[] = [];
@@ -221,12 +221,8 @@ export class TaskRunner {
     try {
       work();
     } catch (thrown) {
-      this.fail(id, String(thrown), errorStack(thrown));
+      this.failures.push({ task: id, error: String(thrown), stack: errorStack(thrown) });
     }
-  }
-
-  private fail(task: string, error: string, stack: string | undefined): void {
-    this.failures.push({ task, error, ...(stack === undefined ? {} : { stack }) });
   }
 
   private reroute(): void {
@@ -248,7 +244,7 @@ export class TaskRunner {
     this.running.delete(task.id);
     contain(entry, () => run.close());
     const error = run.error();
-    if (error !== before && error !== null) this.fail(task.id, error, entry.stack);
+    if (error !== before && error !== null) this.failures.push({ task: task.id, error, stack: entry.stack });
     this.reroute();
     this.reschedule();
   }
@@ -262,7 +258,7 @@ export class TaskRunner {
   private settle(entry: Running): void {
     const error = entry.run.error();
     if (error !== null) {
-      this.fail(entry.task.id, error, entry.stack);
+      this.failures.push({ task: entry.task.id, error, stack: entry.stack });
       this.remove(entry);
       return;
     }

@@ -97,12 +97,8 @@ function toInt64(value: WireValue): bigint | undefined {
 
 /** The variables as the API prints them, sorted by name. Descriptions of list items are empty. */
 export function wireVars(vars: TaskVars): { readonly [name: string]: WireValue } {
-  const wire: Record<string, WireValue> = {};
-  for (const name of [...vars.keys()].sort(byteOrder)) {
-    const variable = vars.get(name);
-    if (variable !== undefined) wire[name] = wireVar(variable);
-  }
-  return wire;
+  const sorted = [...vars].sort(([a], [b]) => byteOrder(a, b));
+  return Object.fromEntries(sorted.map(([name, variable]) => [name, wireVar(variable)]));
 }
 
 function wireVar(variable: TaskVar): WireValue {
@@ -112,9 +108,7 @@ function wireVar(variable: TaskVar): WireValue {
 
 /** Converts variables to a store row, in which 64-bit integers are stored as text. */
 export function rowOfVars(vars: TaskVars): JsonValue {
-  const row: Record<string, JsonValue> = {};
-  for (const [name, variable] of vars) row[name] = rowOfVar(variable);
-  return row;
+  return Object.fromEntries([...vars].map(([name, variable]) => [name, rowOfVar(variable)]));
 }
 
 function rowOfVar(variable: TaskVar): JsonValue {
@@ -124,16 +118,13 @@ function rowOfVar(variable: TaskVar): JsonValue {
 }
 
 /** Undefined if the row is invalid. */
-export function varsOfRow(row: JsonValue | undefined): TaskVars | undefined {
-  const read = readVars(integersOfRow(row ?? null));
+export function varsOfRow(row: WireValue | undefined): TaskVars | undefined {
+  const read = readVars(
+    isWireObject(row)
+      ? Object.fromEntries(Object.entries(row).map(([name, held]) => [name, integersOfVar(held)]))
+      : row,
+  );
   return read.ok ? read.value : undefined;
-}
-
-function integersOfRow(row: JsonValue): WireValue {
-  if (!isWireObject(row)) return row;
-  const restored: Record<string, WireValue> = {};
-  for (const [name, variable] of Object.entries(row)) restored[name] = integersOfVar(variable);
-  return restored;
 }
 
 function integersOfVar(variable: WireValue): WireValue {

@@ -1,4 +1,5 @@
 /** Tasks and templates as the member stores them. */
+import { isObject } from '../base/shape.ts';
 import type { JsonValue } from '../base/store.ts';
 import type { Dbrp, TaskType } from '../pipeline/definition.ts';
 import { rowOfVars, varsOfRow, type TaskVars } from './task-vars.ts';
@@ -68,7 +69,7 @@ export function rowOfTask(task: Task): JsonValue {
 export function taskOfRow(row: JsonValue): Task | undefined {
   if (!isWireObject(row)) return undefined;
   const { id, templateId, type, script, dbrps, vars, status, error, created, modified, lastEnabled } = row;
-  const readVars = varsOfRow(isJson(vars) ? vars : undefined);
+  const readVars = varsOfRow(vars);
   if (typeof id !== 'string' || typeof script !== 'string' || readVars === undefined) return undefined;
   if (type !== 'stream' && type !== 'batch') return undefined;
   if (status !== 'enabled' && status !== 'disabled') return undefined;
@@ -107,16 +108,11 @@ export function templateOfRow(row: JsonValue): Template | undefined {
 function dbrpsOfRow(row: unknown): readonly Dbrp[] {
   if (!Array.isArray(row)) return [];
   return row.map((item: unknown) => {
-    const { db, rp } =
-      typeof item === 'object' && item !== null ? (item as { readonly db?: unknown; readonly rp?: unknown }) : {};
+    const { db, rp } = isObject(item) ? item : {};
     return { db: typeof db === 'string' ? db : '', rp: typeof rp === 'string' ? rp : '' };
   });
 }
 
 function nsOfRow(row: unknown): bigint | null {
   return typeof row === 'string' && /^-?\d+$/.test(row) ? BigInt(row) : null;
-}
-
-function isJson(value: unknown): value is JsonValue {
-  return value !== undefined && typeof value !== 'bigint';
 }

@@ -21,7 +21,7 @@ export interface LoadedFile {
  * ignored.
  */
 export function filesToLoad(folder: LoadFolder, names: readonly string[]): readonly LoadedFile[] {
-  const files = names.toSorted(byBytes).flatMap((name) => fileOf(folder, name) ?? []);
+  const files = names.toSorted().flatMap((name) => fileOf(folder, name) ?? []);
   return [
     ...files.filter(({ content }) => content === 'script'),
     ...files.filter(({ content }) => content === 'definition'),
@@ -35,8 +35,4 @@ function fileOf(folder: LoadFolder, name: string): LoadedFile | undefined {
   if (folder === 'templates') return undefined;
   if (extension === 'yaml' || extension === 'yml') return { folder, name, id, content: 'definition', format: 'yaml' };
   return extension === 'json' ? { folder, name, id, content: 'definition', format: 'json' } : undefined;
-}
-
-function byBytes(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0;
 }
