@@ -1,6 +1,5 @@
 import type { Command } from './client/context.ts';
 import { badArguments } from './client/failure.ts';
-import { objectOf } from './client/shape.ts';
 
 export const keyCommand: Command = {
   usage: 'key rotate',
@@ -13,13 +12,13 @@ export const keyCommand: Command = {
   async run(context, args) {
     if (args.length !== 1 || args[0] !== 'rotate')
       throw badArguments(`unknown subcommand ${JSON.stringify(args.join(' '))}: it must be rotate`);
-    const waitingFor = objectOf(await context.connection.json('POST', '/cluster/keys'))['waiting-for'];
+    const waitingFor = (await context.connection.json('POST', '/cluster/keys'))['waiting-for'];
     context.out(rotatedText(Array.isArray(waitingFor) ? waitingFor.map(String) : []));
   },
 };
 
 /** `waitingFor` contains the IDs of members that do not use the new keys yet. */
-export function rotatedText(waitingFor: readonly string[]): string {
+function rotatedText(waitingFor: readonly string[]): string {
   if (waitingFor.length === 0) return 'All members use the new keys. The old ones are no longer accepted.\n';
   return (
     `Created new keys. The old ones are accepted until these members have answered: ${waitingFor.join(', ')}. ` +

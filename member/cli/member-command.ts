@@ -1,6 +1,7 @@
 import type { Command, CommandContext } from './client/context.ts';
 import { badArguments } from './client/failure.ts';
-import { numberOf, objectOf, objectsOf, textOf, type JsonObject } from './client/shape.ts';
+import { fitted, table } from './client/format.ts';
+import { numberOf, objectsOf, textOf, textsOf, type JsonObject } from './client/shape.ts';
 
 export const memberCommand: Command = {
   usage: 'member list | member add RPC-ADDRESS | member remove MEMBER-ID',
@@ -18,7 +19,7 @@ export const memberCommand: Command = {
     switch (subcommand) {
       case 'list':
         if (operand !== undefined) throw badArguments('member list takes no argument');
-        context.out(memberList(objectOf(await context.connection.json('GET', '/cluster'))));
+        context.out(memberList(await context.connection.json('GET', '/cluster')));
         return;
       case 'add':
         if (operand === undefined)
@@ -36,7 +37,7 @@ export const memberCommand: Command = {
 };
 
 async function remove(context: CommandContext, id: string): Promise<void> {
-  const answer = objectOf(await context.connection.json('DELETE', `/cluster/members/${encodeURIComponent(id)}`));
+  const answer = await context.connection.json('DELETE', `/cluster/members/${encodeURIComponent(id)}`);
   context.out(removedText(id, numberOf(answer, 'undelivered'), answer['was-told'] !== false));
 }
 
@@ -59,38 +60,26 @@ export function removedText(id: string, undelivered: number, wasTold: boolean): 
   );
 }
 
-const columns = [
-  { heading: 'Member ID', gap: 4, key: 'id' },
-  { heading: 'Gossip Address', gap: 3, key: 'gossip' },
-  { heading: 'RPC Address', gap: 3, key: 'rpc' },
-  { heading: 'API Address', gap: 3, key: 'api' },
-  { heading: 'Roles', gap: 1, key: 'roles' },
-  { heading: 'Status', gap: 0, key: 'status' },
-] as const;
+/** The gaps match Kapacitor Enterprise's layout (command-lines.md#kapacitorctl). */
+const columns = {
+  'Member ID': fitted({ gap: 4 }),
+  'Gossip Address': fitted({ gap: 3 }),
+  'RPC Address': fitted({ gap: 3 }),
+  'API Address': fitted({ gap: 3 }),
+  Roles: fitted(),
+  Status: 0,
+};
 
-/**
- * Each column is wide enough for its heading plus one space, and for its widest value plus `gap`. The last column is
- * not padded (command-lines.md#kapacitorctl).
- */
 export function memberList(view: JsonObject): string {
-  const members = objectsOf(view['members']);
-  const cells = members.map((member) => columns.map(({ key }) => cell(member, key)));
-  const widths = columns.map(({ heading, gap }, i) =>
-    Math.max(heading.length + 1, ...cells.map((row) => (row[i] ?? '').length + gap)),
-  );
-  const line = (row: readonly string[]): string =>
-    `${row.map((text, i) => (i === columns.length - 1 ? text : text.padEnd(widths[i] ?? 0))).join('')}\n`;
+  const rows = objectsOf(view['members']).map((member) => [
+    ...textsOf(member, 'id', 'gossip', 'rpc', 'api'),
+    Array.isArray(member['roles']) ? member['roles'].join(',') : '',
+    textOf(member, 'status'),
+  ]);
   return [
     `State: ${textOf(view, 'state')}\n`,
     `Cluster ID: ${textOf(view, 'cluster-id')}\n`,
     `Local Member ID: ${textOf(view, 'member-id')}\n`,
-    line(columns.map(({ heading }) => heading)),
-    ...cells.map(line),
+    table(columns, rows),
   ].join('');
-}
-
-function cell(member: JsonObject, key: string): string {
-  if (key !== 'roles') return textOf(member, key);
-  const roles = member['roles'];
-  return Array.isArray(roles) ? roles.join(',') : '';
 }

@@ -6,6 +6,7 @@ import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import { errorText } from '../../base/error-text.ts';
 import { exit, failed, Failure } from './failure.ts';
+import { objectOf, objectsOf, type JsonObject } from './shape.ts';
 
 export interface ConnectionOptions {
   /**
@@ -16,11 +17,15 @@ export interface ConnectionOptions {
   readonly userAgent: string;
 }
 
+/** Parameters that are undefined are not sent. */
+type Query = Readonly<Record<string, string | readonly string[] | undefined>>;
+
 export interface Call {
   readonly method: 'GET' | 'POST' | 'PATCH' | 'PUT' | 'DELETE';
   /** Relative to the base URL, such as `/kapacitor/v1/tasks`. */
   readonly path: string;
-  readonly query?: Readonly<Record<string, string | readonly string[]>>;
+  readonly query?: Query;
+  /** The request body. Properties that are undefined are not sent. */
   readonly json?: unknown;
 }
 
@@ -43,20 +48,25 @@ export class Connection {
   }
 
   /**
-   * Calls a path under `/kapacitor/v1` and returns the JSON response.
+   * Calls a path under `/kapacitor/v1` and returns the JSON object in the response, or an empty object if it has none.
    * @throws Failure with the server's message, or the reason the server could not be reached.
    */
-  async json(method: Call['method'], path: string, more: Pick<Call, 'query' | 'json'> = {}): Promise<unknown> {
+  async json(method: Call['method'], path: string, more: Pick<Call, 'query' | 'json'> = {}): Promise<JsonObject> {
     const reply = await this.call({ method, path: `${base}${path}`, ...more });
     refuse(reply);
-    if (reply.body.length === 0) return null;
+    if (reply.body.length === 0) return {};
     try {
-      return JSON.parse(reply.body.toString('utf8'));
+      return objectOf(JSON.parse(reply.body.toString('utf8')));
     } catch {
       throw failed(
         `the answer from ${this.#url.host} to ${method} ${path} is not JSON: is this the API of a Kapacitor member?`,
       );
     }
+  }
+
+  /** Fetches the list that the response contains under `key`. */
+  async list(path: string, key: string, query: Query): Promise<readonly JsonObject[]> {
+    return objectsOf((await this.json('GET', path, { query }))[key]);
   }
 
   async call(call: Call): Promise<Reply> {
@@ -78,21 +88,11 @@ export class Connection {
     if (body !== null)
       Object.assign(headers, { 'content-type': 'application/json', 'content-length': String(body.length) });
     const { username, password } = this.#url;
-    const credentials =
-      username === '' ? {} : { auth: `${decodeURIComponent(username)}:${decodeURIComponent(password)}` };
+    const auth = username === '' ? undefined : `${decodeURIComponent(username)}:${decodeURIComponent(password)}`;
+    const options = { method: call.method, headers, auth, rejectUnauthorized: !this.#options.skipVerify, signal };
     const send = url.protocol === 'https:' ? httpsRequest : httpRequest;
     return new Promise((resolve, reject) => {
-      const request = send(
-        url,
-        {
-          method: call.method,
-          headers,
-          ...credentials,
-          rejectUnauthorized: !this.#options.skipVerify,
-          ...(signal === undefined ? {} : { signal }),
-        },
-        resolve,
-      );
+      const request = send(url, options, resolve);
       request.on('error', (error) => {
         if (signal?.aborted !== true)
           reject(failed(`cannot reach ${this.#url.protocol}//${this.#url.host}: ${reason(error)}`));
@@ -107,7 +107,7 @@ export class Connection {
     url.password = '';
     url.pathname = `${this.#url.pathname.replace(/\/$/, '')}${call.path}`;
     for (const [name, values] of Object.entries(call.query ?? {})) {
-      for (const value of typeof values === 'string' ? [values] : values) url.searchParams.append(name, value);
+      for (const value of [values ?? []].flat()) url.searchParams.append(name, value);
     }
     return url;
   }
@@ -121,24 +121,20 @@ export function refuse(reply: Reply): void {
 
 function statedError(reply: Reply): string {
   const text = reply.body.toString('utf8').trim();
+  const fallback = text === '' ? `the server answered with status ${reply.status}` : text;
   try {
-    const parsed: unknown = JSON.parse(text);
-    if (typeof parsed === 'object' && parsed !== null && 'error' in parsed && typeof parsed.error === 'string')
-      return parsed.error;
+    const { error } = objectOf(JSON.parse(text));
+    return typeof error === 'string' ? error : fallback;
   } catch {
     // Errors from /write and from proxies are plain text and are shown unchanged.
-    return text === '' ? `the server answered with status ${reply.status}` : text;
+    return fallback;
   }
-  return text === '' ? `the server answered with status ${reply.status}` : text;
 }
 
 function parseUrl(text: string): URL {
-  let url: URL;
-  try {
-    url = new URL(text);
-  } catch {
+  if (!URL.canParse(text))
     throw new Failure(exit.badUrl, `malformed URL ${JSON.stringify(text)}: it must look like http://host:9092`);
-  }
+  const url = new URL(text);
   if (url.protocol !== 'http:' && url.protocol !== 'https:') {
     throw new Failure(
       exit.badUrl,

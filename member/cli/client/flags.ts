@@ -3,7 +3,7 @@
  * `=false`. Parsing stops at the first argument that is not a flag, unless `interleaved` allows flags anywhere.
  */
 import { parseGoBool } from '../../base/go-bool.ts';
-import { badArguments } from './failure.ts';
+import { badArguments, failed } from './failure.ts';
 
 export type FlagKind = 'text' | 'texts' | 'bool';
 export type FlagSpec = Readonly<Record<string, FlagKind>>;
@@ -19,11 +19,7 @@ export interface ParsedFlags {
 }
 
 /** @throws Failure with exit code 2 for an unknown flag or a missing value. */
-export function parseFlags(
-  args: readonly string[],
-  spec: FlagSpec,
-  options: { readonly interleaved: boolean },
-): ParsedFlags {
+export function parseFlags(args: readonly string[], spec: FlagSpec, options = { interleaved: false }): ParsedFlags {
   const text = new Map<string, string>();
   const texts = new Map<string, string[]>();
   const bool = new Set<string>();
@@ -57,6 +53,13 @@ export function parseFlags(
     else texts.set(name, [...(texts.get(name) ?? []), value]);
   }
   return { text, texts, bool, words };
+}
+
+/** @throws Failure with exit code 3 if the flag is missing or empty. */
+export function requiredFlag(flags: ParsedFlags, name: string): string {
+  const value = flags.text.get(name);
+  if (value === undefined || value === '') throw failed(`-${name} must be given`);
+  return value;
 }
 
 /**

@@ -1,20 +1,34 @@
 /** Formats cells, dates and sizes like Kapacitor 1.5.4 (command-lines.md#tables). */
 
+import { textOf, type JsonObject } from './shape.ts';
+
 const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 const two = (value: number): string => String(value).padStart(2, '0');
 
-/** Formats a row of left-aligned cells. The last cell is not padded. */
+/** A column's width, or a function that calculates it from the column's heading and values. */
+type Width = number | ((heading: string, values: readonly string[]) => number);
+
+/** Makes a column wide enough for its heading plus one space, and for its longest value plus `gap` spaces. */
+export function fitted({ gap = 1, atLeast = 0 } = {}): Width {
+  return (heading, values) => Math.max(atLeast, lengthOf(heading) + 1, ...values.map((text) => lengthOf(text) + gap));
+}
+
+/** Formats a table. `columns` maps each heading to its width. The last column is not padded, so its width is 0. */
+export function table(columns: Readonly<Record<string, Width>>, rows: readonly (readonly string[])[]): string {
+  const valuesOf = (column: number): string[] => rows.map((cells) => cells[column] ?? '');
+  const widths = Object.entries(columns).map(([heading, width], i) =>
+    typeof width === 'number' ? width : width(heading, valuesOf(i)),
+  );
+  return [Object.keys(columns), ...rows].map((cells) => row(cells, widths)).join('');
+}
+
+/** Formats a row of left-aligned cells. Cells beyond `widths` are not padded. */
 export function row(cells: readonly string[], widths: readonly number[]): string {
-  return `${cells.map((cell, i) => (i === cells.length - 1 ? cell : pad(cell, widths[i] ?? 0))).join('')}\n`;
+  return `${cells.map((cell, i) => cell + ' '.repeat(Math.max(0, (widths[i] ?? 0) - lengthOf(cell)))).join('')}\n`;
 }
 
-function pad(cell: string, width: number): string {
-  return cell + ' '.repeat(Math.max(0, width - Array.from(cell).length));
-}
-
-/** The column width: the longest text among the heading and values, plus one. */
-export function widest(heading: string, values: readonly string[]): number {
-  return Math.max(...[heading, ...values].map((text) => Array.from(text).length)) + 1;
+function lengthOf(text: string): number {
+  return Array.from(text).length;
 }
 
 /** Formats a date like `23 Nov 26 06:41 UTC`, in this process's time zone. */
@@ -51,6 +65,6 @@ export function decimalSize(bytes: number): string {
 }
 
 /** Formats databases and retention policies as `["db"."rp" "db"."rp"]`. */
-export function dbrpList(dbrps: readonly { readonly db: string; readonly rp: string }[]): string {
-  return `[${dbrps.map(({ db, rp }) => `${JSON.stringify(db)}.${JSON.stringify(rp)}`).join(' ')}]`;
+export function dbrpList(dbrps: readonly JsonObject[]): string {
+  return `[${dbrps.map((dbrp) => `${JSON.stringify(textOf(dbrp, 'db'))}.${JSON.stringify(textOf(dbrp, 'rp'))}`).join(' ')}]`;
 }

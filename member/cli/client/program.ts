@@ -2,13 +2,12 @@
  * Shared by both command-line programs: common options, environment variables, help, exit codes, and one-line error
  * messages.
  */
-import { readFileSync, writeFileSync } from 'node:fs';
-import { setTimeout as delay } from 'node:timers/promises';
 import { errorText } from '../../base/error-text.ts';
+import { ownOf } from '../../base/own-members.ts';
 import { Connection } from './connection.ts';
-import type { Command, CommandContext } from './context.ts';
+import type { Command } from './context.ts';
 import { endWhenCutOff } from './cut-off.ts';
-import { exit, failed, Failure } from './failure.ts';
+import { exit, Failure } from './failure.ts';
 import { parseBool, parseFlags } from './flags.ts';
 
 export interface Program {
@@ -44,20 +43,27 @@ async function run(program: Program, args: readonly string[]): Promise<void> {
     process.stderr.write(`${usage(program)}\n`);
     return;
   }
-  const flags = program.optionsAnywhere ? splitOptions(args) : parseFlags(args, clientFlags, { interleaved: false });
+  const flags = parseFlags(args, clientFlags, { interleaved: program.optionsAnywhere });
   const skipVerify = flags.bool.has('skipVerify') || unsafeSsl();
   const [name, ...rest] = flags.words;
   if (name === undefined) throw new Failure(exit.noCommand, usage(program));
   if (name === 'help') return help(program, rest);
-  const command = Object.hasOwn(program.commands, name) ? program.commands[name] : undefined;
-  if (command === undefined)
-    throw new Failure(exit.noCommand, `unknown command ${JSON.stringify(name)}\n${usage(program)}`);
+  const command = commandNamed(program, name);
   const connection = new Connection({
     url: memberUrl(flags.text.get('url'), process.env),
     skipVerify,
     userAgent: program.userAgent,
   });
-  await command.run(contextFor(connection), rest);
+  const interrupt = new AbortController();
+  for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => interrupt.abort());
+  await command.run({ connection, out: (text) => process.stdout.write(text), interrupted: interrupt.signal }, rest);
+}
+
+function commandNamed(program: Program, name: string): Command {
+  const command = ownOf(program.commands, name);
+  if (command === undefined)
+    throw new Failure(exit.noCommand, `unknown command ${JSON.stringify(name)}\n${usage(program)}`);
+  return command;
 }
 
 /**
@@ -80,14 +86,6 @@ export function memberUrl(
   return url.href;
 }
 
-/**
- * Separates the common options, which may appear anywhere, from the other arguments. The other arguments keep their
- * order.
- */
-function splitOptions(args: readonly string[]): ReturnType<typeof parseFlags> {
-  return parseFlags(args, clientFlags, { interleaved: true });
-}
-
 function unsafeSsl(): boolean {
   const word = process.env['KAPACITOR_UNSAFE_SSL'];
   if (word === undefined || word === '') return false;
@@ -105,14 +103,9 @@ function unsafeSsl(): boolean {
 function help(program: Program, words: readonly string[]): void {
   const [name, ...more] = words;
   if (name === undefined || more.length > 0) throw new Failure(exit.noCommand, usage(program));
-  const command = Object.hasOwn(program.commands, name) ? program.commands[name] : undefined;
-  if (command === undefined && name !== 'help')
-    throw new Failure(exit.noCommand, `unknown command ${JSON.stringify(name)}\n${usage(program)}`);
-  const text =
-    command === undefined
-      ? `Usage: ${program.name} help [command]`
-      : `Usage: ${program.name} ${command.usage}\n\n${command.help}`;
-  process.stderr.write(`${text}\n`);
+  const command = name === 'help' ? undefined : commandNamed(program, name);
+  const text = command === undefined ? 'help [command]' : `${command.usage}\n\n${command.help}`;
+  process.stderr.write(`Usage: ${program.name} ${text}\n`);
 }
 
 function usage(program: Program): string {
@@ -130,39 +123,4 @@ function usage(program: Program): string {
     '  -url URL      URL of the member (http or https); default: KAPACITOR_URL, then http://localhost:9092',
     '  -skipVerify   do not verify the certificate of an https URL; default: KAPACITOR_UNSAFE_SSL',
   ].join('\n');
-}
-
-function contextFor(connection: Connection): CommandContext {
-  const interrupt = new AbortController();
-  for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => interrupt.abort());
-  return {
-    connection,
-    out: (text) => process.stdout.write(text),
-    warn: (line) => process.stderr.write(`${line}\n`),
-    readTextFile(path) {
-      try {
-        return readFileSync(path, 'utf8');
-      } catch (error) {
-        throw failed(`cannot read ${path}: ${errorText(error)}`);
-      }
-    },
-    writeFile(path, body) {
-      try {
-        // A backup contains the cluster's key, so only the file's owner may read it.
-        writeFileSync(path, body, { mode: 0o600 });
-      } catch (error) {
-        throw failed(`cannot write ${path}: ${errorText(error)}`);
-      }
-    },
-    nowMs: () => Date.now(),
-    async wait(ms) {
-      try {
-        await delay(ms, undefined, { signal: interrupt.signal });
-      } catch (error) {
-        // Ctrl-C aborts the wait. That is not an error here, because each command checks for the interrupt itself.
-        if (!interrupt.signal.aborted) throw error;
-      }
-    },
-    interrupted: interrupt.signal,
-  };
 }

@@ -3,6 +3,7 @@
  * still print lists when the server runs a different version.
  */
 import { isObject } from '../../base/shape.ts';
+
 export type JsonObject = Readonly<Record<string, unknown>>;
 
 export function objectOf(value: unknown): JsonObject {
@@ -16,6 +17,10 @@ export function objectsOf(value: unknown): readonly JsonObject[] {
 export function textOf(object: JsonObject, key: string): string {
   const value = object[key];
   return typeof value === 'string' ? value : '';
+}
+
+export function textsOf(object: JsonObject, ...keys: readonly string[]): string[] {
+  return keys.map((key) => textOf(object, key));
 }
 
 export function numberOf(object: JsonObject, key: string): number {

@@ -1,10 +1,10 @@
 import { errorText } from '../../base/error-text.ts';
 import { isObject } from '../../base/shape.ts';
 import type { Command, CommandContext } from '../client/context.ts';
-import { badArguments, failed, Failure } from '../client/failure.ts';
+import { badArguments, failed } from '../client/failure.ts';
 import { parseFlags, type ParsedFlags } from '../client/flags.ts';
 import { objectOf, selfOf, textOf, type JsonObject } from '../client/shape.ts';
-import { readObjectFile } from './files.ts';
+import { readObjectFile, readTextFile } from './files.ts';
 
 const taskFlags = {
   tick: 'text',
@@ -31,13 +31,11 @@ export const define: Command = {
   async run(context, args) {
     const [id, ...rest] = args;
     if (id === undefined || id.startsWith('-')) throw badArguments('no task ID given: it must come right after define');
-    // Kapacitor 1.5.4 also accepts one extra word after a final `-no-reload`, as in `-no-reload x`. The word is
-    // ignored, and the flag is set.
-    const flags = parseFlags(joinedNoReload(rest), taskFlags, { interleaved: false });
+    const flags = parseFlags(endsWithIgnoredWord(rest) ? rest.slice(0, -1) : rest, taskFlags);
     if (flags.words.length > 0)
       throw failed(`unexpected argument ${JSON.stringify(flags.words[0])}: flags must come after the single task ID`);
     const file = flags.text.get('file');
-    const wanted = file === undefined ? fromFlags(context, flags) : fromFile(context, file, id);
+    const wanted = file === undefined ? fromFlags(flags) : fromFile(file, id);
     const existing = await find(context, `/tasks/${encodeURIComponent(id)}`);
     if (existing === null) {
       await context.connection.json('POST', '/tasks', { json: { id, ...wanted, status: 'disabled' } });
@@ -51,40 +49,29 @@ export const define: Command = {
   },
 };
 
-function joinedNoReload(words: readonly string[]): string[] {
-  const joined: string[] = [];
-  for (let i = 0; i < words.length; i++) {
-    const word = words[i] ?? '';
-    const next = words[i + 1];
-    const takesNext =
-      /^--?no-reload$/.test(word) && next !== undefined && !next.startsWith('-') && i + 2 === words.length;
-    joined.push(takesNext ? `${word}=true` : word);
-    if (takesNext) i++;
-  }
-  return joined;
+/** Kapacitor 1.5.4 accepts and ignores one extra word after a final `-no-reload`, as in `-no-reload x`. */
+function endsWithIgnoredWord(words: readonly string[]): boolean {
+  return /^--?no-reload$/.test(words.at(-2) ?? '') && words.at(-1)?.startsWith('-') === false;
 }
 
-function fromFlags(context: CommandContext, flags: ParsedFlags): JsonObject {
-  const dbrps = (flags.texts.get('dbrp') ?? []).map(parseDbrp);
+function fromFlags(flags: ParsedFlags): JsonObject {
   const tick = flags.text.get('tick');
   const vars = flags.text.get('vars');
-  const template = flags.text.get('template');
-  const type = flags.text.get('type');
   return {
-    ...(template === undefined ? {} : { 'template-id': template }),
-    ...(type === undefined ? {} : { type }),
-    ...(dbrps.length === 0 ? {} : { dbrps }),
-    ...(tick === undefined ? {} : { script: context.readTextFile(tick) }),
-    ...(vars === undefined ? {} : { vars: varsOf(context, vars) }),
+    'template-id': flags.text.get('template'),
+    type: flags.text.get('type'),
+    dbrps: flags.texts.get('dbrp')?.map(parseDbrp),
+    script: tick === undefined ? undefined : readTextFile(tick),
+    vars: vars === undefined ? undefined : varsOf(vars),
   };
 }
 
-function varsOf(context: CommandContext, path: string): unknown {
+function varsOf(path: string): unknown {
+  const text = readTextFile(path);
   let value: unknown;
   try {
-    value = JSON.parse(context.readTextFile(path));
+    value = JSON.parse(text);
   } catch (error) {
-    if (error instanceof Failure) throw error;
     throw failed(`${path}: ${errorText(error)}`);
   }
   const inner = isObject(value) ? value['vars'] : undefined;
@@ -93,17 +80,13 @@ function varsOf(context: CommandContext, path: string): unknown {
   return isObject(inner) && typeof inner['type'] !== 'string' ? inner : value;
 }
 
-function fromFile(context: CommandContext, path: string, id: string): JsonObject {
-  const file = readObjectFile(context, path);
+function fromFile(path: string, id: string): JsonObject {
+  const file = readObjectFile(path);
   const named = textOf(file, 'id');
   if (named !== '' && named !== id)
     throw failed(`${path}: its id ${JSON.stringify(named)} does not match the given ID ${JSON.stringify(id)}`);
-  const { 'template-id': template, dbrps, vars, script, type } = file;
-  return Object.fromEntries(
-    Object.entries({ 'template-id': template, dbrps, vars, script, type }).filter(
-      ([, value]) => value !== undefined && value !== null,
-    ),
-  );
+  const keys = ['template-id', 'dbrps', 'vars', 'script', 'type'];
+  return Object.fromEntries(keys.map((key) => [key, file[key] ?? undefined]));
 }
 
 /**
@@ -121,7 +104,7 @@ export function parseDbrp(text: string): { readonly db: string; readonly rp: str
 async function find(context: CommandContext, path: string): Promise<JsonObject | null> {
   const reply = await context.connection.call({ method: 'GET', path: `/kapacitor/v1${path}` });
   if (reply.status === 404) return null;
-  if (reply.status !== 200) return objectOf(await context.connection.json('GET', path));
+  if (reply.status !== 200) return context.connection.json('GET', path);
   return objectOf(JSON.parse(reply.body.toString('utf8')));
 }
 
@@ -132,13 +115,7 @@ export const defineTemplate: Command = {
     const [id, ...rest] = args;
     if (id === undefined || id.startsWith('-'))
       throw badArguments('no template ID given: it must come right after define-template');
-    const flags = parseFlags(rest, { tick: 'text', type: 'text' }, { interleaved: false });
-    const tick = flags.text.get('tick');
-    const type = flags.text.get('type');
-    const wanted = {
-      ...(type === undefined ? {} : { type }),
-      ...(tick === undefined ? {} : { script: context.readTextFile(tick) }),
-    };
+    const wanted = fromFlags(parseFlags(rest, { tick: 'text', type: 'text' }));
     const existing = await find(context, `/templates/${encodeURIComponent(id)}`);
     if (existing === null) await context.connection.json('POST', '/templates', { json: { id, ...wanted } });
     else await context.connection.json('PATCH', selfOf(existing), { json: wanted });
@@ -152,7 +129,7 @@ export const defineTopicHandler: Command = {
     const [path, ...surplus] = args;
     if (path === undefined) throw badArguments('no handler file given');
     if (surplus.length > 0) throw badArguments(`too many arguments: ${surplus.join(' ')}`);
-    const { topic, ...handler } = readObjectFile(context, path);
+    const { topic, ...handler } = readObjectFile(path);
     if (typeof topic !== 'string' || topic === '') throw failed(`${path}: topic must be the name of a topic`);
     if (typeof handler['id'] !== 'string' || handler['id'] === '')
       throw failed(`${path}: id must be the name of the handler`);

@@ -1,43 +1,47 @@
+/** Fetches the objects whose IDs match the patterns on a command line. */
 import type { CommandContext } from '../client/context.ts';
-import { objectOf, objectsOf, type JsonObject } from '../client/shape.ts';
+import type { JsonObject } from '../client/shape.ts';
+
+type Found = Promise<readonly JsonObject[]>;
 
 const pageSize = 100;
 
-/** Reads all objects that match a pattern, a hundred at a time. */
-export async function allOf(
-  context: CommandContext,
+/** Reads the matching objects, a hundred at a time. */
+export function allOf(
+  { connection }: CommandContext,
   kind: 'tasks' | 'templates' | 'recordings' | 'replays',
-  pattern: string,
+  patterns: readonly string[],
   fields: readonly string[] = [],
-): Promise<JsonObject[]> {
-  const all: JsonObject[] = [];
-  for (;;) {
-    const query = {
-      pattern,
-      offset: String(all.length),
-      limit: String(pageSize),
-      ...(fields.length > 0 ? { fields } : {}),
-    };
-    const page = objectsOf(objectOf(await context.connection.json('GET', `/${kind}`, { query }))[kind]);
-    all.push(...page);
-    if (page.length < pageSize) return all;
-  }
+): Found {
+  return forEachPattern(patterns, async (pattern) => {
+    const all: JsonObject[] = [];
+    for (;;) {
+      const query = { pattern, offset: String(all.length), limit: String(pageSize), fields: ['link', ...fields] };
+      const page = await connection.list(`/${kind}`, kind, query);
+      all.push(...page);
+      if (page.length < pageSize) return all;
+    }
+  });
 }
 
-/** The topics that match a pattern. */
-export async function topicsOf(context: CommandContext, pattern: string): Promise<readonly JsonObject[]> {
-  return objectsOf(
-    objectOf(await context.connection.json('GET', '/alerts/topics', { query: { pattern, 'min-level': 'OK' } }))[
-      'topics'
-    ],
+export function topicsOf({ connection }: CommandContext, patterns: readonly string[]): Found {
+  return forEachPattern(patterns, (pattern) =>
+    connection.list('/alerts/topics', 'topics', { pattern, 'min-level': 'OK' }),
   );
 }
 
-export async function handlersOf(
-  context: CommandContext,
-  topic: string,
-  pattern: string,
-): Promise<readonly JsonObject[]> {
+export function handlersOf({ connection }: CommandContext, topic: string, patterns: readonly string[]): Found {
   const path = `/alerts/topics/${encodeURIComponent(topic)}/handlers`;
-  return objectsOf(objectOf(await context.connection.json('GET', path, { query: { pattern } }))['handlers']);
+  return forEachPattern(patterns, (pattern) => connection.list(path, 'handlers', { pattern }));
+}
+
+export function servicesOf({ connection }: CommandContext, patterns: readonly string[]): Found {
+  return forEachPattern(patterns, (pattern) => connection.list('/service-tests', 'services', { pattern }));
+}
+
+/** Without any pattern, everything matches. A command that changes or deletes objects must therefore require one. */
+async function forEachPattern(patterns: readonly string[], find: (pattern: string) => Found): Found {
+  const found: JsonObject[] = [];
+  for (const pattern of patterns.length === 0 ? [''] : patterns) found.push(...(await find(pattern)));
+  return found;
 }

@@ -1,55 +1,32 @@
-import type { Command, CommandContext } from '../client/context.ts';
+import { ownOf } from '../../base/own-members.ts';
+import type { Command } from '../client/context.ts';
 import { badArguments, failed } from '../client/failure.ts';
-import { parseFlags, type ParsedFlags } from '../client/flags.ts';
-import { influxDurationMs, rangeOf, startWork } from './work.ts';
+import { parseFlags, requiredFlag, type FlagSpec, type ParsedFlags } from '../client/flags.ts';
+import type { JsonObject } from '../client/shape.ts';
+import { influxDurationMs, rangeFlags, rangeOf, startWork } from './work.ts';
 
-type Kind = (context: CommandContext, args: readonly string[]) => Promise<void>;
-
-const shared = { 'no-wait': 'bool', 'recording-id': 'text' } as const;
-
-const kinds: Readonly<Record<string, Kind>> = {
-  async stream(context, args) {
-    const flags = parseFlags(args, { ...shared, task: 'text', duration: 'text' }, { interleaved: false });
-    const task = needed(flags, 'task');
-    const durationMs = influxDurationMs(needed(flags, 'duration'), 'duration');
-    const stop = new Date(context.nowMs() + durationMs).toISOString();
-    await startWork(context, '/recordings/stream', { ...recordingId(flags), task, stop }, !flags.bool.has('no-wait'));
+/** For each kind of recording: its own flags, and the request body that they produce. */
+const kinds: Readonly<Record<string, { readonly flags: FlagSpec; body(flags: ParsedFlags): JsonObject }>> = {
+  stream: {
+    flags: { task: 'text', duration: 'text' },
+    body: (flags) => ({
+      task: requiredFlag(flags, 'task'),
+      stop: new Date(Date.now() + influxDurationMs(requiredFlag(flags, 'duration'), 'duration')).toISOString(),
+    }),
   },
-  async batch(context, args) {
-    const flags = parseFlags(
-      args,
-      { ...shared, task: 'text', start: 'text', past: 'text', stop: 'text' },
-      { interleaved: false },
-    );
-    const task = needed(flags, 'task');
-    const range = rangeOf(context, flags.text.get('start'), flags.text.get('past'), flags.text.get('stop'));
-    await startWork(
-      context,
-      '/recordings/batch',
-      { ...recordingId(flags), task, ...range },
-      !flags.bool.has('no-wait'),
-    );
+  batch: {
+    flags: { task: 'text', ...rangeFlags },
+    body: (flags) => ({ task: requiredFlag(flags, 'task'), ...rangeOf(flags) }),
   },
-  async query(context, args) {
-    const flags = parseFlags(args, { ...shared, query: 'text', type: 'text', cluster: 'text' }, { interleaved: false });
-    const query = needed(flags, 'query');
-    const type = needed(flags, 'type');
-    const cluster = flags.text.get('cluster');
-    const body = { ...recordingId(flags), query, type, ...(cluster === undefined ? {} : { cluster }) };
-    await startWork(context, '/recordings/query', body, !flags.bool.has('no-wait'));
+  query: {
+    flags: { query: 'text', type: 'text', cluster: 'text' },
+    body: (flags) => ({
+      query: requiredFlag(flags, 'query'),
+      type: requiredFlag(flags, 'type'),
+      cluster: flags.text.get('cluster'),
+    }),
   },
 };
-
-function recordingId(flags: ParsedFlags): { readonly id?: string } {
-  const id = flags.text.get('recording-id');
-  return id === undefined ? {} : { id };
-}
-
-function needed(flags: ParsedFlags, name: string): string {
-  const value = flags.text.get(name);
-  if (value === undefined || value === '') throw failed(`-${name} must be given`);
-  return value;
-}
 
 export const record: Command = {
   usage: 'record stream|batch|query FLAGS',
@@ -66,8 +43,12 @@ export const record: Command = {
   async run(context, args) {
     const [kind, ...rest] = args;
     if (kind === undefined) throw badArguments('no kind given: it must be stream, batch or query');
-    const start = Object.hasOwn(kinds, kind) ? kinds[kind] : undefined;
-    if (start === undefined) throw failed(`cannot record ${JSON.stringify(kind)}: it must be stream, batch or query`);
-    await start(context, rest);
+    const known = ownOf(kinds, kind);
+    if (known === undefined) throw failed(`cannot record ${JSON.stringify(kind)}: it must be stream, batch or query`);
+    const flags = parseFlags(rest, { 'no-wait': 'bool', 'recording-id': 'text', ...known.flags });
+    await startWork(context, `/recordings/${kind}`, flags, {
+      id: flags.text.get('recording-id'),
+      ...known.body(flags),
+    });
   },
 };

@@ -1,7 +1,8 @@
 import type { Command, CommandContext } from '../client/context.ts';
 import { badArguments, failed } from '../client/failure.ts';
-import { parseFlags, type FlagSpec, type ParsedFlags } from '../client/flags.ts';
-import { rangeOf, startWork } from './work.ts';
+import { parseFlags, requiredFlag, type ParsedFlags } from '../client/flags.ts';
+import type { JsonObject } from '../client/shape.ts';
+import { rangeFlags, rangeOf, startWork } from './work.ts';
 
 const shared = {
   'real-clock': 'bool',
@@ -20,8 +21,8 @@ export const replay: Command = {
     '  -rec-time     keep the recorded times (default: shift them so that the first point is now)',
   ].join('\n'),
   async run(context, args) {
-    const flags = flagsOf(args, { recording: 'text' });
-    await start(context, '/replays', { ...common(flags), recording: needed(flags, 'recording') }, flags);
+    const flags = parseFlags(args, { ...shared, recording: 'text' });
+    await startWork(context, '/replays', flags, { ...common(flags), recording: requiredFlag(flags, 'recording') });
   },
 };
 
@@ -43,44 +44,21 @@ export const replayLive: Command = {
 };
 
 async function batch(context: CommandContext, args: readonly string[]): Promise<void> {
-  const flags = flagsOf(args, { start: 'text', past: 'text', stop: 'text' });
-  const body = common(flags);
-  const range = rangeOf(context, flags.text.get('start'), flags.text.get('past'), flags.text.get('stop'));
-  await start(context, '/replays/batch', { ...body, ...range }, flags);
+  const flags = parseFlags(args, { ...shared, ...rangeFlags });
+  await startWork(context, '/replays/batch', flags, { ...common(flags), ...rangeOf(flags) });
 }
 
 async function query(context: CommandContext, args: readonly string[]): Promise<void> {
-  const flags = flagsOf(args, { query: 'text', cluster: 'text' });
-  const cluster = flags.text.get('cluster');
-  const body = { ...common(flags), query: needed(flags, 'query'), ...(cluster === undefined ? {} : { cluster }) };
-  await start(context, '/replays/query', body, flags);
+  const flags = parseFlags(args, { ...shared, query: 'text', cluster: 'text' });
+  const body = { ...common(flags), query: requiredFlag(flags, 'query'), cluster: flags.text.get('cluster') };
+  await startWork(context, '/replays/query', flags, body);
 }
 
-function flagsOf(args: readonly string[], more: FlagSpec): ParsedFlags {
-  return parseFlags(args, { ...shared, ...more }, { interleaved: false });
-}
-
-function common(flags: ParsedFlags): Readonly<Record<string, unknown>> {
-  const id = flags.text.get('replay-id');
+function common(flags: ParsedFlags): JsonObject {
   return {
-    ...(id === undefined ? {} : { id }),
-    task: needed(flags, 'task'),
+    id: flags.text.get('replay-id'),
+    task: requiredFlag(flags, 'task'),
     'recording-time': flags.bool.has('rec-time'),
     clock: flags.bool.has('real-clock') ? 'real' : 'fast',
   };
-}
-
-function start(
-  context: CommandContext,
-  path: string,
-  body: Readonly<Record<string, unknown>>,
-  flags: ParsedFlags,
-): Promise<void> {
-  return startWork(context, path, body, !flags.bool.has('no-wait'));
-}
-
-function needed(flags: ParsedFlags, name: string): string {
-  const value = flags.text.get(name);
-  if (value === undefined || value === '') throw failed(`-${name} must be given`);
-  return value;
 }

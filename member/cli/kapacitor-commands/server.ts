@@ -1,8 +1,11 @@
+import { writeFileSync } from 'node:fs';
+import { errorText } from '../../base/error-text.ts';
 import type { Command } from '../client/context.ts';
 import { badArguments, failed } from '../client/failure.ts';
 import { refuse } from '../client/connection.ts';
-import { row, widest } from '../client/format.ts';
-import { numberOf, objectOf, objectsOf, selfOf, textOf, type JsonObject } from '../client/shape.ts';
+import { fitted, row, table } from '../client/format.ts';
+import { numberOf, objectOf, selfOf, textOf, textsOf, type JsonObject } from '../client/shape.ts';
+import { servicesOf } from './pages.ts';
 
 export const level: Command = {
   usage: 'level debug|info|error',
@@ -20,7 +23,7 @@ export const stats: Command = {
   async run(context, args) {
     const [kind] = args;
     if (kind === undefined) throw failed('no kind given: it must be general or ingress');
-    const vars = objectOf(await context.connection.json('GET', '/debug/vars'));
+    const vars = await context.connection.json('GET', '/debug/vars');
     if (kind === 'general') context.out(general(vars));
     if (kind === 'ingress') context.out(ingress(vars));
   },
@@ -45,20 +48,11 @@ function ingress(vars: JsonObject): string {
     .map(objectOf)
     .filter((stat) => textOf(stat, 'name') === 'ingress' && textOf(objectOf(stat['tags']), 'task_master') === 'main')
     .map((stat) => {
-      const tags = objectOf(stat['tags']);
       const points = String(numberOf(objectOf(stat['values']), 'points_received'));
-      return [textOf(tags, 'database'), textOf(tags, 'retention_policy'), textOf(tags, 'measurement'), points] as const;
+      return [...textsOf(objectOf(stat['tags']), 'database', 'retention_policy', 'measurement'), points.padStart(15)];
     })
     .sort((a, b) => (a.join('\0') < b.join('\0') ? -1 : 1));
-  const headings = ['Database', 'Retention Policy', 'Measurement', 'Points Received'] as const;
-  const widths = [0, 1, 2].map((i) =>
-    widest(
-      headings[i] ?? '',
-      rows.map((cells) => cells[i] ?? ''),
-    ),
-  );
-  const line = (cells: readonly string[]): string => row([...cells.slice(0, 3), (cells[3] ?? '').padStart(15)], widths);
-  return [headings, ...rows].map(line).join('');
+  return table({ Database: fitted(), 'Retention Policy': fitted(), Measurement: fitted(), 'Points Received': 0 }, rows);
 }
 
 export const vars: Command = {
@@ -82,7 +76,12 @@ export const backup: Command = {
     const announced = Number(reply.headers['content-length'] ?? reply.body.length);
     if (reply.body.length !== announced)
       throw failed(`the backup was interrupted after ${reply.body.length} of ${announced} bytes`);
-    context.writeFile(path, reply.body);
+    try {
+      // A backup contains the cluster's key, so only the file's owner may read it.
+      writeFileSync(path, reply.body, { mode: 0o600 });
+    } catch (error) {
+      throw failed(`cannot write ${path}: ${errorText(error)}`);
+    }
   },
 };
 
@@ -91,18 +90,13 @@ export const serviceTests: Command = {
   help: 'Tests services with their default options; names may be patterns.',
   async run(context, args) {
     if (args.length === 0) throw failed('no service given');
-    const widths = [20, 10, 40];
+    const widths = [20, 10];
     context.out(row(['Service', 'Success', 'Message'], widths));
-    for (const pattern of args) {
-      const services = objectsOf(
-        objectOf(await context.connection.json('GET', '/service-tests', { query: { pattern } }))['services'],
+    for (const service of await servicesOf(context, args)) {
+      const result = await context.connection.json('POST', selfOf(service), { json: {} });
+      context.out(
+        row([textOf(service, 'name'), String(result['success'] === true), textOf(result, 'message')], widths),
       );
-      for (const service of services) {
-        const result = objectOf(await context.connection.json('POST', selfOf(service), { json: {} }));
-        context.out(
-          row([textOf(service, 'name'), String(result['success'] === true), textOf(result, 'message')], widths),
-        );
-      }
     }
   },
 };

@@ -2,26 +2,23 @@ import { formatGoDuration } from '../../base/duration.ts';
 import type { Command } from '../client/context.ts';
 import { badArguments } from '../client/failure.ts';
 import { parseFlags } from '../client/flags.ts';
-import { dbrpList, localDate, row, sentDate, widest } from '../client/format.ts';
-import { numberOf, objectOf, objectsOf, textOf, type JsonObject } from '../client/shape.ts';
+import { dbrpList, fitted, localDate, sentDate, table } from '../client/format.ts';
+import { numberOf, objectOf, objectsOf, textOf, textsOf, type JsonObject } from '../client/shape.ts';
 import { handlersOf } from './pages.ts';
 
 export const show: Command = {
   usage: 'show [-replay REPLAY-ID] ID',
   help: 'Prints a task: its state, script, variables and graph.\n\n  -replay ID   the task as it runs inside that replay',
   async run(context, args) {
-    const flags = parseFlags(args, { replay: 'text' }, { interleaved: false });
+    const flags = parseFlags(args, { replay: 'text' });
     const id = onlyWord(flags.words, 'task ID');
-    const replay = flags.text.get('replay');
-    const query = replay === undefined ? {} : { query: { 'replay-id': replay } };
-    const task = objectOf(await context.connection.json('GET', `/tasks/${encodeURIComponent(id)}`, query));
-    context.out(taskText(task));
+    const query = { 'replay-id': flags.text.get('replay') };
+    context.out(taskText(await context.connection.json('GET', `/tasks/${encodeURIComponent(id)}`, { query })));
   },
 };
 
 function taskText(task: JsonObject): string {
-  const dbrps = objectsOf(task['dbrps']).map((dbrp) => ({ db: textOf(dbrp, 'db'), rp: textOf(dbrp, 'rp') }));
-  const vars = objectOf(task['vars']);
+  const vars = sortedVars(task).map(([name, variable]) => [name, textOf(variable, 'type'), varText(variable), '']);
   return [
     labelled('ID', textOf(task, 'id')),
     labelled('Error', textOf(task, 'error')),
@@ -32,9 +29,10 @@ function taskText(task: JsonObject): string {
     labelled('Created', sentDate(textOf(task, 'created'))),
     labelled('Modified', sentDate(textOf(task, 'modified'))),
     labelled('LastEnabled', sentDate(textOf(task, 'last-enabled'))),
-    labelled('Databases Retention Policies', dbrpList(dbrps)),
+    labelled('Databases Retention Policies', dbrpList(objectsOf(task['dbrps']))),
     `TICKscript:\n${textOf(task, 'script')}\n`,
-    Object.keys(vars).length === 0 ? '' : `Vars:\n${varsTable(vars)}`,
+    // The empty last column is there to pad the values, as in Kapacitor 1.5.4.
+    vars.length === 0 ? '' : `Vars:\n${table({ Name: 30, Type: 10, Value: 40, '': 0 }, vars)}`,
     `DOT:\n${textOf(task, 'dot')}\n`,
   ].join('');
 }
@@ -43,29 +41,23 @@ function labelled(label: string, value: string): string {
   return `${label}: ${value}\n`;
 }
 
-function varsTable(vars: JsonObject): string {
-  const widths = [30, 10, 40];
-  const rows = Object.keys(vars)
+function sortedVars(taskOrTemplate: JsonObject): readonly (readonly [name: string, variable: JsonObject])[] {
+  const vars = objectOf(taskOrTemplate['vars']);
+  return Object.keys(vars)
     .sort()
-    .map((name) => {
-      const variable = objectOf(vars[name]);
-      return row([name, textOf(variable, 'type'), varText(variable), ''], widths);
-    });
-  return row(['Name', 'Type', 'Value', ''], widths) + rows.join('');
+    .map((name) => [name, objectOf(vars[name])]);
 }
 
 /**
  * Formats a variable's value: durations as Go prints them, lists in brackets, and the wildcard (type `star`) as `*`.
  */
-export function varText(variable: JsonObject): string {
+function varText(variable: JsonObject): string {
   const { value } = variable;
   switch (textOf(variable, 'type')) {
     case 'duration':
       return typeof value === 'number' ? formatGoDuration(BigInt(Math.trunc(value))) : String(value);
     case 'list':
-      return `[${objectsOf(value)
-        .map((item) => (textOf(item, 'type') === 'star' ? '*' : varText(item)))
-        .join(', ')}]`;
+      return `[${objectsOf(value).map(varText).join(', ')}]`;
     case 'star':
       return '*';
     default:
@@ -80,24 +72,11 @@ export const showTemplate: Command = {
   help: 'Prints a template: its script, variables with defaults and descriptions, and graph.',
   async run(context, args) {
     const id = onlyWord(args, 'template ID');
-    const template = objectOf(await context.connection.json('GET', `/templates/${encodeURIComponent(id)}`));
-    const vars = objectOf(template['vars']);
-    const widths = [30, 10, 40, 40];
-    const rows = Object.keys(vars)
-      .sort()
-      .map((name) => {
-        const variable = objectOf(vars[name]);
-        const required = (variable['value'] ?? null) === null;
-        return row(
-          [
-            name,
-            textOf(variable, 'type'),
-            required ? '<required>' : varText(variable),
-            textOf(variable, 'description'),
-          ],
-          widths,
-        );
-      });
+    const template = await context.connection.json('GET', `/templates/${encodeURIComponent(id)}`);
+    const vars = sortedVars(template).map(([name, variable]) => {
+      const value = (variable['value'] ?? null) === null ? '<required>' : varText(variable);
+      return [name, textOf(variable, 'type'), value, textOf(variable, 'description')];
+    });
     context.out(
       [
         labelled('ID', textOf(template, 'id')),
@@ -107,8 +86,7 @@ export const showTemplate: Command = {
         labelled('Modified', sentDate(textOf(template, 'modified'))),
         `TICKscript:\n${textOf(template, 'script')}\n`,
         'Vars:\n',
-        row(['Name', 'Type', 'Default Value', 'Description'], widths),
-        ...rows,
+        table({ Name: 30, Type: 10, 'Default Value': 40, Description: 0 }, vars),
         `DOT:\n${textOf(template, 'dot')}\n`,
       ].join(''),
     );
@@ -123,15 +101,14 @@ export const showTopicHandler: Command = {
     if (topic === undefined || id === undefined) throw badArguments('a topic and a handler ID are required');
     if (surplus.length > 0) throw badArguments(`too many arguments: ${surplus.join(' ')}`);
     const path = `/alerts/topics/${encodeURIComponent(topic)}/handlers/${encodeURIComponent(id)}`;
-    const handler = objectOf(await context.connection.json('GET', path));
-    const { options } = handler;
+    const handler = await context.connection.json('GET', path);
     context.out(
       [
         labelled('ID', textOf(handler, 'id')),
         labelled('Topic', topic),
         labelled('Kind', textOf(handler, 'kind')),
         labelled('Match', textOf(handler, 'match')),
-        labelled('Options', options === null || options === undefined ? 'null' : JSON.stringify(sortedKeys(options))),
+        labelled('Options', JSON.stringify(sortedKeys(handler['options'] ?? null))),
       ].join(''),
     );
   },
@@ -153,11 +130,9 @@ export const showTopic: Command = {
   async run(context, args) {
     const id = onlyWord(args, 'topic');
     const path = `/alerts/topics/${encodeURIComponent(id)}`;
-    const topic = objectOf(await context.connection.json('GET', path));
-    const events = objectsOf(
-      objectOf(await context.connection.json('GET', `${path}/events`, { query: { 'min-level': 'OK' } }))['events'],
-    );
-    const handlers = await handlersOf(context, id, '');
+    const topic = await context.connection.json('GET', path);
+    const events = await context.connection.list(`${path}/events`, 'events', { 'min-level': 'OK' });
+    const handlers = await handlersOf(context, id, []);
     context.out(
       [
         labelled('ID', textOf(topic, 'id')),
@@ -172,24 +147,14 @@ export const showTopic: Command = {
 };
 
 function eventsTable(events: readonly JsonObject[]): string {
-  const sorted = [...events].sort((a, b) => (timeOf(a) < timeOf(b) ? -1 : 1));
-  const message = (event: JsonObject): string => textOf(objectOf(event['state']), 'message');
-  const widths = [
-    widest(
-      'Event',
-      sorted.map((event) => textOf(event, 'id')),
-    ),
-    9,
-    widest('Message', sorted.map(message)),
-    23,
-  ];
-  const rows = sorted.map((event) =>
-    row(
-      [textOf(event, 'id'), textOf(objectOf(event['state']), 'level'), message(event), localDate(timeOf(event))],
-      widths,
-    ),
-  );
-  return row(['Event', 'Level', 'Message', 'Date'], widths) + rows.join('');
+  const rows = events
+    .toSorted((a, b) => (timeOf(a) < timeOf(b) ? -1 : 1))
+    .map((event) => [
+      textOf(event, 'id'),
+      ...textsOf(objectOf(event['state']), 'level', 'message'),
+      localDate(timeOf(event)),
+    ]);
+  return table({ Event: fitted(), Level: 9, Message: fitted(), Date: 0 }, rows);
 }
 
 function timeOf(event: JsonObject): string {

@@ -1,4 +1,4 @@
-import type { Command, CommandContext } from '../client/context.ts';
+import type { Command } from '../client/context.ts';
 import { badArguments } from '../client/failure.ts';
 import { selfOf } from '../client/shape.ts';
 import { allOf } from './pages.ts';
@@ -13,18 +13,12 @@ function statusCommand(name: string, statuses: readonly ('enabled' | 'disabled')
     help,
     async run(context, args) {
       if (args.length === 0) throw badArguments('no task ID or pattern given');
-      const tasks = await matching(context, args);
+      const tasks = (await allOf(context, 'tasks', args)).map(selfOf);
       for (const status of statuses) {
         for (const task of tasks) await context.connection.json('PATCH', task, { json: { status } });
       }
     },
   };
-}
-
-async function matching(context: CommandContext, patterns: readonly string[]): Promise<string[]> {
-  const paths: string[] = [];
-  for (const pattern of patterns) paths.push(...(await allOf(context, 'tasks', pattern, ['link'])).map(selfOf));
-  return paths;
 }
 
 export const enable = statusCommand('enable', ['enabled'], 'Starts every task whose ID matches one of the patterns.');

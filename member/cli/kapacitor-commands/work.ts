@@ -1,35 +1,37 @@
+import { setTimeout as delay } from 'node:timers/promises';
 import type { CommandContext } from '../client/context.ts';
 import { failed } from '../client/failure.ts';
-import { objectOf, selfOf, textOf, type JsonObject } from '../client/shape.ts';
+import type { ParsedFlags } from '../client/flags.ts';
+import { selfOf, textOf, type JsonObject } from '../client/shape.ts';
 
 const pollMs = 500;
 
 /**
- * Starts a recording or replay and, if `wait` is set, waits for it to finish. Prints only the ID, followed by the
- * error if it failed.
+ * Starts a recording or replay and waits for it to finish, unless `-no-wait` is set. Prints only the ID, followed by
+ * the error if it failed.
  */
-export async function startWork(context: CommandContext, path: string, body: JsonObject, wait: boolean): Promise<void> {
-  const started = objectOf(await context.connection.json('POST', path, { json: body }));
-  const id = textOf(started, 'id');
-  const finished = wait ? await followed(context, selfOf(started), started) : started;
-  context.out(`${id}\n`);
-  if (textOf(finished, 'status') === 'failed') throw failed(textOf(finished, 'error'));
-}
-
-async function followed(context: CommandContext, path: string, started: JsonObject): Promise<JsonObject> {
+export async function startWork(
+  { connection, out, interrupted }: CommandContext,
+  path: string,
+  flags: ParsedFlags,
+  body: JsonObject,
+): Promise<void> {
+  const started = await connection.json('POST', path, { json: body });
   let state = started;
-  while (textOf(state, 'status') === 'running' && !context.interrupted.aborted) {
-    await context.wait(pollMs);
-    state = objectOf(await context.connection.json('GET', path));
+  while (!flags.bool.has('no-wait') && textOf(state, 'status') === 'running' && !interrupted.aborted) {
+    // Ctrl-C cuts the delay short. That is not an error: the ID is still printed.
+    await delay(pollMs, undefined, { signal: interrupted }).catch(() => undefined);
+    state = await connection.json('GET', selfOf(started));
   }
-  return state;
+  out(`${textOf(started, 'id')}\n`);
+  if (textOf(state, 'status') === 'failed') throw failed(textOf(state, 'error'));
 }
 
 /**
  * Validates an RFC3339 timestamp and returns it unchanged.
  * @throws Failure with exit code 3 if the timestamp is invalid.
  */
-export function rfc3339(text: string, flag: string): string {
+function rfc3339(text: string, flag: string): string {
   const valid =
     /^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}(?:\.\d+)?(?:Z|[+-]\d{2}:\d{2})$/.test(text) &&
     !Number.isNaN(Date.parse(text));
@@ -62,20 +64,13 @@ export function influxDurationMs(text: string, flag: string): number {
   return total;
 }
 
-export interface Range {
-  readonly start: string;
-  readonly stop: string;
-}
+export const rangeFlags = { start: 'text', past: 'text', stop: 'text' } as const;
 
 /** Reads `-start` or `-past` (but not both), and `-stop`, which defaults to now. */
-export function rangeOf(
-  context: CommandContext,
-  start: string | undefined,
-  past: string | undefined,
-  stop: string | undefined,
-): Range {
+export function rangeOf(flags: ParsedFlags): { readonly start: string; readonly stop: string } {
+  const [start, past, stop] = ['start', 'past', 'stop'].map((name) => flags.text.get(name));
   if (start !== undefined && past !== undefined) throw failed('-start and -past cannot be used together');
-  const end = stop === undefined ? new Date(context.nowMs()).toISOString() : rfc3339(stop, 'stop');
+  const end = stop === undefined ? new Date().toISOString() : rfc3339(stop, 'stop');
   if (start !== undefined) return { start: rfc3339(start, 'start'), stop: end };
   if (past === undefined) throw failed('one of -start and -past must be given');
   return { start: new Date(Date.parse(end) - influxDurationMs(past, 'past')).toISOString(), stop: end };
