@@ -8,14 +8,14 @@ import { randomBytes } from 'node:crypto';
 import { createInterface } from 'node:readline';
 import { parseGoDuration } from '../base/duration.ts';
 import type { GossipObservation } from '../base/observation.ts';
+import { ownOf } from '../base/own-members.ts';
 import { seededRandom } from '../base/random.ts';
-import type { Result } from '../base/result.ts';
 import { GossipLink } from '../daemon/compose/gossip-link.ts';
 import type { GossipNetworkPort } from '../daemon/compose/ports.ts';
 import { memberClock } from '../daemon/member-clock.ts';
 import type { GossipCommand, GossipNetworkInput, StreamId } from '../gossip/input.ts';
 import { formatEndpoint } from '../gossip/ip-address.ts';
-import type { GossipEvent, GossipMember, GossipNetworkOutput, GossipReply } from '../gossip/output.ts';
+import type { GossipEvent, GossipMember, GossipNetworkOutput } from '../gossip/output.ts';
 import { limits } from '../gossip/settings.ts';
 import { versionBytes } from '../gossip/versions.ts';
 import { openGossipSockets, type GossipSockets } from '../shell/gossip/gossip-sockets.ts';
@@ -66,7 +66,27 @@ class GossipPeer {
   readonly #sockets: GossipSockets;
   readonly #gossip: GossipLink;
   readonly #streams = new Map<StreamId, { readonly to: string; sent: string; received: string }>();
-  readonly #cuts = new Map<string, { readonly isIn: boolean; readonly isOut: boolean }>();
+  readonly #cuts = new Map<string, 'in' | 'out' | 'both'>();
+  /** The commands on standard input. Each gets the rest of its line. */
+  readonly #commands: Readonly<Record<string, (argument: string) => void>> = {
+    members: () => this.#printMembers(),
+    stats: () => this.#printStats(),
+    join: (addresses) => this.#join(splitList(addresses)),
+    leave: (timeout) => this.#leave(timeout),
+    'update-meta': (text) => this.#updateMeta(text),
+    'set-state': (text) => this.#command('set-state', { kind: 'set-user-state', state: Buffer.from(text) }),
+    'user-broadcast': (text) =>
+      this.#command('user-broadcast', { kind: 'broadcast-user-message', payload: Buffer.from(text), name: null }),
+    send: (argument) => this.#send('send', argument),
+    'send-udp': (argument) => this.#send('send-udp', argument),
+    cut: (argument) => this.#cut(argument),
+    heal: () => {
+      this.#cuts.clear();
+      this.#applyCuts();
+      emit('healed');
+    },
+    quit: (how) => this.quit(how === 'leave'),
+  };
 
   constructor(flags: GossipPeerFlags, sockets: GossipSockets) {
     this.#flags = flags;
@@ -107,46 +127,9 @@ class GossipPeer {
     const match = /^(\S+)\s*(.*)$/s.exec(line.trim());
     if (match === null) return;
     const [, command = '', argument = ''] = match;
-    switch (command) {
-      case 'members':
-        this.#printMembers();
-        return;
-      case 'stats':
-        this.#printStats();
-        return;
-      case 'join':
-        this.#join(splitList(argument));
-        return;
-      case 'leave':
-        this.#leave(argument);
-        return;
-      case 'update-meta':
-        this.#updateMeta(argument);
-        return;
-      case 'set-state':
-        this.#command('set-state', { kind: 'set-user-state', state: Buffer.from(argument) });
-        return;
-      case 'user-broadcast':
-        this.#command('user-broadcast', { kind: 'broadcast-user-message', payload: Buffer.from(argument), name: null });
-        return;
-      case 'send':
-      case 'send-udp':
-        this.#send(command, argument);
-        return;
-      case 'cut':
-        this.#cut(argument);
-        return;
-      case 'heal':
-        this.#cuts.clear();
-        this.#applyCuts();
-        emit('healed');
-        return;
-      case 'quit':
-        this.quit(argument === 'leave');
-        return;
-      default:
-        this.#fail(command, 'unknown command');
-    }
+    const run = ownOf(this.#commands, command);
+    if (run === undefined) this.#fail(command, 'unknown command');
+    else run(argument);
   }
 
   /** Shuts down. With `isLeaving`, tells the other peers first. Otherwise they find out when their probes fail. */
@@ -248,24 +231,19 @@ class GossipPeer {
     } else if (direction !== 'in' && direction !== 'out' && direction !== 'both') {
       this.#fail('cut', `direction "${direction}": must be in, out or both`);
     } else {
-      this.#cuts.set(name, { isIn: direction !== 'out', isOut: direction !== 'in' });
+      this.#cuts.set(name, direction);
       this.#applyCuts();
       emit('cut', { node: name, direction });
     }
   }
 
   #applyCuts(): void {
-    const addressesOf = (isCut: (cut: { readonly isIn: boolean; readonly isOut: boolean }) => boolean): string[] =>
-      this.#gossip.core.members().flatMap((member) => {
-        const cut = this.#cuts.get(member.name);
-        return cut !== undefined && isCut(cut) ? [formatEndpoint(member)] : [];
-      });
-    const peerAddresses = addressesOf((cut) => cut.isOut);
-    const outgoing = [{ peerAddresses, ...healthyLink, cut: true }];
-    this.#sockets.setLinkFaults(
-      outgoing,
-      addressesOf((cut) => cut.isIn),
-    );
+    const cutPeers = (direction: 'in' | 'out'): string[] =>
+      this.#gossip.core
+        .members()
+        .filter(({ name }) => [direction, 'both'].includes(this.#cuts.get(name) ?? ''))
+        .map((member) => formatEndpoint(member));
+    this.#sockets.setLinkFaults([{ peerAddresses: cutPeers('out'), ...healthyLink, cut: true }], cutPeers('in'));
   }
 
   #printMembers(): void {
@@ -290,7 +268,7 @@ class GossipPeer {
   }
 
   #command(name: string, command: GossipCommand, onDone: () => void = () => {}): void {
-    this.#gossip.command(command, (result: Result<GossipReply, string>) => {
+    this.#gossip.command(command, (result) => {
       if (result.ok) onDone();
       else this.#fail(name, result.error);
     });
