@@ -16,25 +16,13 @@ import type { KnownUser } from '../shell/users/user-source.ts';
 import { Failure } from './client/failure.ts';
 import type { ParsedFlags } from './client/flags.ts';
 
-export interface UserCommand {
-  readonly words: readonly string[];
-  readonly permissions: string | undefined;
-  readonly config: MemberConfig;
-  readonly out: (text: string) => void;
-  readonly readPassword: (name: string) => Promise<string>;
-}
-
 /** @throws Failure with a one-line reason if the change is not possible. */
 export async function changeUsers(
   { text, words }: ParsedFlags,
   environment: Readonly<Record<string, string | undefined>>,
 ): Promise<void> {
-  const { config } = granted(readConfig({ path: text.get('config') ?? '', environment, flags: {} }));
-  const out = (line: string): void => void process.stdout.write(line);
-  await userCommand({ words, permissions: text.get('permissions'), config, out, readPassword });
-}
-
-export async function userCommand({ words, permissions, config, out, readPassword }: UserCommand): Promise<void> {
+  const { config } = granted(readConfig({ flags: text, environment }));
+  const permissions = text.get('permissions');
   const [action = '', name = '', ...surplus] = words;
   if (!['add', 'password', 'remove', 'list'].includes(action))
     throw new Failure(1, `user: the subcommand must be add, password, remove or list, not ${JSON.stringify(action)}`);
@@ -48,24 +36,24 @@ export async function userCommand({ words, permissions, config, out, readPasswor
   const others = users.filter((user) => user !== held);
   const save = (next: readonly KnownUser[]): void => granted(writeUserFile(path, next));
   if (action === 'list') {
-    for (const user of users) out(`${user.name}  ${shownPermissions(user)}\n`);
+    for (const user of users) process.stdout.write(`${user.name}  ${shownPermissions(user)}\n`);
     return;
   }
   if (action === 'add') {
     if (held !== undefined) throw new Failure(1, `the user ${name} already exists; see: kapacitord user password`);
     const user = { name: checkedName(name), permissions: readPermissions(permissions) };
     save([...users, { ...user, hash: await newHash(await readPassword(name), config) }]);
-    out(`${name} may use the API: ${shownPermissions(user)}\n`);
+    process.stdout.write(`${name} may use the API: ${shownPermissions(user)}\n`);
     return;
   }
   if (held === undefined) throw new Failure(1, `there is no user ${name} in ${path}`);
   if (action === 'remove') {
     save(others);
-    out(`Removed ${name}.\n`);
+    process.stdout.write(`Removed ${name}.\n`);
     return;
   }
   save([...others, { ...held, hash: await newHash(await readPassword(name), config) }]);
-  out(`Changed the password of ${name}.\n`);
+  process.stdout.write(`Changed the password of ${name}.\n`);
 }
 
 function granted<T>(result: Result<T, string>): T {

@@ -3,7 +3,7 @@
  * the Kapacitor 1.5 and Enterprise 1.5 schemas is accepted, that a configuration that loads is valid as a whole, and
  * that the output of `printConfig` loads as the same configuration. It does not access files or processes.
  */
-export { loadConfig, type ConfigFlags, type ConfigSources, type LoadedConfig } from './load.ts';
+export { loadConfig, type ConfigSources, type LoadedConfig } from './load.ts';
 export { printConfig, tomlValue } from './print.ts';
 export {
   elementsOf,

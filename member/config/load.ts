@@ -17,10 +17,10 @@ import { isSectionName, sections, top, type MemberConfig } from './schema.ts';
 import { udfFunctionKeys } from './udf-functions.ts';
 import { checkValue, shown, typedValue } from './value.ts';
 
-export interface ConfigFlags {
-  readonly hostname?: string;
-  readonly logFile?: string;
-  readonly logLevel?: string;
+interface ConfigFlags {
+  readonly hostname?: string | undefined;
+  readonly logFile?: string | undefined;
+  readonly logLevel?: string | undefined;
 }
 
 export interface ConfigSources {

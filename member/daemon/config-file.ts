@@ -4,17 +4,17 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { errorText } from '../base/error-text.ts';
 import { err, type Result } from '../base/result.ts';
-import { loadConfig, type ConfigFlags, type LoadedConfig } from '../config/config.ts';
+import { loadConfig, type LoadedConfig } from '../config/config.ts';
 
-export interface ConfigPlace {
-  /** The value of `-config`. Empty if not given. */
-  readonly path: string;
+/** How kapacitord was started. */
+export interface Invocation {
+  /** The command-line flags, keyed by name without the dash. */
+  readonly flags: ReadonlyMap<string, string>;
   readonly environment: Readonly<Record<string, string | undefined>>;
-  readonly flags: ConfigFlags;
 }
 
-export function readConfig(place: ConfigPlace): Result<LoadedConfig, string> {
-  const path = findConfig(place);
+export function readConfig({ flags, environment }: Invocation): Result<LoadedConfig, string> {
+  const path = findConfig(flags.get('config') || environment['KAPACITOR_CONFIG_PATH'] || '');
   const dataDirWithoutFile = join(homedir(), '.kapacitor');
   let file: string | null = null;
   if (path !== null) {
@@ -24,7 +24,8 @@ export function readConfig(place: ConfigPlace): Result<LoadedConfig, string> {
       return err(`cannot read the configuration ${path}: ${errorText(error)}`);
     }
   }
-  const loaded = loadConfig({ file, dataDirWithoutFile, environment: place.environment, flags: place.flags });
+  const given = { hostname: flags.get('hostname'), logFile: flags.get('log-file'), logLevel: flags.get('log-level') };
+  const loaded = loadConfig({ file, dataDirWithoutFile, environment, flags: given });
   return loaded.ok || path === null ? loaded : err(`${path}: ${loaded.error}`);
 }
 
@@ -32,8 +33,7 @@ export function readConfig(place: ConfigPlace): Result<LoadedConfig, string> {
  * Returns the path of the configuration file, or null if the built-in defaults apply. The path `/dev/null` also selects
  * the defaults.
  */
-function findConfig(place: ConfigPlace): string | null {
-  const given = place.path === '' ? (place.environment['KAPACITOR_CONFIG_PATH'] ?? '') : place.path;
+function findConfig(given: string): string | null {
   if (given !== '') return given === '/dev/null' ? null : given;
   const places = [join(homedir(), '.kapacitor', 'kapacitor.conf'), '/etc/kapacitor/kapacitor.conf'];
   return places.find((path) => existsSync(path) && statSync(path).size > 0) ?? null;

@@ -8,11 +8,10 @@ import { errorStack } from '../base/error-text.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import { version } from '../base/version.ts';
 import { measureWorkWith } from '../base/work.ts';
-import type { LoadedConfig } from '../config/config.ts';
 import { openLineSink } from '../shell/log/line-sink.ts';
 import { createLog, type Log } from '../shell/log/log.ts';
 import { parseLogLevel } from '../shell/log/log-event.ts';
-import { readConfig } from './config-file.ts';
+import { readConfig, type Invocation } from './config-file.ts';
 import { freeze } from './freeze.ts';
 import { idleOptions } from './idle-options.ts';
 import { openLabChannel, type LabChannel } from './lab-channel.ts';
@@ -23,12 +22,6 @@ import { runMember, type RunningDaemon } from './run-member.ts';
 import { tellServiceManager } from './service-manager.ts';
 import { systemClock } from '../shell/time/system-clock.ts';
 
-export interface DaemonOptions {
-  /** Keyed by flag name. */
-  readonly flags: ReadonlyMap<string, string>;
-  readonly environment: Readonly<Record<string, string | undefined>>;
-}
-
 const stopLimitMs = 30_000;
 /**
  * The exit status of a member that must not rejoin its cluster, for example because another member uses its ID. It is
@@ -36,7 +29,7 @@ const stopLimitMs = 30_000;
  */
 const stayOutStatus = 3;
 
-export async function runDaemon(options: DaemonOptions): Promise<void> {
+export async function runDaemon(options: Invocation): Promise<void> {
   measureWorkWith(systemClock.nowMs, isHeapFull);
   const channel = openLabChannel();
   const started = await start(options, channel);
@@ -49,8 +42,8 @@ export async function runDaemon(options: DaemonOptions): Promise<void> {
   setImmediate(() => process.exit(1));
 }
 
-async function start(options: DaemonOptions, channel: LabChannel): Promise<Result<void, string>> {
-  const loaded = load(options);
+async function start(options: Invocation, channel: LabChannel): Promise<Result<void, string>> {
+  const loaded = readConfig(options);
   if (!loaded.ok) return loaded;
   const { config, warnings } = loaded.value;
   const sink = openLineSink(config.logging.file);
@@ -87,22 +80,6 @@ async function giveUp(log: Log, reason: string): Promise<Result<void, string>> {
   log.error('cannot start', ['err', reason]);
   await log.close();
   return err(reason);
-}
-
-function load(options: DaemonOptions): Result<LoadedConfig, string> {
-  const { flags } = options;
-  const hostname = flags.get('hostname');
-  const logFile = flags.get('log-file');
-  const logLevel = flags.get('log-level');
-  return readConfig({
-    path: flags.get('config') ?? '',
-    environment: options.environment,
-    flags: {
-      ...(hostname === undefined ? {} : { hostname }),
-      ...(logFile === undefined ? {} : { logFile }),
-      ...(logLevel === undefined ? {} : { logLevel }),
-    },
-  });
 }
 
 interface Surroundings {

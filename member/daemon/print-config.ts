@@ -1,20 +1,10 @@
 /** `kapacitord config`: prints the effective configuration. */
 import { printConfig } from '../config/config.ts';
-import { readConfig } from './config-file.ts';
-
-export interface PrintOptions {
-  readonly flags: ReadonlyMap<string, string>;
-  readonly environment: Readonly<Record<string, string | undefined>>;
-}
+import { readConfig, type Invocation } from './config-file.ts';
 
 /** @throws if the configuration can't be read or is invalid. The message is one line. */
-export function printEffectiveConfig(options: PrintOptions): void {
-  const hostname = options.flags.get('hostname');
-  const loaded = readConfig({
-    path: options.flags.get('config') ?? '',
-    environment: options.environment,
-    flags: hostname === undefined ? {} : { hostname },
-  });
+export function printEffectiveConfig(invocation: Invocation): void {
+  const loaded = readConfig(invocation);
   if (!loaded.ok) throw new Error(loaded.error);
   for (const warning of loaded.value.warnings) process.stderr.write(`warning: ${warning}\n`);
   process.stdout.write(printConfig(loaded.value.config));

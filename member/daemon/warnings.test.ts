@@ -6,7 +6,7 @@ import { setUpMistakes } from './warnings.ts';
 const shipped = join(import.meta.dirname, '../../resources/server/kapacitor.conf');
 
 function mistakes({ secret, host = '10.0.0.1', name = 'kapacitor-1', isInCluster = false }: Example): string {
-  const loaded = readConfig({ path: shipped, environment: {}, flags: {} });
+  const loaded = readConfig({ flags: new Map([['config', shipped]]), environment: {} });
   if (!loaded.ok) throw new Error(loaded.error);
   const { rpc } = loaded.value.config;
   const setUp = {
