@@ -2,21 +2,14 @@
  * The member's end of the private channel to its lab. If the channel closes, the lab is no longer running, so the
  * member exits immediately. A member started manually has no channel, in which case this module does nothing.
  */
-import type { AlertRedirect, FromMember, LinkFault, ToMember } from '../api/private-channel.ts';
-
-export interface LabOrders {
-  stop(): void;
-  reload(): void;
-  freeze(): void;
-  linkFaults(faults: readonly LinkFault[]): void;
-  redirectAlerts(redirect: AlertRedirect): void;
-}
+import type { FromMember, ToMember } from '../api/private-channel.ts';
+import { isObject } from '../base/shape.ts';
 
 export interface LabChannel {
   readonly isOpen: boolean;
   tell(message: FromMember): void;
   /** Starts handling commands from the lab. */
-  obey(orders: LabOrders): void;
+  obey(perform: (order: ToMember) => void): void;
   /** Closes the channel, which would otherwise keep the process alive. */
   close(): void;
 }
@@ -32,9 +25,10 @@ export function openLabChannel(): LabChannel {
     tell(message) {
       if (process.connected) process.send?.(message, undefined, {}, () => undefined);
     },
-    obey(orders) {
+    obey(perform) {
       process.on('message', (message: unknown) => {
-        if (isOrder(message)) perform(message, orders);
+        // The lab is our own program and runs the same version, so its messages need no validation.
+        if (isObject(message)) perform(message as ToMember);
       });
     },
     close() {
@@ -43,42 +37,4 @@ export function openLabChannel(): LabChannel {
       if (process.connected) process.disconnect();
     },
   };
-}
-
-function perform(message: ToMember, orders: LabOrders): void {
-  switch (message.kind) {
-    case 'stop':
-      orders.stop();
-      break;
-    case 'reload':
-      orders.reload();
-      break;
-    case 'freeze':
-      orders.freeze();
-      break;
-    case 'link-faults':
-      orders.linkFaults(message.faults);
-      break;
-    case 'redirect-alerts':
-      orders.redirectAlerts(message);
-      break;
-    case 'thaw':
-      // Nothing to do here. A frozen main thread receives no messages, so the lab thaws it by creating a file that a
-      // helper thread polls for (see freeze.ts).
-      break;
-  }
-}
-
-const orderKinds: ReadonlySet<unknown> = new Set<ToMember['kind']>([
-  'stop',
-  'reload',
-  'freeze',
-  'thaw',
-  'link-faults',
-  'redirect-alerts',
-]);
-
-/** The lab is our own program and runs the same version, so only `kind` is checked. */
-function isOrder(message: unknown): message is ToMember {
-  return typeof message === 'object' && message !== null && orderKinds.has(Reflect.get(message, 'kind'));
 }

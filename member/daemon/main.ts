@@ -3,7 +3,7 @@
  * stops the member on a signal, a request from the lab, or a fatal error. A clean shutdown takes at most 30 s. A second
  * signal terminates the process immediately.
  */
-import type { LinkFault } from '../api/private-channel.ts';
+import type { ToMember } from '../api/private-channel.ts';
 import { errorStack } from '../base/error-text.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import { version } from '../base/version.ts';
@@ -114,13 +114,7 @@ class Life {
 
   lead(daemon: RunningDaemon): void {
     this.daemon = daemon;
-    this.channel.obey({
-      stop: () => void this.end(),
-      reload: () => this.reload(),
-      freeze,
-      linkFaults: (faults: readonly LinkFault[]) => daemon.setLinkFaults(faults),
-      redirectAlerts: (redirect) => daemon.redirectAlerts(redirect),
-    });
+    this.channel.obey((order) => this.perform(order, daemon));
     this.channel.tell({
       kind: 'listening',
       memberId: daemon.memberId,
@@ -139,6 +133,25 @@ class Life {
       clearTimeout(limit);
       process.exit(status);
     });
+  }
+
+  private perform(order: ToMember, daemon: RunningDaemon): void {
+    switch (order.kind) {
+      case 'stop':
+        return void this.end();
+      case 'reload':
+        return this.reload();
+      case 'freeze':
+        return freeze();
+      case 'link-faults':
+        return daemon.setLinkFaults(order.faults);
+      case 'redirect-alerts':
+        return daemon.redirectAlerts(order);
+      case 'thaw':
+        // Nothing to do here. A frozen main thread receives no messages, so the lab thaws it by creating a file that a
+        // helper thread polls for (see freeze.ts).
+        return;
+    }
   }
 
   private onSignal(signal: string): void {
