@@ -147,7 +147,7 @@ export class AlertsLink {
  */
 function withSetAside(outputs: readonly AlertsOutput[], name: () => string): readonly AlertsOutput[] {
   const aside = outputs.find((output) => output.kind === 'set-aside');
-  if (aside === undefined || aside.kind !== 'set-aside') return outputs;
+  if (aside === undefined) return outputs;
   const rows: JsonValue = aside.rows.map(([table, key, value]) => ({ table, key, value }));
   const write: StoreWrite = { table: 'set-aside', key: name(), value: rows };
   return outputs.map((output) =>

@@ -9,7 +9,6 @@ import type {
 import type { Refusal } from '../../cluster/credentials.ts';
 import type { ClusterRequest, ClusterResponse } from '../../cluster/messages.ts';
 import type { IncomingCall } from '../../cluster/rpc-port.ts';
-import type { ClusterObservation } from '../../base/observation.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { Callbacks } from './callbacks.ts';
 import { CoreDriver } from './core-driver.ts';
@@ -17,20 +16,14 @@ import { OutputQueue } from './output-queue.ts';
 import type { ClockPort, MemberRpc } from './ports.ts';
 import type { StoreLink } from './store-link.ts';
 
+/** The outputs that the link passes on, because they concern other parts of the member, such as gossip. */
+export type MemberOutput = Exclude<ClusterOutput, { kind: 'persist' | 'set-aside' | 'call' | 'answer-call' | 'reply' }>;
+
 export interface ClusterLinkOptions {
   readonly clock: ClockPort;
   readonly store: StoreLink;
   readonly rpc: MemberRpc;
-  /** Called when the cluster core asks the gossip layer to join other members, update its metadata or restart. */
-  readonly onGossip: (
-    output: Extract<ClusterOutput, { kind: 'join-gossip' | 'update-metadata' | 'restart-gossip' }>,
-  ) => void;
-  readonly onKeysChanged: () => void;
-  readonly onMembersChanged: () => void;
-  readonly onHandlersChanged: () => void;
-  readonly onObservation: (observation: ClusterObservation) => void;
-  readonly onSettled: () => void;
-  readonly onStayOut: (reason: string) => void;
+  readonly onOutput: (output: MemberOutput) => void;
 }
 
 /**
@@ -80,8 +73,7 @@ export class ClusterLink {
   }
 
   #perform(output: ClusterOutput, hold: () => () => void): void {
-    const { store, onGossip, onKeysChanged, onMembersChanged, onHandlersChanged, onObservation } = this.#options;
-    const { onSettled, onStayOut } = this.#options;
+    const { store, onOutput } = this.#options;
     switch (output.kind) {
       case 'persist':
         return store.commit(output.batch, output.batch.durability === 'sync' ? hold() : undefined);
@@ -93,22 +85,8 @@ export class ClusterLink {
         return this.#answers.call(output.token, output.answer);
       case 'reply':
         return this.#replies.call(output.request, output.result);
-      case 'join-gossip':
-      case 'update-metadata':
-      case 'restart-gossip':
-        return onGossip(output);
-      case 'keys-changed':
-        return onKeysChanged();
-      case 'members-changed':
-        return onMembersChanged();
-      case 'handlers-changed':
-        return onHandlersChanged();
-      case 'settled':
-        return onSettled();
-      case 'stay-out':
-        return onStayOut(output.reason);
-      case 'observe':
-        return onObservation(output.observation);
+      default:
+        return onOutput(output);
     }
   }
 

@@ -6,12 +6,12 @@ import type { Publication } from '../../alerts/publication.ts';
 import type { ClusterView } from '../../api/cluster-routes.ts';
 import type { ClusterId, MemberId } from '../../base/ids.ts';
 import { err, ok, type Result } from '../../base/result.ts';
-import type { ClusterError, ClusterOutput } from '../../cluster/cluster-io.ts';
+import type { ClusterError } from '../../cluster/cluster-io.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import type { Refusal } from '../../cluster/credentials.ts';
 import type { IncomingCall } from '../../cluster/rpc-port.ts';
 import { AlertsLink } from './alerts-link.ts';
-import { ClusterLink } from './cluster-link.ts';
+import { ClusterLink, type MemberOutput } from './cluster-link.ts';
 import { clusterView, membersView } from './cluster-view.ts';
 import { GossipLink } from './gossip-link.ts';
 import { handlersApi } from './handlers-api.ts';
@@ -77,7 +77,12 @@ export class RunningMember implements Member {
       wallMs: () => ports.clock.wallMs(),
     });
     this.#store = new StoreLink(ports.store, ports.setAside, options.onFatal);
-    this.#cluster = this.#linkCluster(core);
+    this.#cluster = new ClusterLink(core, {
+      clock: ports.clock,
+      store: this.#store,
+      rpc: ports.rpc,
+      onOutput: (output) => this.#perform(output),
+    });
     this.#gossip = this.#linkGossip();
     this.#alerts = this.#linkAlerts();
     this.topics = topicsApi(this.#alerts);
@@ -183,23 +188,6 @@ export class RunningMember implements Member {
     await new Promise<void>((resolve) => this.#store.commit({ durability: 'sync', writes: [] }, resolve));
   }
 
-  #linkCluster(core: Cluster): ClusterLink {
-    const { clock, rpc } = this.#ports;
-    return new ClusterLink(core, {
-      clock,
-      store: this.#store,
-      rpc,
-      onGossip: (output) => this.#carryToGossip(output),
-      onKeysChanged: () => this.#gossip.keysChanged(),
-      onMembersChanged: () =>
-        this.#alerts.step({ kind: 'members', view: membersView(core, this.#options.fullSyncIntervalMs) }),
-      onHandlersChanged: () => this.#alerts.step({ kind: 'handlers', specs: core.handlers() }),
-      onObservation: (observation) => this.observations.add(observation),
-      onSettled: () => this.#settle(),
-      onStayOut: (reason) => this.#options.onStayOut(reason),
-    });
-  }
-
   #linkGossip(): GossipLink {
     const { clock, random, gossip, cipher } = this.#ports;
     return new GossipLink({
@@ -249,7 +237,8 @@ export class RunningMember implements Member {
     return meta.value;
   }
 
-  #carryToGossip(output: Extract<ClusterOutput, { kind: 'join-gossip' | 'update-metadata' | 'restart-gossip' }>): void {
+  #perform(output: MemberOutput): void {
+    const { core } = this.#cluster;
     switch (output.kind) {
       case 'join-gossip':
         return this.#gossip.command({ kind: 'join', addresses: [output.address] }, (result) => {
@@ -263,6 +252,18 @@ export class RunningMember implements Member {
         );
       case 'restart-gossip':
         return this.#gossip.restart(leaveTimeoutMs);
+      case 'keys-changed':
+        return this.#gossip.keysChanged();
+      case 'members-changed':
+        return this.#alerts.step({ kind: 'members', view: membersView(core, this.#options.fullSyncIntervalMs) });
+      case 'handlers-changed':
+        return this.#alerts.step({ kind: 'handlers', specs: core.handlers() });
+      case 'settled':
+        return this.#settle();
+      case 'stay-out':
+        return this.#options.onStayOut(output.reason);
+      case 'observe':
+        return this.observations.add(output.observation);
     }
   }
 

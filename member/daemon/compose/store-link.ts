@@ -35,7 +35,7 @@ export class StoreLink {
   }
 
   /** Calls `done` when the batch reaches the requested durability. If the store fails, the member stops instead. */
-  commit(batch: StoreBatch, done: () => void = nothing): void {
+  commit(batch: StoreBatch, done?: () => void): void {
     const withAside = batch.durability === 'sync' ? this.#takeAside(batch) : batch;
     this.#store.commit(withAside, (result) => {
       if (!result.ok) {
@@ -43,7 +43,7 @@ export class StoreLink {
         return;
       }
       this.#noteAside(withAside);
-      done();
+      done?.();
     });
   }
 
@@ -73,8 +73,4 @@ export class StoreLink {
     }
     if (isNew) this.exportSetAside();
   }
-}
-
-function nothing(): void {
-  // The default `done` callback, for writes that nobody waits for.
 }
