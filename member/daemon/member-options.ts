@@ -1,7 +1,6 @@
 /** Converts the configuration to the options for a member. */
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import type { PrepareHandler } from '../alerts/event.ts';
 import { errorText } from '../base/error-text.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import type { MemberConfig } from '../config/config.ts';
@@ -12,28 +11,19 @@ import { importedIds } from './imported-ids.ts';
 
 const largestAlertBytesLimit = 256e6;
 
-export interface MemberParts {
-  readonly addresses: MemberOptions['addresses'];
-  readonly isReachableFromOutside: boolean;
-  readonly belongings: () => string | null;
-  readonly prepareHandler: PrepareHandler;
-  readonly onFatal: MemberOptions['onFatal'];
-  readonly onStayOut: MemberOptions['onStayOut'];
-}
+/** The options that do not come from the configuration. */
+type MemberParts = Pick<
+  MemberOptions,
+  'addresses' | 'isReachableFromOutside' | 'belongings' | 'prepareHandler' | 'onFatal' | 'onStayOut'
+>;
 
 export function memberOptions(config: MemberConfig, parts: MemberParts): Result<MemberOptions, string> {
   const { alert, cluster, rpc } = config;
   const key = gossipKey(cluster['gossip-key']);
   if (!key.ok) return key;
   const bytesLimit = Math.min(largestAlertBytesLimit, tableBytesLimit());
-  const { addresses, isReachableFromOutside, belongings, prepareHandler, onFatal, onStayOut } = parts;
   return ok({
-    addresses,
-    isReachableFromOutside,
-    belongings,
-    prepareHandler,
-    onFatal,
-    onStayOut,
+    ...parts,
     roles: cluster.roles,
     redundancy: alert.redundancy,
     delayPerMemberMs: millis(alert['delay-per-member']),
@@ -45,8 +35,8 @@ export function memberOptions(config: MemberConfig, parts: MemberParts): Result<
     clusteringRefusal: licenseProblem(config),
     importedIds: importedIds(config.data_dir),
     gossipSettings: gossipSettings(config),
-    ...(cluster['gossip-label'] === '' ? {} : { gossipLabel: cluster['gossip-label'] }),
-    ...(key.value === undefined ? {} : { gossipKey: key.value }),
+    gossipLabel: cluster['gossip-label'],
+    gossipKey: key.value,
     run: randomUUID(),
   });
 }
@@ -59,9 +49,9 @@ export function millis(ns: bigint): number {
 function gossipSettings({ cluster }: MemberConfig): GossipSettings {
   return {
     ...lanSettings,
-    ...(cluster['gossip-members'] === 0 ? {} : { gossipMembers: cluster['gossip-members'] }),
-    ...(cluster['gossip-interval'] === 0n ? {} : { gossipIntervalMs: millis(cluster['gossip-interval']) }),
-    ...(cluster['gossip-sync-interval'] === 0n ? {} : { fullSyncIntervalMs: millis(cluster['gossip-sync-interval']) }),
+    gossipMembers: cluster['gossip-members'] || lanSettings.gossipMembers,
+    gossipIntervalMs: millis(cluster['gossip-interval']) || lanSettings.gossipIntervalMs,
+    fullSyncIntervalMs: millis(cluster['gossip-sync-interval']) || lanSettings.fullSyncIntervalMs,
   };
 }
 

@@ -1,6 +1,6 @@
 /** Creates the production adapters that implement a member's port interfaces. */
 import type { HandlerPort } from '../alerts/handler-port.ts';
-import type { MemberPorts, StorePort } from './compose/ports.ts';
+import type { MemberPorts } from './compose/ports.ts';
 import { nodeCipher } from '../shell/crypto/node-cipher.ts';
 import type { GossipSockets } from '../shell/gossip/gossip-sockets.ts';
 import type { DurableStore } from '../shell/store/lmdb-store.ts';
@@ -24,17 +24,11 @@ export function memberPorts(sources: PortSources, handlers: HandlerPort): Member
     gossip: sources.gossip,
     rpc: sources.rpc.calls,
     cipher: nodeCipher,
-    store: storePort(sources.store),
+    store: {
+      rows: (table) => sources.store.rows(table),
+      commit: (batch, done) => void sources.store.commit(batch).then(done),
+    },
     setAside: createSetAside(sources.config.data_dir),
     handlers,
-  };
-}
-
-function storePort(store: PortSources['store']): StorePort {
-  return {
-    rows: (table) => store.rows(table),
-    commit(batch, done) {
-      void store.commit(batch).then(done);
-    },
   };
 }

@@ -8,49 +8,22 @@ import type { Millis } from '../../base/deadline.ts';
 import type { ClusterId, MemberId } from '../../base/ids.ts';
 import type { Observation, StampedObservation } from '../../base/observation.ts';
 import type { Result } from '../../base/result.ts';
+import type { ClusterOptions } from '../../cluster/cluster-io.ts';
 import type { VersionRanges } from '../../cluster/versions.ts';
 import type { GossipSettings } from '../../gossip/settings.ts';
 
-export interface MemberOptions {
-  /**
-   * The advertised `host:port` for each service (rule D2). They are part of this member's gossip metadata, which must
-   * fit in 512 bytes (rule D29).
-   */
-  readonly addresses: { readonly gossip: string; readonly rpc: string; readonly api: string };
-  readonly roles: readonly string[];
-  /** From the `[alert]` section. */
-  readonly redundancy: number;
-  readonly delayPerMemberMs: Millis;
-  readonly fullSyncIntervalMs: Millis;
+/** Includes the cluster core's options, except those that come from the ports or from other cores. */
+export interface MemberOptions extends Omit<ClusterOptions, 'versions' | 'mac' | 'backlog' | 'random' | 'rows'> {
   readonly handlerRetryForMs: Millis;
   readonly persistTopics: boolean;
   /** Memory limits for the alerts core, in bytes. Default: the core's own limits. */
   readonly alertLimits?: Pick<AlertsOptions, 'statesBytesLimit' | 'outboxBytesLimit' | 'queueBytesLimit'>;
-  /** `[rpc] join-secret`. Both the new member and the member adding it must have it (rule D28). */
-  readonly joinSecret: string;
-  /**
-   * Whether RPC listens on a non-loopback address. If so, and there is no join secret, an outsider may add this member
-   * to a cluster only as long as the member has no tasks or other data to protect (see `belongings`, rule D28).
-   */
-  readonly isReachableFromOutside: boolean;
-  /**
-   * Describes what an outsider could gain access to by adding this member to another cluster, such as "it has tasks".
-   * Returns null if there is nothing to protect.
-   */
-  readonly belongings: () => string | null;
-  /** The reason this member may not join a cluster, such as an unreadable licence. Null if it may join (rule D5). */
-  readonly clusteringRefusal: string | null;
-  /**
-   * The IDs in the `server.id` and `cluster.id` files of a Kapacitor 1.5.4 installation. Used only if the store has no
-   * IDs yet (rule D1).
-   */
-  readonly importedIds: { readonly memberId: MemberId; readonly clusterId: ClusterId } | null;
   readonly gossipSettings: GossipSettings;
   /** Supported protocol versions (rule D7). Default: those of this build. */
   readonly versions?: VersionRanges;
   readonly gossipLabel?: string;
   /** `[cluster] gossip-key`, which replaces the key derived from the cluster's key (rule D28). */
-  readonly gossipKey?: Uint8Array;
+  readonly gossipKey?: Uint8Array | undefined;
   readonly prepareHandler: PrepareHandler;
   /** The `run` field in the observation stream: a random string for each process. */
   readonly run: string;

@@ -4,8 +4,7 @@
  * inputs and `member.ts` for the result.
  */
 import { err, ok, type Result } from '../../base/result.ts';
-import type { ClusterOptions } from '../../cluster/cluster-io.ts';
-import { createCluster, type Cluster } from '../../cluster/cluster.ts';
+import { createCluster } from '../../cluster/cluster.ts';
 import { ownVersionRanges } from '../../cluster/versions.ts';
 import type { Member, MemberOptions } from './member.ts';
 import type { MemberPorts } from './ports.ts';
@@ -16,35 +15,18 @@ import { RunningMember } from './running-member.ts';
  * stored state or the configuration prevents startup, returns an error for the log and writes nothing.
  */
 export function startMember(options: MemberOptions, ports: MemberPorts): Result<Member, string> {
-  // The callback refers to `member` before it exists. That is safe, because the cluster core calls it only once the
-  // member is running.
-  const cluster = createClusterOf(options, ports, () => member.topics.backlog());
+  const cluster = createCluster({
+    ...options,
+    versions: options.versions ?? ownVersionRanges,
+    mac: (key, text) => ports.cipher.mac(key, text),
+    // This refers to `member` before it exists. That is safe, because the cluster core calls it only once the member is
+    // running.
+    backlog: () => member.topics.backlog(),
+    random: ports.random,
+    rows: (table) => ports.store.rows(table),
+  });
   if (!cluster.ok) return err(`cannot start this member: ${cluster.error}`);
   const member: RunningMember = new RunningMember(cluster.value, options, ports);
   member.start();
   return ok(member);
-}
-
-function createClusterOf(
-  options: MemberOptions,
-  ports: MemberPorts,
-  backlog: ClusterOptions['backlog'],
-): Result<Cluster, string> {
-  return createCluster({
-    addresses: options.addresses,
-    roles: options.roles,
-    redundancy: options.redundancy,
-    delayPerMemberMs: options.delayPerMemberMs,
-    fullSyncIntervalMs: options.fullSyncIntervalMs,
-    joinSecret: options.joinSecret,
-    isReachableFromOutside: options.isReachableFromOutside,
-    belongings: options.belongings,
-    mac: (key, text) => ports.cipher.mac(key, text),
-    backlog,
-    clusteringRefusal: options.clusteringRefusal,
-    importedIds: options.importedIds,
-    versions: options.versions ?? ownVersionRanges,
-    random: ports.random,
-    rows: (table) => ports.store.rows(table),
-  });
 }
