@@ -1,9 +1,11 @@
 /** Connects the alert nodes of all pipelines to the member's alerts core. */
 import type { PrepareHandler } from '../alerts/event.ts';
 import { Inhibitors } from '../alerts/inhibitors.ts';
-import { err, ok, type Result } from '../base/result.ts';
-import type { AlertPort, GlobalHandler } from '../pipeline/environment.ts';
+import { err, ok } from '../base/result.ts';
+import type { MemberConfig } from '../config/config.ts';
+import type { AlertPort } from '../pipeline/environment.ts';
 import type { Member } from './compose/member.ts';
+import { globalHandlers } from './global-handlers.ts';
 
 /** For each handler kind, the error prefix that Kapacitor 1.5.4 uses when it rejects such a handler in a script. */
 const inlineRefusals: ReadonlyMap<string, string> = new Map([
@@ -16,15 +18,9 @@ const inlineRefusals: ReadonlyMap<string, string> = new Map([
   ['snmptrap', 'failed to create SNMP handler: '],
 ]);
 
-export interface PipelineAlerts {
-  readonly member: Member;
-  readonly prepareHandler: PrepareHandler;
-  readonly globalHandlers: () => readonly GlobalHandler[];
-}
-
-export function createAlertPort({ member, prepareHandler, globalHandlers }: PipelineAlerts): AlertPort {
+export function createAlertPort(member: Member, prepareHandler: PrepareHandler, config: () => MemberConfig): AlertPort {
   return {
-    globalHandlers,
+    globalHandlers: () => globalHandlers(config()),
     registerInlineTopic(topic, handlers) {
       for (const handler of handlers) {
         const prepared = prepareHandler(handler);
@@ -34,7 +30,7 @@ export function createAlertPort({ member, prepareHandler, globalHandlers }: Pipe
       return ok(undefined);
     },
     closeInlineTopic: (topic) => member.closeInlineTopic(topic),
-    publish(publication): Result<void, string> {
+    publish(publication) {
       member.publish(publication);
       return ok(undefined);
     },

@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { errorText } from '../base/error-text.ts';
 import { LineProtocolParser } from '../influx/line-protocol/parse.ts';
-import type { AlertRedirect, LinkFault } from '../api/private-channel.ts';
+import type { LinkFault } from '../api/private-channel.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import { version } from '../base/version.ts';
 import type { MemberConfig } from '../config/config.ts';
@@ -37,16 +37,10 @@ export interface RunOptions {
   readonly onStayOut: (reason: string) => void;
 }
 
-export interface RunningDaemon {
-  readonly memberId: string;
+export interface RunningDaemon extends Pick<Services, 'memberId' | 'redirectAlerts' | 'reload' | 'stop'> {
   readonly clusterId: string;
   readonly addresses: { readonly api: string; readonly rpc: string; readonly gossip: string };
   setLinkFaults(faults: readonly LinkFault[]): void;
-  /** Redirects all subsequent handler requests to a lab's inbox. */
-  redirectAlerts(redirect: AlertRedirect): void;
-  /** Reloads the `[load]` folder and the sideload files. */
-  reload(): void;
-  stop(): Promise<void>;
 }
 
 /** The resources opened so far, so they can be closed in reverse order. */
@@ -88,7 +82,7 @@ export async function runMember(options: RunOptions): Promise<Result<RunningDaem
     parser: new LineProtocolParser({ seriesBytesLimit: tableBytesLimit() }),
   });
   if (!services.ok) {
-    await closeAll(opened.value, 0);
+    await closeAll(opened.value);
     return services;
   }
   // A new member's ID must be on disk before any other member sees it.
@@ -122,10 +116,13 @@ export async function runMember(options: RunOptions): Promise<Result<RunningDaem
 const noRoutes: Router = { find: () => undefined, list: () => new Map() };
 const notReady = err({ status: 503, message: 'the member is starting' } as const);
 
+/** The API server's options that depend on the services, which start after the port is bound. */
+type Routing = Pick<ApiServerOptions, 'router' | 'takeWrite' | 'admit' | 'isInCluster' | 'ready'>;
+
 async function openAll(
   options: RunOptions,
   addresses: MemberAddresses,
-  routing: Pick<ApiServerOptions, 'router' | 'takeWrite' | 'admit' | 'isInCluster' | 'ready'>,
+  routing: Routing,
 ): Promise<Result<Opened, string>> {
   const { config, log } = options;
   const serverOptions = apiOptions(options, addresses, routing);
@@ -190,7 +187,7 @@ function tightenFolders({ data_dir: dataDir, replay }: MemberConfig, log: Log): 
 function apiOptions(
   options: RunOptions,
   addresses: MemberAddresses,
-  routing: Pick<ApiServerOptions, 'router' | 'takeWrite' | 'admit' | 'isInCluster' | 'ready'>,
+  routing: Routing,
 ): Result<ApiServerOptions, string> {
   const { config } = options;
   const { http } = config;
@@ -230,14 +227,14 @@ function apiOptions(
 async function stop(opened: Opened, services: Services, config: MemberConfig): Promise<void> {
   await opened.api.close(Number(config.http['shutdown-timeout'] / 1_000_000n));
   await services.stop();
-  await closeAll(opened, 0);
+  await closeAll(opened);
 }
 
 /**
  * Closes every opened resource. A running member has already closed gossip and RPC, but closing them twice is harmless.
  */
-async function closeAll(opened: Opened, limitMs: number): Promise<void> {
-  await Promise.all([opened.api.close(limitMs), closeGossip(opened.gossip), closeRpc(opened.rpc)]);
+async function closeAll(opened: Opened): Promise<void> {
+  await Promise.all([opened.api.close(0), closeGossip(opened.gossip), closeRpc(opened.rpc)]);
   await opened.store.close();
 }
 

@@ -3,14 +3,13 @@
  * routes.
  */
 import { randomUUID } from 'node:crypto';
-import { hostname } from 'node:os';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { LineProtocolParser } from '../influx/line-protocol/parse.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import { version } from '../base/version.ts';
 import { isSectionName, type MemberConfig } from '../config/config.ts';
 import { alertServices } from '../handlers/registry.ts';
-import type { AlertPort, HttpPort, ServerInfo } from '../pipeline/environment.ts';
+import type { ServerInfo } from '../pipeline/environment.ts';
 import type { GossipSockets } from '../shell/gossip/gossip-sockets.ts';
 import { basePath } from '../shell/http/api-server.ts';
 import { failure, noContent } from '../shell/http/exchange.ts';
@@ -51,7 +50,6 @@ import { createAlertHandlers } from '../shell/handlers/alert-handlers.ts';
 import { ClusterLog } from '../shell/log/cluster-log.ts';
 import { createDataNotices, type DataNotices } from '../shell/intake/data-notices.ts';
 import { createAlertPort } from './alert-port.ts';
-import { globalHandlers } from './global-handlers.ts';
 import { createInfluxKeepers, type InfluxKeepers } from '../shell/influx/influx-keepers.ts';
 import { openInputs } from '../shell/intake/inputs.ts';
 import { Intake, type IntakeWay } from '../shell/intake/intake.ts';
@@ -128,12 +126,11 @@ export interface Services {
   stop(): Promise<void>;
 }
 
-/** The components needed to serve the routes and stop the member. */
-interface Parts {
+/** The components that exist before the tasks start. */
+interface Base {
   readonly options: ServicesOptions;
   readonly live: LiveConfig;
   readonly sender: HttpSender;
-  readonly admitting: Admitting | undefined;
   readonly clusters: InfluxClusters;
   readonly scaling: ScalingClusters;
   readonly handlers: ReturnType<typeof createAlertHandlers>;
@@ -141,17 +138,26 @@ interface Parts {
   readonly member: Member;
   readonly enduring: EnduringStore;
   readonly clusterLog: ClusterLog;
+}
+
+/** The tasks, and the components that feed and watch them. */
+interface Running {
   readonly tasks: TaskService;
   readonly intake: Intake;
   readonly notices: DataNotices;
   readonly recordings: Recordings;
   readonly sideloads: SideloadSources;
   readonly timer: WakeTimer;
-  readonly keepers: InfluxKeepers;
-  readonly inputs: readonly PointListener[];
   readonly load: LoadService | null;
   readonly memory: MemoryGuard;
   readonly statistics: () => readonly Statistic[];
+}
+
+/** All components that are needed to serve the routes and stop the member. */
+interface Parts extends Base, Running {
+  readonly admitting: Admitting | undefined;
+  readonly keepers: InfluxKeepers;
+  readonly inputs: readonly PointListener[];
 }
 
 export async function startServices(options: ServicesOptions): Promise<Result<Services, string>> {
@@ -226,29 +232,11 @@ export async function startServices(options: ServicesOptions): Promise<Result<Se
 }
 
 /** Immediately applies configuration changes made through the API to the alert handlers. */
-function followConfig({ live, handlers }: Pick<Base, 'live' | 'handlers'>): void {
+function followConfig({ live, handlers }: Base): void {
   for (const section of [...alertServices.keys(), 'alert'].filter(isSectionName))
     live.onChange(section, { apply: handlers.reload });
   live.onChange('httppost', { problem: endpointProblem, apply: handlers.reload });
   live.onChange('mqtt', { problem: (changed) => mqttProblem(live.current(), changed), apply: handlers.reload });
-}
-
-type Base = Pick<
-  Parts,
-  'options' | 'live' | 'sender' | 'clusters' | 'scaling' | 'handlers' | 'udfs' | 'member' | 'enduring' | 'clusterLog'
->;
-
-type Running = Pick<
-  Parts,
-  'tasks' | 'intake' | 'notices' | 'recordings' | 'sideloads' | 'timer' | 'load' | 'memory' | 'statistics'
->;
-
-function httpPortOf({ sender, live, member }: Base): HttpPort {
-  return createHttpPort(
-    sender,
-    () => live.current(),
-    () => member.memberId,
-  );
 }
 
 function serverInfo({ member, options }: Base): ServerInfo {
@@ -261,17 +249,10 @@ function serverInfo({ member, options }: Base): ServerInfo {
   };
 }
 
-function alertPortOf({ member, live, handlers }: Base): AlertPort {
-  return createAlertPort({
-    member,
-    prepareHandler: handlers.prepare,
-    globalHandlers: () => globalHandlers(live.current()),
-  });
-}
-
 function startTasks(base: Base): Running {
   const { options, member, live } = base;
-  const config = live.current();
+  const current = (): MemberConfig => live.current();
+  const config = current();
   const runner = new TaskRunner();
   const settled = (): void => {
     tasks.reap();
@@ -280,12 +261,12 @@ function startTasks(base: Base): Running {
   const timer = createWakeTimer(runner, systemClock.nowMs, settled);
   const sideloads = createSideloadSources();
   const keeping = {
-    isKept: () => inboxOf(live.current())?.isHere === null,
+    isKept: () => inboxOf(current())?.isHere === null,
     logger: options.log.with(['service', 'lab']),
   };
   const environmentOf = createEnvironments({
-    alerts: alertPortOf(base),
-    http: httpPortOf(base),
+    alerts: createAlertPort(member, base.handlers.prepare, current),
+    http: createHttpPort(base.sender, current, () => member.memberId),
     influx: keptInflux(base.clusters.port, keeping),
     loopback: { write: (body) => intake.loopBack(body) },
     sideload: keptSideload(sideloads, keeping),
@@ -341,24 +322,17 @@ function createStatistics(
 ): Running['statistics'] {
   const { member, options } = base;
   const clusterStatistics = new ClusterStatistics(member);
+  const ways: readonly IntakeWay[] = options.config.stats.enabled ? ['write_points', 'stats'] : ['write_points'];
   return () => [
     ...clusterStatistics.read(),
     ...statisticsOf({
       runner,
       taskOf: (id) => tasks.catalog().tasks.get(id),
       topics: () => allTopics(member),
-      arrivals: () => arrivalsOf(intake, options.config.stats.enabled),
+      arrivals: () => ways.map((way) => ({ way, points: intake.arrived(way) })),
       loadErrors: () => load?.errorCount ?? 0,
     }),
   ];
-}
-
-function arrivalsOf(
-  intake: Intake,
-  areStatsOn: boolean,
-): readonly { readonly way: IntakeWay; readonly points: number }[] {
-  const ways: readonly IntakeWay[] = areStatsOn ? ['write_points', 'stats'] : ['write_points'];
-  return ways.map((way) => ({ way, points: intake.arrived(way) }));
 }
 
 /** Null if `[load]` is not enabled. */
@@ -545,7 +519,7 @@ function debugVars(parts: Parts): Parameters<typeof debugVarsRoutes>[0] {
   const { options, member } = parts;
   return {
     version: version.compatible,
-    host: options.config.hostname === '' ? hostname() : options.config.hostname,
+    host: options.config.hostname,
     clusterId: () => member.clusterId(),
     serverId: () => member.memberId,
     figures: () => figuresOf(parts),

@@ -25,7 +25,7 @@ export interface Sample {
 
 export type AlertBody = Readonly<Record<string, unknown>>;
 
-export const samplesFolder = join(import.meta.dirname, '../../../resources/samples');
+const samplesFolder = join(import.meta.dirname, '../../../resources/samples');
 
 export function readSample(name: string): Sample {
   const read = (file: string): string => readFileSync(join(samplesFolder, name, file), 'utf8');
