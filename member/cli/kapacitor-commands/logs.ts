@@ -15,8 +15,8 @@ async function follow(context: CommandContext, filters: readonly string[], task:
     context.interrupted,
   );
   try {
-    for await (const chunk of response) {
-      const text = Buffer.from(chunk).toString('utf8');
+    // The stream decodes the text, because a character may be split between two chunks.
+    for await (const text of response.setEncoding('utf8')) {
       if (response.statusCode !== 200) throw failed(text.trim());
       context.out(text);
     }
