@@ -95,3 +95,10 @@ test('variables can be stored and read back', () => {
     }),
   );
 });
+
+test('refuses a type that is a very large integer', () => {
+  expect(readVars({ x: { type: 10n ** 17n, value: 1 } })).toEqual({
+    ok: false,
+    error: 'invalid var x: unknown var type 100000000000000000',
+  });
+});

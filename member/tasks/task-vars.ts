@@ -9,7 +9,7 @@ import type { ScriptValue } from '../tick/evaluate/value.ts';
 import { varTypes, type Var, type VarType } from '../tick/evaluate/vars.ts';
 import type { LambdaNode } from '../tick/syntax/node.ts';
 import { parseDuration } from '../influx/influxql/duration.ts';
-import { isWireObject, type WireValue } from '../base/wire-value.ts';
+import { isWireObject, plainJson, type WireValue } from '../base/wire-value.ts';
 
 export type VarValue =
   | { readonly type: 'bool'; readonly value: boolean }
@@ -43,7 +43,7 @@ function readVar(wire: WireValue, isItem: boolean): Result<TaskVar, string> {
   const description = typeof wire['description'] === 'string' ? wire['description'] : '';
   if (type === undefined && !isItem) return err('unsupported Var type: no type is given');
   const known = varTypes.find((name) => name === type);
-  if (known === undefined) return err(`unknown var type ${JSON.stringify(type ?? null)}`);
+  if (known === undefined) return err(`unknown var type ${JSON.stringify(plainJson(type ?? null))}`);
   if (isItem && value === undefined) return err('expected list value key in object');
   const read = readValue(known, value ?? null);
   return read.ok ? ok({ ...read.value, description }) : read;
