@@ -1,6 +1,6 @@
 /**
- * How cores write to the durable store. A core returns all writes of one step together. The shell commits them in one
- * transaction before it sends anything that depends on them.
+ * The types for writing to the durable store. A core returns all writes of one step together. The shell commits them
+ * in one transaction before it sends anything that depends on them.
  */
 export type JsonValue = null | boolean | number | string | readonly JsonValue[] | { readonly [key: string]: JsonValue };
 

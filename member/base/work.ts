@@ -10,7 +10,7 @@ interface Allowance {
   readonly work: number;
   /** The work done up to the most recent check of the budget (see `lookEvery`). */
   spent: number;
-  /** When the budget and the clock were first checked (see `lookEvery`). The time limit runs from then. */
+  /** The time of the first check (see `lookEvery`). The time limit starts then. */
   startMs: number | undefined;
 }
 

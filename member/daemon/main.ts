@@ -89,7 +89,7 @@ interface Surroundings {
   readonly atEnd: () => Promise<void>;
 }
 
-/** Runs one member in this process, from startup to shutdown. */
+/** Handles the process's signals, fatal errors and orders from the lab, and shuts the member down. */
 class Life {
   private readonly log: Log;
   private readonly channel: LabChannel;
@@ -112,6 +112,7 @@ class Life {
     process.on('unhandledRejection', (reason) => this.fail(`unhandled: ${errorStack(reason)}`));
   }
 
+  /** Call this once the member has started. Tells the lab where it is listening. */
   lead(daemon: RunningDaemon): void {
     this.daemon = daemon;
     this.channel.obey((order) => this.perform(order, daemon));

@@ -43,7 +43,7 @@ export interface RunningDaemon extends Pick<Services, 'memberId' | 'redirectAler
   setLinkFaults(faults: readonly LinkFault[]): void;
 }
 
-/** The resources opened so far, so they can be closed in reverse order. */
+/** The ports and the store, which are opened before the services start and closed after they stop. */
 interface Opened {
   readonly api: ApiServer;
   readonly gossip: GossipSockets;

@@ -3,7 +3,7 @@ import { formatRfc3339 } from '../../base/rfc3339.ts';
 import type { ClusterView } from '../../api/cluster-routes.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 
-/** This member's own view, as returned by `GET /cluster`. */
+/** The response to `GET /cluster`: the cluster as this member sees it. */
 export function clusterView(cluster: Cluster): ClusterView {
   return {
     state: cluster.state,
