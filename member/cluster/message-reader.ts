@@ -225,10 +225,10 @@ export const readClusterResponse = reader<ClusterResponse>(oneOf(clusterResponse
 export const readRefusal = reader<Refusal>(refusalMessage, 'refusal');
 export const readCredentials = reader<Credentials>(credentials, 'credentials');
 
-export const areClusterKeys = guard<readonly ClusterKey[]>(clusterKeys);
-export const isMemberRecord = guard<MemberRecord>(memberRecord);
-export const isRemovedRecord = guard<RemovedRecord>(removedRecord);
-export const isHandlerEntry = guard<HandlerEntry>(handlerEntry);
+export const areClusterKeys = (value: unknown): value is readonly ClusterKey[] => clusterKeys(value, '') === null;
+export const isMemberRecord = (value: unknown): value is MemberRecord => memberRecord(value, '') === null;
+export const isRemovedRecord = (value: unknown): value is RemovedRecord => removedRecord(value, '') === null;
+export const isHandlerEntry = (value: unknown): value is HandlerEntry => handlerEntry(value, '') === null;
 
 /** `check` must guarantee the type `Value`, because the compiler can't verify the cast. */
 function reader<Value>(check: Check, name: string): (value: unknown) => Result<Value, string> {
@@ -236,10 +236,6 @@ function reader<Value>(check: Check, name: string): (value: unknown) => Result<V
     const problem = check(value, name);
     return problem === null ? ok(value as Value) : err(problem);
   };
-}
-
-function guard<Value>(check: Check): (value: unknown) => value is Value {
-  return (value): value is Value => check(value, '') === null;
 }
 
 function jsonObject(value: unknown, at: string): string | null {

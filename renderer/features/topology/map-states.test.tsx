@@ -49,7 +49,9 @@ describe('when kapacitor-2 is cut off from the other two', () => {
 
   test('the inspector explains why the alert came twice, and heals the cut', async () => {
     const { user, pass, host } = await renderLab('split-3');
-    expect(inspector().textContent).toContain('kapacitor-3 has heard nothing from 2, so it delivers the alert as well.');
+    expect(inspector().textContent).toContain(
+      'kapacitor-3 has heard nothing from 2, so it delivers the alert as well.',
+    );
     // Also cut a link between two members on the larger side of the split. Healing must restore that link too.
     const inside = { links: [{ from: 'kapacitor-1', to: 'kapacitor-3' }], fault: { ...healthyLink, cut: true } };
     await host.bridge.request('link.fault', inside);
