@@ -67,7 +67,7 @@ import { restoreTables } from './restore.ts';
 import { emptyState, ofTask, type AlertsState, type Origin, type Peer, type TimerTask } from './state.ts';
 import { answerSync, applyDeletion, noteSynced, startSync, syncAnswered, syncFailed } from './sync.ts';
 import { ensureTopic, forgetEvents, newTopic, persistRegister, registerOf, setRegister } from './topics.ts';
-import { fromWirePublication } from './wire.ts';
+import { fromWireCopy } from './wire.ts';
 
 /** How often a cluster member wakes up to check whether the event loop was blocked. */
 const heartbeatMs = 200;
@@ -307,16 +307,8 @@ function answer(context: HandlingContext, from: MemberId, request: PeerRequest):
   switch (request.kind) {
     case 'publications': {
       let isAllTaken = true;
-      for (const { key, ordinal, via, cause, owners, ownersVersion, publication } of request.copies) {
-        const copy = {
-          key,
-          trail: { ordinal, via, cause },
-          owners,
-          ownersVersion,
-          publication: fromWirePublication(publication),
-        };
-        if (!receiveCopy(context, copy, from, request.sentWallMs)) isAllTaken = false;
-      }
+      for (const copy of request.copies)
+        if (!receiveCopy(context, fromWireCopy(copy), from, request.sentWallMs)) isAllTaken = false;
       return { kind: isAllTaken ? 'accepted' : 'busy' };
     }
     case 'completions':

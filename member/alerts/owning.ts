@@ -10,14 +10,14 @@ import { bringsNoChange, handle, widenCompletion } from './completing.ts';
 import { eventRef } from './event-key.ts';
 import type { HandlingContext } from './handling.ts';
 import { holdPending, newPending, persistPending } from './pending.ts';
-import { acknowledged, hasRoom, nextOwn, type ReceivedCopy } from './publishing.ts';
-import type { AlertsState, AskReason, Pending } from './state.ts';
+import { acknowledged, hasRoom, nextOwn } from './publishing.ts';
+import type { AlertsState, AskReason, EventCopy, Pending } from './state.ts';
 
 /**
  * Accepts a copy of a publication from a peer or from one of this member's tasks. Returns false if this member has no
  * room for it. The sender then keeps the copy and retries later.
  */
-export function receiveCopy(context: HandlingContext, copy: ReceivedCopy, from: MemberId, sentWallMs: number): boolean {
+export function receiveCopy(context: HandlingContext, copy: EventCopy, from: MemberId, sentWallMs: number): boolean {
   const { state, out } = context;
   const { key, publication } = copy;
   const done = state.completed.get(key);

@@ -9,9 +9,9 @@ import type { Millis } from '../base/deadline.ts';
 import type { MemberStatus } from '../base/observation.ts';
 import type { Completion, PeerRequest, PublicationCopy } from './messages.ts';
 import type { Outgoing } from './outgoing.ts';
-import type { AlertsState, Call, OutboxEntry, Peer, Register } from './state.ts';
+import type { AlertsState, Call, Peer, Register } from './state.ts';
 import { askedEvent, registerOfGroup, toWireRegister } from './topics.ts';
-import { toWirePublication } from './wire.ts';
+import { toWireCopy } from './wire.ts';
 
 /**
  * Limits for one call: the number of entries and their total size in bytes. An entry that exceeds the size limit is
@@ -126,7 +126,7 @@ function sendPublications(state: AlertsState, out: Outgoing, peer: Peer): void {
     const entry = state.outbox.get(sequence);
     if (entry === undefined || !entry.unacknowledged.has(peer.id)) continue;
     sequences.push(sequence);
-    copies.push(toCopy(entry));
+    copies.push(toWireCopy(entry));
     oldestMs = Math.max(oldestMs, ageMs(state, entry.publishedWallMs));
   }
   if (copies.length === 0) return;
@@ -148,19 +148,6 @@ function sendPublications(state: AlertsState, out: Outgoing, peer: Peer): void {
  */
 function timeoutMs(state: AlertsState, { halvings }: Peer, bytes: number): Millis {
   return (2 * callTimeoutMs(state) + Math.floor(bytes / slowestBytesPerMs)) * 2 ** Math.min(halvings, 4);
-}
-
-export function toCopy(entry: OutboxEntry): PublicationCopy {
-  const { key, trail, owners, ownersVersion, publication } = entry;
-  return {
-    key,
-    ordinal: trail.ordinal,
-    via: trail.via,
-    cause: trail.cause,
-    owners,
-    ownersVersion,
-    publication: toWirePublication(publication),
-  };
 }
 
 function sendCompletions(state: AlertsState, out: Outgoing, peer: Peer): void {

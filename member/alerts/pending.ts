@@ -5,11 +5,11 @@
 import type { Millis } from '../base/deadline.ts';
 import { joinKey } from './event-key.ts';
 import type { Outgoing } from './outgoing.ts';
-import { currentOwners, type ReceivedCopy } from './publishing.ts';
+import { currentOwners } from './publishing.ts';
 import { publicationBytes } from './size.ts';
-import type { AlertsState, AskReason, Pending } from './state.ts';
+import type { AlertsState, AskReason, EventCopy, Pending } from './state.ts';
 import { askedEvent } from './topics.ts';
-import { toWirePublication } from './wire.ts';
+import { toWireCopy } from './wire.ts';
 
 /**
  * Creates the pending entry for a received copy of an event. Each copy lists the topic's owners, and `union` collects
@@ -17,7 +17,7 @@ import { toWirePublication } from './wire.ts';
  */
 export function newPending(
   state: AlertsState,
-  copy: ReceivedCopy,
+  copy: EventCopy,
   facts: { readonly askFirst: AskReason | null; readonly receivedWallMs: number; readonly union?: Pending['union'] },
 ): Pending {
   const self = state.options.self;
@@ -96,16 +96,6 @@ export function timerOf({ key }: Pick<Pending, 'key'>): string {
 }
 
 export function persistPending(out: Outgoing, pending: Pending): void {
-  const { key, trail, owners, ownersVersion, union, receivedWallMs } = pending;
-  out.write('alert-pending', key, {
-    key,
-    ordinal: trail.ordinal,
-    via: trail.via,
-    cause: trail.cause,
-    owners,
-    ownersVersion,
-    receivedWallMs,
-    publication: { ...toWirePublication(pending.publication) },
-    union: [...union],
-  });
+  const { key, union, receivedWallMs } = pending;
+  out.write('alert-pending', key, { ...toWireCopy(pending), receivedWallMs, union: [...union] });
 }

@@ -8,9 +8,9 @@ import { eventFacts, eventKey, eventRef } from './event-key.ts';
 import type { MemberId } from '../base/ids.ts';
 import type { Outgoing } from './outgoing.ts';
 import type { Publication } from './publication.ts';
-import type { AlertsState, OutboxEntry, Trail } from './state.ts';
-import { toCopy } from './peers.ts';
+import type { AlertsState, EventCopy, OutboxEntry, Trail } from './state.ts';
 import { publicationBytes } from './size.ts';
+import { toWireCopy } from './wire.ts';
 
 /** The topic's current owners, in rank order. */
 export function currentOwners(state: AlertsState, topic: string): readonly MemberId[] {
@@ -32,15 +32,6 @@ function findOwners({ view }: AlertsState, topic: string): readonly MemberId[] {
   ).map(({ id }) => id);
 }
 
-/** An event copy as received by an owner, either from a peer or from one of the owner's own tasks. */
-export interface ReceivedCopy {
-  readonly key: string;
-  readonly trail: Trail;
-  readonly publication: Publication;
-  readonly owners: readonly MemberId[];
-  readonly ownersVersion: number;
-}
-
 /**
  * Whether this owner is still below its size limit for pending events. If not, publishers keep new events in their
  * outboxes.
@@ -58,7 +49,7 @@ export function publishShared(
   out: Outgoing,
   publication: Publication,
   given: Trail | null,
-): ReceivedCopy | null {
+): EventCopy | null {
   const trail = given ?? { ordinal: nextOrdinal(state, publication), via: [], cause: 'first-owner' as const };
   const key = eventKey(publication, trail.ordinal);
   const owners = currentOwners(state, publication.topic);
@@ -135,7 +126,7 @@ export function outboxRowKey(sequence: number): string {
 
 function persistEntry(out: Outgoing, entry: OutboxEntry): void {
   out.write('alert-outbox', outboxRowKey(entry.sequence), {
-    ...toCopy(entry),
+    ...toWireCopy(entry),
     publishedWallMs: entry.publishedWallMs,
     targets: [...entry.unacknowledged],
   });

@@ -11,12 +11,12 @@ import { areStoredLeaps, isStoredCompletion, isStoredCopy, isStoredRegister } fr
 import type { PublicationCopy, WirePublication } from './messages.ts';
 import { completedLimit, hashCompletion } from './completing.ts';
 import { holdPending, newPending } from './pending.ts';
-import { holdEntry, type ReceivedCopy } from './publishing.ts';
+import { holdEntry } from './publishing.ts';
 import { publicationBytes, registerBytes } from './size.ts';
 import type { AlertsState, OutboxEntry, Register, Retry } from './state.ts';
 import { ensureTopic, fromWireRegister, placeRegister } from './topics.ts';
 import { eventKey } from './event-key.ts';
-import { fromWirePublication } from './wire.ts';
+import { fromWireCopy, fromWirePublication } from './wire.ts';
 
 export function restoreTables(state: AlertsState, tables: RestoredTables): void {
   state.leaps = [...rows(tables, 'alert-leaps', areStoredLeaps)].flat();
@@ -69,14 +69,11 @@ function restoreOutbox(state: AlertsState, sequence: number, value: JsonValue): 
   if (!Number.isSafeInteger(sequence) || !isStoredCopy(value)) return;
   // The check above guarantees the type.
   const copy = value as PublicationCopy & { publishedWallMs?: unknown; targets?: unknown };
-  const publication = fromWirePublication(copy.publication);
+  const restored = fromWireCopy(copy);
+  const { publication } = restored;
   const entry: OutboxEntry = {
+    ...restored,
     sequence,
-    key: copy.key,
-    trail: { ordinal: copy.ordinal, via: copy.via, cause: copy.cause },
-    publication,
-    owners: copy.owners,
-    ownersVersion: copy.ownersVersion,
     unacknowledged: new Set(memberIds(copy.targets)),
     publishedWallMs: typeof copy.publishedWallMs === 'number' ? copy.publishedWallMs : 0,
     bytes: publicationBytes(publication),
@@ -102,17 +99,10 @@ function restorePending(state: AlertsState, value: JsonValue): void {
   // The check above guarantees the type.
   const copy = value as PublicationCopy & { union?: unknown; receivedWallMs?: unknown };
   if (state.completed.has(copy.key)) return;
-  const received: ReceivedCopy = {
-    key: copy.key,
-    publication: fromWirePublication(copy.publication),
-    trail: { ordinal: copy.ordinal, via: copy.via, cause: copy.cause },
-    owners: copy.owners,
-    ownersVersion: copy.ownersVersion,
-  };
   const receivedWallMs = typeof copy.receivedWallMs === 'number' ? copy.receivedWallMs : state.wallMs;
   // The event may already have been handled before the restart, by this member or another one.
   const facts = { askFirst: 'not-synced' as const, receivedWallMs, union: new Set(memberIds(copy.union)) };
-  holdPending(state, newPending(state, received, facts));
+  holdPending(state, newPending(state, fromWireCopy(copy), facts));
 }
 
 function restoreRetry(state: AlertsState, id: string, value: JsonValue): void {

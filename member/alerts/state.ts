@@ -169,13 +169,18 @@ export interface Origin {
 /** The origin of an event that comes directly from a task. */
 export const ofTask: Origin = { trail: { ordinal: '0', via: [], cause: 'first-owner' }, previousLevel: 'OK' };
 
-export interface OutboxEntry {
-  readonly sequence: number;
+/** One copy of a published event, as the publisher sends it to an owner. */
+export interface EventCopy {
   readonly key: string;
   readonly trail: Trail;
   readonly publication: Publication;
+  /** The topic's owners, as the publisher knew them. An owner's position in this list is its rank. */
   readonly owners: readonly MemberId[];
   readonly ownersVersion: number;
+}
+
+export interface OutboxEntry extends EventCopy {
+  readonly sequence: number;
   readonly unacknowledged: Set<MemberId>;
   readonly publishedWallMs: number;
   readonly bytes: number;
@@ -189,18 +194,10 @@ export type AskReason = 'stale-copy' | 'stalled' | 'not-synced' | 'newer-owner' 
 
 /**
  * An event, published to a shared topic, that no owner is yet known to have completed. Until then, each of the topic's
- * owners keeps a copy.
+ * owners keeps the first copy that it received.
  */
-export interface Pending {
-  readonly key: string;
-  readonly publication: Publication;
-  readonly trail: Trail;
-  /**
-   * The topic's owners, taken from the first copy of the event that this member received. An owner's position in this
-   * list is its rank.
-   */
-  readonly owners: readonly MemberId[];
-  readonly ownersVersion: number;
+export interface Pending extends EventCopy {
+  /** The owners listed in any copy of the event, and this member (rule D20). */
   readonly union: Set<MemberId>;
   readonly rank: number;
   readonly bytes: number;

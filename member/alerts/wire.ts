@@ -1,6 +1,7 @@
 import type { JsonValue } from '../base/store.ts';
-import type { WirePublication, WireSeries } from './messages.ts';
+import type { PublicationCopy, WirePublication, WireSeries } from './messages.ts';
 import type { DataSeries, DataValue, Publication } from './publication.ts';
+import type { EventCopy } from './state.ts';
 
 /**
  * Converts a data value to JSON. Integers, NaN and infinities are tagged, because JSON can't distinguish integers from
@@ -48,6 +49,16 @@ export function fromWirePublication(wire: WirePublication): Publication {
     series: wire.series.map(fromWireSeries),
     fields: mapValues(wire.fields, (value) => fromWireValue(value) ?? null),
   };
+}
+
+export function toWireCopy({ key, trail, owners, ownersVersion, publication }: EventCopy): PublicationCopy {
+  const { ordinal, via, cause } = trail;
+  return { key, ordinal, via, cause, owners, ownersVersion, publication: toWirePublication(publication) };
+}
+
+export function fromWireCopy(wire: PublicationCopy): EventCopy {
+  const { key, ordinal, via, cause, owners, ownersVersion, publication } = wire;
+  return { key, trail: { ordinal, via, cause }, owners, ownersVersion, publication: fromWirePublication(publication) };
 }
 
 function toWireSeries(series: DataSeries): WireSeries {
