@@ -39,6 +39,7 @@ import type {
   WireRegister,
   WireSeries,
 } from './messages.ts';
+import type { Retry } from './state.ts';
 import { fromWireValue, isInt64 } from './wire.ts';
 
 /** Returns a peer's request, or the reason it is invalid. */
@@ -188,13 +189,19 @@ export const peerAnswer = messageOneOf(
   }),
 );
 
-const leaps = list(shape({ fromWallMs: number, toWallMs: number }));
+/** A failed delivery, as it is stored until its next retry. */
+type StoredRetry = Omit<Retry, 'id' | 'publication'> & { readonly publication: WirePublication };
 
-/**
- * These validate rows read from the store: a completion (the record that an event was handled), a register (the state
- * of an event ID), or a received copy of an event. Rows in an older format are rejected.
- */
-export const isStoredCompletion = (value: unknown): value is Completion => completion(value, 'row') === null;
-export const isStoredRegister = (value: unknown): value is WireRegister => register(value, 'row') === null;
-export const isStoredCopy = (value: unknown): value is PublicationCopy => copy(value, 'row') === null;
-export const areStoredLeaps = (value: unknown): value is readonly Leap[] => leaps(value, 'row') === null;
+/** These validate rows read from the store. Rows in an older format are rejected. */
+export const isStoredCompletion = isRow<Completion>(completion);
+export const isStoredRegister = isRow<WireRegister>(register);
+export const isStoredCopy = isRow<PublicationCopy>(copy);
+export const isStoredDeletion = isRow<TopicDeletion>(topicDeletion);
+export const areStoredLeaps = isRow<readonly Leap[]>(list(shape({ fromWallMs: number, toWallMs: number })));
+export const isStoredRetry = isRow<StoredRetry>(
+  shape({ publication, handler: text, previousLevel: level, untilWallMs: number, tries: number }),
+);
+
+function isRow<Row>(check: Check): (value: unknown) => value is Row {
+  return (value): value is Row => check(value, 'row') === null;
+}

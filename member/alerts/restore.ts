@@ -3,12 +3,17 @@
  * unchanged.
  */
 import { memberId, type MemberId } from '../base/ids.ts';
-import type { JsonValue, StoreRows } from '../base/store.ts';
 import type { AlertsTable, RestoredTables } from './alerts-io.ts';
 import { boundStates } from './forgetting.ts';
-import { isLevel } from './level.ts';
-import { areStoredLeaps, isStoredCompletion, isStoredCopy, isStoredRegister } from './message-reader.ts';
-import type { PublicationCopy, WirePublication } from './messages.ts';
+import {
+  areStoredLeaps,
+  isStoredCompletion,
+  isStoredCopy,
+  isStoredDeletion,
+  isStoredRegister,
+  isStoredRetry,
+} from './message-reader.ts';
+import type { PublicationCopy } from './messages.ts';
 import { completedLimit, hashCompletion } from './completing.ts';
 import { holdPending, newPending } from './pending.ts';
 import { holdEntry } from './publishing.ts';
@@ -33,7 +38,7 @@ export function restoreTables(state: AlertsState, tables: RestoredTables): void 
     state.newStatesBytes += registerBytes(row.event, register);
     boundStates(state, null);
   }
-  for (const row of rows(tables, 'alert-deletions', isDeletion)) state.deletions.set(row.topic, row.atWallMs);
+  for (const row of rows(tables, 'alert-deletions', isStoredDeletion)) state.deletions.set(row.topic, row.atWallMs);
   const limit = completedLimit(state);
   for (const row of rows(tables, 'alert-completed', isStoredCompletion)) {
     if (state.completed.size >= limit) break;
@@ -50,25 +55,12 @@ function* rows<Row>(
   table: AlertsTable,
   isRow: (value: unknown) => value is Row,
 ): Iterable<Row> {
-  const all: StoreRows = tables[table] ?? [];
-  for (const [, value] of all) if (isRow(value)) yield value;
+  for (const [, value] of tables[table] ?? []) if (isRow(value)) yield value;
 }
 
-function isDeletion(value: unknown): value is { topic: string; atWallMs: number } {
-  return (
-    typeof value === 'object' &&
-    value !== null &&
-    'topic' in value &&
-    typeof value.topic === 'string' &&
-    'atWallMs' in value &&
-    typeof value.atWallMs === 'number'
-  );
-}
-
-function restoreOutbox(state: AlertsState, sequence: number, value: JsonValue): void {
+function restoreOutbox(state: AlertsState, sequence: number, value: unknown): void {
   if (!Number.isSafeInteger(sequence) || !isStoredCopy(value)) return;
-  // The check above guarantees the type.
-  const copy = value as PublicationCopy & { publishedWallMs?: unknown; targets?: unknown };
+  const copy: PublicationCopy & { publishedWallMs?: unknown; targets?: unknown } = value;
   const restored = fromWireCopy(copy);
   const { publication } = restored;
   const entry: OutboxEntry = {
@@ -94,10 +86,9 @@ function memberIds(value: unknown): readonly MemberId[] {
   return list.filter((id): id is string => typeof id === 'string').map(memberId);
 }
 
-function restorePending(state: AlertsState, value: JsonValue): void {
+function restorePending(state: AlertsState, value: unknown): void {
   if (!isStoredCopy(value)) return;
-  // The check above guarantees the type.
-  const copy = value as PublicationCopy & { union?: unknown; receivedWallMs?: unknown };
+  const copy: PublicationCopy & { union?: unknown; receivedWallMs?: unknown } = value;
   if (state.completed.has(copy.key)) return;
   const receivedWallMs = typeof copy.receivedWallMs === 'number' ? copy.receivedWallMs : state.wallMs;
   // The event may already have been handled before the restart, by this member or another one.
@@ -105,20 +96,16 @@ function restorePending(state: AlertsState, value: JsonValue): void {
   holdPending(state, newPending(state, fromWireCopy(copy), facts));
 }
 
-function restoreRetry(state: AlertsState, id: string, value: JsonValue): void {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) return;
-  const { publication, handler, previousLevel, untilWallMs, tries } = value as { readonly [name: string]: JsonValue };
-  const copy = { key: '', ordinal: '', via: [], cause: 'first-owner', owners: [], ownersVersion: 0, publication };
-  if (
-    !isStoredCopy(copy) ||
-    typeof handler !== 'string' ||
-    !isLevel(previousLevel) ||
-    typeof untilWallMs !== 'number' ||
-    typeof tries !== 'number'
-  )
-    return;
-  // The check above guarantees the type.
-  const stored = fromWirePublication(publication as unknown as WirePublication);
-  const retry: Retry = { id, publication: stored, previousLevel, handler, untilWallMs, tries };
+function restoreRetry(state: AlertsState, id: string, value: unknown): void {
+  if (!isStoredRetry(value)) return;
+  const { publication, handler, previousLevel, untilWallMs, tries } = value;
+  const retry: Retry = {
+    id,
+    publication: fromWirePublication(publication),
+    previousLevel,
+    handler,
+    untilWallMs,
+    tries,
+  };
   state.timers.set(`retry ${id}`, state.nowMs, { kind: 'retry', retry });
 }
