@@ -77,18 +77,6 @@ function level(name: AlertEvent['level']): GoEnum {
   return new GoEnum('alert.Level', BigInt(levelRank(name)), name);
 }
 
-const dataFields = [
-  'id',
-  'message',
-  'details',
-  'time',
-  'duration',
-  'level',
-  'data',
-  'previousLevel',
-  'recoverable',
-] as const;
-
 /** The same data as in `eventJson`, for the body templates of httppost endpoints. */
 export function eventTemplateData(event: AlertEvent): GoStruct {
   const fields: Record<string, TemplateValue> = {
@@ -104,8 +92,9 @@ export function eventTemplateData(event: AlertEvent): GoStruct {
     PreviousLevel: level(event.previousLevel),
     Recoverable: event.recoverable,
   };
-  const names = Object.keys(fields);
-  const json = dataFields.map((name, i) => ({ field: names[i] ?? '', name, omitEmpty: false }));
+  // In JSON, `ID` becomes `id` and `PreviousLevel` becomes `previousLevel`.
+  const jsonName = (field: string): string => field.replace(/^[A-Z]+/, (capitals) => capitals.toLowerCase());
+  const json = Object.keys(fields).map((field) => ({ field, name: jsonName(field), omitEmpty: false }));
   return goStruct('alert.Data', fields, json);
 }
 

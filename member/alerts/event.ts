@@ -1,25 +1,15 @@
 import type { JsonValue } from '../base/store.ts';
 import type { Result } from '../base/result.ts';
-import type { DataSeries, DataValue, Level } from './publication.ts';
+import type { Level, Publication } from './publication.ts';
 
 /** An event as passed to handlers: what the task published, plus the topic's previous state for that event ID. */
-export interface AlertEvent {
-  readonly topic: string;
+export interface AlertEvent extends Omit<
+  Publication,
+  'event' | 'category' | 'stateChangesOnly' | 'stateChangesIntervalNs' | 'replay'
+> {
   readonly id: string;
-  readonly level: Level;
   /** The level of the same event ID in the same topic before this event. OK if there was no earlier event. */
   readonly previousLevel: Level;
-  readonly timeNs: bigint;
-  readonly durationNs: bigint;
-  readonly message: string;
-  readonly details: string;
-  readonly series: readonly DataSeries[];
-  readonly name: string;
-  readonly task: string;
-  readonly group: string;
-  readonly tags: Readonly<Record<string, string>>;
-  readonly fields: Readonly<Record<string, DataValue>>;
-  readonly recoverable: boolean;
 }
 
 /** An empty event, for testing handlers. */

@@ -94,39 +94,23 @@ function handlerName(spec: HandlerSpec): string {
   return JSON.stringify([spec.topic, spec.id]);
 }
 
-export function toAlertEvent(publication: Publication, previousLevel: Level): AlertEvent {
-  const {
-    topic,
-    event,
-    level,
-    timeNs,
-    durationNs,
-    message,
-    details,
-    series,
-    name,
-    task,
-    group,
-    tags,
-    fields,
-    recoverable,
-  } = publication;
+function toAlertEvent(publication: Publication, previousLevel: Level): AlertEvent {
   return {
-    topic,
-    id: event,
-    level,
+    topic: publication.topic,
+    id: publication.event,
+    level: publication.level,
     previousLevel,
-    timeNs,
-    durationNs,
-    message,
-    details,
-    series,
-    name,
-    task,
-    group,
-    tags,
-    fields,
-    recoverable,
+    timeNs: publication.timeNs,
+    durationNs: publication.durationNs,
+    message: publication.message,
+    details: publication.details,
+    series: publication.series,
+    name: publication.name,
+    task: publication.task,
+    group: publication.group,
+    tags: publication.tags,
+    fields: publication.fields,
+    recoverable: publication.recoverable,
   };
 }
 

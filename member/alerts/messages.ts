@@ -5,10 +5,11 @@
 import type { MemberId } from '../base/ids.ts';
 import type { HandlingCause } from '../base/observation.ts';
 import type { JsonValue } from '../base/store.ts';
-import type { Level } from './publication.ts';
+import type { DataSeries, Level, Publication } from './publication.ts';
 
 export type PeerRequest = PublicationsRequest | CompletionsRequest | AskRequest | DeletionRequest | SyncRequest;
-export type PeerAnswer = AcceptedAnswer | BusyAnswer | AskAnswer | SyncAnswer;
+/** `busy` means that the owner has no room for more events. The publisher keeps them and retries later. */
+export type PeerAnswer = { readonly kind: 'accepted' } | { readonly kind: 'busy' } | AskAnswer | SyncAnswer;
 
 /** Sent by a publisher to an owner, in publication order. The owner responds once the events are on disk. */
 export type PublicationsRequest = {
@@ -117,15 +118,6 @@ export type SyncPosition = {
   readonly id: string;
 };
 
-export type AcceptedAnswer = {
-  readonly kind: 'accepted';
-};
-
-/** The owner has no room for more events. The publisher keeps them and retries later. */
-export type BusyAnswer = {
-  readonly kind: 'busy';
-};
-
 export type AskAnswer = {
   readonly kind: 'states';
   readonly states: readonly AskedState[];
@@ -181,30 +173,15 @@ export type WireRegister = {
  * A `Publication` in JSON form, with 64-bit integers as strings. In `series` and `fields`, an integer is written as
  * `{"i":"12"}`, and a float that JSON can't represent as `{"f":"NaN"}`.
  */
-export type WirePublication = {
-  readonly topic: string;
-  readonly event: string;
-  readonly level: Level;
+export type WirePublication = Omit<
+  Publication,
+  'timeNs' | 'durationNs' | 'stateChangesIntervalNs' | 'series' | 'fields'
+> & {
   readonly timeNs: string;
   readonly durationNs: string;
-  readonly message: string;
-  readonly details: string;
-  readonly series: readonly WireSeries[];
-  readonly name: string;
-  readonly group: string;
-  readonly tags: { readonly [name: string]: string };
-  readonly fields: { readonly [name: string]: JsonValue };
-  readonly task: string;
-  readonly category: string;
-  readonly recoverable: boolean;
-  readonly stateChangesOnly: boolean;
   readonly stateChangesIntervalNs: string;
-  readonly replay: string | null;
+  readonly series: readonly WireSeries[];
+  readonly fields: { readonly [name: string]: JsonValue };
 };
 
-export type WireSeries = {
-  readonly name: string;
-  readonly tags: { readonly [name: string]: string };
-  readonly columns: readonly string[];
-  readonly values: readonly (readonly JsonValue[])[];
-};
+export type WireSeries = Omit<DataSeries, 'values'> & { readonly values: readonly (readonly JsonValue[])[] };

@@ -1,11 +1,10 @@
 /** Read-only access to the alerts core. Call these functions only between calls to its `step`. */
-import type { MemberId } from '../base/ids.ts';
 import type { MemberStatus } from '../base/observation.ts';
 import { compileGlob } from '../base/glob.ts';
 import { ok, type Result } from '../base/result.ts';
 import type { EventState } from './alerts-io.ts';
 import { levelRank } from './level.ts';
-import { ownersOf } from './owners.ts';
+import { ownersOf, type RankedOwner } from './owners.ts';
 import type { Level } from './publication.ts';
 import type { AlertsState, OutboxEntry, Pending, Topic } from './state.ts';
 import { topicLevel } from './topics.ts';
@@ -73,10 +72,7 @@ function stateOf({ level, timeNs, durationNs, message, details }: EventState): E
   return { level, timeNs, durationNs, message, details };
 }
 
-export interface OwnerSeen {
-  readonly id: MemberId;
-  readonly rank: number;
-  readonly hash: number;
+export interface OwnerSeen extends RankedOwner {
   readonly status: MemberStatus;
 }
 

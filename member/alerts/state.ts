@@ -2,7 +2,7 @@ import type { Millis } from '../base/deadline.ts';
 import type { MemberId } from '../base/ids.ts';
 import type { AlertEvent, HandlerSpec, PreparedHandler } from './event.ts';
 import type { Leap } from './age.ts';
-import type { AlertsOptions, MembersView } from './alerts-io.ts';
+import type { AlertsOptions, EventState, MembersView } from './alerts-io.ts';
 import type { EventRef, HandlingCause } from '../base/observation.ts';
 import type { Completion, SyncPosition } from './messages.ts';
 import type { Level, Publication } from './publication.ts';
@@ -121,12 +121,7 @@ export interface Topic {
 }
 
 /** The state of one event ID (rule D23). */
-export interface Register {
-  readonly level: Level;
-  readonly timeNs: bigint;
-  readonly durationNs: bigint;
-  readonly message: string;
-  readonly details: string;
+export interface Register extends EventState {
   readonly member: string;
   readonly key: string;
   readonly previousLevel: Level;
@@ -242,7 +237,7 @@ export interface HandlerRuntime {
   readonly spec: HandlerSpec;
   readonly prepared: PreparedHandler;
   readonly queue: QueuedEvent[];
-  running: RunningAttempt | null;
+  running: { readonly attempt: number; readonly item: QueuedEvent } | null;
   /** When this handler last began or finished a delivery attempt. */
   movedMs: Millis;
   /** Events that an `aggregate` handler has collected in the current interval. They are lost if the member stops. */
@@ -273,11 +268,6 @@ export interface Retry {
   readonly handler: string;
   readonly untilWallMs: number;
   tries: number;
-}
-
-export interface RunningAttempt {
-  readonly attempt: number;
-  readonly item: QueuedEvent;
 }
 
 /** The call state and outgoing queues for one peer. */
@@ -334,7 +324,7 @@ export type TimerTask =
   | { readonly kind: 'sync'; readonly peer: MemberId | null }
   | { readonly kind: 'prune' };
 
-export const aloneView: MembersView = {
+const aloneView: MembersView = {
   isInitialized: false,
   members: [],
   ownersVersion: 0,
