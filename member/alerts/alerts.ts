@@ -35,7 +35,6 @@ import type {
   AlertsEvent,
   AlertsOptions,
   AlertsOutput,
-  AlertsTable,
   CallResult,
   EventState,
   MembersView,
@@ -66,7 +65,7 @@ import type { Publication } from './publication.ts';
 import { restoreTables } from './restore.ts';
 import { emptyState, ofTask, type AlertsState, type Origin, type Peer, type TimerTask } from './state.ts';
 import { answerSync, applyDeletion, noteSynced, startSync, syncAnswered, syncFailed } from './sync.ts';
-import { ensureTopic, forgetEvents, newTopic, persistRegister, registerOf, setRegister } from './topics.ts';
+import { ensureTopic, forgetEvents, newTopic, setLocalState, setRegister } from './topics.ts';
 import { fromWireCopy } from './wire.ts';
 
 /** How often a cluster member wakes up to check whether the event loop was blocked. */
@@ -276,21 +275,8 @@ function handleHere(
   const previousLevel = topic.events.get(publication.event)?.level ?? givenLevel;
   const key = eventKey(publication, trail.ordinal);
   // In a cluster, events from a replay do not change the shared state (rule D22).
-  if (publication.replay === null || topic.isInline || !state.view.isInitialized) {
-    // `group` is null. It is needed only when a topic's owners compare their states, and this event is handled locally,
-    // without involving the owners.
-    const facts = {
-      member: state.options.self,
-      key: '',
-      previousLevel,
-      updatedWallMs: state.wallMs,
-      group: null,
-      confirmedMs: null,
-    };
-    const register = registerOf(publication, facts);
-    setRegister(topic, publication.event, register);
-    persistRegister(state, out, topic, publication.event, register);
-  }
+  if (publication.replay === null || topic.isInline || !state.view.isInitialized)
+    setLocalState(state, out, topic, publication.event, publication, previousLevel);
   topic.collected++;
   const ref = eventRef(key, publication);
   const { topic: id, event, level, eventTime } = ref;
@@ -407,10 +393,7 @@ function deleteInline({ state, out }: HandlingContext, id: string): void {
 function deleteTopic(context: HandlingContext, id: string): void {
   const { state, out } = context;
   if (state.topics.get(id)?.isInline === true) {
-    const table: AlertsTable = 'alert-inline';
-    for (const event of state.topics.get(id)?.events.keys() ?? []) out.write(table, joinKey([id, event]), null);
-    state.topics.delete(id);
-    removeHandlers(state, id);
+    deleteInline(context, id);
     return;
   }
   if (state.view.isInitialized) {
@@ -426,16 +409,5 @@ function deleteTopic(context: HandlingContext, id: string): void {
 function updateEvent({ state, out }: HandlingContext, topicId: string, event: string, given: EventState): void {
   const topic = ensureTopic(state, topicId);
   if (state.view.isInitialized && !topic.isInline) return;
-  const previousLevel = topic.events.get(event)?.level ?? 'OK';
-  const register = {
-    ...given,
-    member: state.options.self,
-    key: '',
-    previousLevel,
-    updatedWallMs: state.wallMs,
-    group: null,
-    confirmedMs: null,
-  };
-  setRegister(topic, event, register);
-  persistRegister(state, out, topic, event, register);
+  setLocalState(state, out, topic, event, given, topic.events.get(event)?.level ?? 'OK');
 }

@@ -10,7 +10,7 @@ import { handle, newerOf, receiveCompletion } from './completing.ts';
 import { eventRef, joinKey } from './event-key.ts';
 import { hasProgress, type HandlingContext } from './handling.ts';
 import type { AskAnswer, AskedState, AskRequest } from './messages.ts';
-import { callTimeoutMs, isDead, isReachable } from './peers.ts';
+import { callTimeoutMs, canAnswer, isDead } from './peers.ts';
 import { wakePending } from './pending.ts';
 import type { AlertsState, AskReason, Pending, Register } from './state.ts';
 import { leavesToOthers } from './stopping.ts';
@@ -74,11 +74,6 @@ export function ask(context: HandlingContext, pending: Pending): void {
   return undefined;
 }
 
-function canAnswer(state: AlertsState, id: MemberId): boolean {
-  const peer = state.peers.get(id);
-  return peer !== undefined && isReachable(state, peer);
-}
-
 /** Decides whether to handle the event or keep waiting. Call this when all owners have responded or timed out. */
 export function settle(context: HandlingContext, pending: Pending): void {
   const { delayPerMemberMs } = context.state.view;
@@ -95,9 +90,8 @@ function takeOver(context: HandlingContext, pending: Pending): void {
   const { key, publication, owners, rank, receivedMs } = pending;
   const silent = owners.slice(0, rank);
   const hasFailed = silent.some((id) => {
-    const peer = state.peers.get(id);
     const status = state.view.members.find((member) => member.id === id)?.status;
-    return peer === undefined || status !== 'alive' || !isReachable(state, peer);
+    return status !== 'alive' || !canAnswer(state, id);
   });
   const waitedMs = state.nowMs - receivedMs;
   out.observe({ kind: 'owner-took-over', ...eventRef(key, publication), rank, waitedMs, silent });
@@ -178,12 +172,11 @@ function hasBetterClaim(state: AlertsState, pending: Pending, other: MemberId, o
 /** Called when an `ask` request gets no response. Retries if there is time left and the member may still respond. */
 export function askFailed(context: HandlingContext, from: MemberId, keys: readonly string[]): void {
   const { state } = context;
-  const peer = state.peers.get(from);
   const againMs = state.nowMs + 20;
   for (const key of keys) {
     const pending = state.pending.get(key);
     if (pending === undefined || pending.phase !== 'asking' || !pending.asked.has(from)) continue;
-    if (peer !== undefined && isReachable(state, peer) && againMs < pending.askUntilMs)
+    if (canAnswer(state, from) && againMs < pending.askUntilMs)
       state.timers.set(`ask ${from} ${key}`, againMs, { kind: 'ask-again', key, peer: from });
     else notAsked(context, pending, from);
   }

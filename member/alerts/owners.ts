@@ -1,4 +1,5 @@
 import { uuidBytes, type MemberId } from '../base/ids.ts';
+import type { MembersView } from './alerts-io.ts';
 import { murmur3 } from './murmur3.ts';
 
 export interface RankedOwner {
@@ -31,4 +32,11 @@ export function ownersOf(topic: string, members: readonly MemberId[], redundancy
   hashed.sort((a, b) => b.hash - a.hash || (a.id < b.id ? -1 : 1));
   const count = redundancy === 0 ? hashed.length : Math.min(redundancy, hashed.length);
   return hashed.slice(0, count).map(({ id, hash }, rank) => ({ id, rank, hash }));
+}
+
+/** The topic's owners among the members that may own topics (rule D20). If no member may yet, all are candidates. */
+export function ownersIn({ members, redundancy }: MembersView, topic: string): readonly RankedOwner[] {
+  const able = members.filter(({ mayOwn }) => mayOwn);
+  const candidates = (able.length > 0 ? able : members).map(({ id }) => id);
+  return ownersOf(topic, candidates, redundancy);
 }

@@ -7,6 +7,7 @@ import { ageMs } from './age.ts';
 import type { MemberId } from '../base/ids.ts';
 import type { Millis } from '../base/deadline.ts';
 import type { MemberStatus } from '../base/observation.ts';
+import type { AlertsOutput } from './alerts-io.ts';
 import type { Completion, PeerRequest, PublicationCopy } from './messages.ts';
 import type { Outgoing } from './outgoing.ts';
 import type { AlertsState, Call, Peer, Register } from './state.ts';
@@ -84,12 +85,7 @@ export function callTimeoutMs(state: AlertsState): Millis {
   return Math.max(200, Math.floor(state.view.delayPerMemberMs / 4));
 }
 
-export function call(
-  state: AlertsState,
-  details: Call,
-  message: PeerRequest,
-  timeoutMs: Millis,
-): Parameters<Outgoing['now']>[0] {
+export function call(state: AlertsState, details: Call, message: PeerRequest, timeoutMs: Millis): AlertsOutput {
   const token = state.nextToken++;
   state.calls.set(token, details);
   return { kind: 'send', to: details.to, token, message, timeoutMs };
@@ -132,14 +128,8 @@ function sendPublications(state: AlertsState, out: Outgoing, peer: Peer): void {
   if (copies.length === 0) return;
   peer.publicationCalls++;
   const message: PeerRequest = { kind: 'publications', sentWallMs: state.wallMs - oldestMs, copies };
-  out.now(
-    call(
-      state,
-      { kind: 'publications', to: peer.id, sequences, halvings: peer.halvings },
-      message,
-      timeoutMs(state, peer, bytes),
-    ),
-  );
+  const details: Call = { kind: 'publications', to: peer.id, sequences, halvings: peer.halvings };
+  out.now(call(state, details, message, timeoutMs(state, peer, bytes)));
 }
 
 /**
@@ -165,14 +155,8 @@ function sendCompletions(state: AlertsState, out: Outgoing, peer: Peer): void {
   if (completions.length === 0) return;
   const keys = completions.map(({ key }) => key);
   peer.isTelling = true;
-  out.afterDisk(
-    call(
-      state,
-      { kind: 'completions', to: peer.id, keys, halvings: peer.halvings },
-      { kind: 'completions', completions },
-      timeoutMs(state, peer, bytes),
-    ),
-  );
+  const details: Call = { kind: 'completions', to: peer.id, keys, halvings: peer.halvings };
+  out.afterDisk(call(state, details, { kind: 'completions', completions }, timeoutMs(state, peer, bytes)));
 }
 
 /**
@@ -237,6 +221,12 @@ export function isReachable({ view, nowMs }: AlertsState, { silence, goneMs }: P
   // `delayPerMemberMs`. So an older failure means that we have stopped calling, and the peer may be reachable again.
   if (hasFailedForLong && nowMs - silence.untilMs < 3 * delayPerMemberMs) return false;
   return goneMs === null;
+}
+
+/** Like `isReachable`, but by ID. False for this member itself, and for a member that was removed. */
+export function canAnswer(state: AlertsState, id: MemberId): boolean {
+  const peer = state.peers.get(id);
+  return peer !== undefined && isReachable(state, peer);
 }
 
 /**

@@ -3,7 +3,7 @@
  * event until each owner has acknowledged it or been removed, or until the retention time expires.
  */
 import { ageMs } from './age.ts';
-import { ownersOf } from './owners.ts';
+import { ownersIn } from './owners.ts';
 import { eventFacts, eventKey, eventRef } from './event-key.ts';
 import type { MemberId } from '../base/ids.ts';
 import type { Outgoing } from './outgoing.ts';
@@ -16,20 +16,9 @@ import { toWireCopy } from './wire.ts';
 export function currentOwners(state: AlertsState, topic: string): readonly MemberId[] {
   const known = state.owners.get(topic);
   if (known !== undefined) return known;
-  const owners = findOwners(state, topic);
+  const owners = ownersIn(state.view, topic).map(({ id }) => id);
   state.owners.set(topic, owners);
   return owners;
-}
-
-function findOwners({ view }: AlertsState, topic: string): readonly MemberId[] {
-  const { members, redundancy } = view;
-  const able = members.filter(({ mayOwn }) => mayOwn);
-  const candidates = able.length > 0 ? able : members;
-  return ownersOf(
-    topic,
-    candidates.map(({ id }) => id),
-    redundancy,
-  ).map(({ id }) => id);
 }
 
 /**

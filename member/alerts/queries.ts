@@ -4,7 +4,7 @@ import { compileGlob } from '../base/glob.ts';
 import { ok, type Result } from '../base/result.ts';
 import type { EventState } from './alerts-io.ts';
 import { levelRank } from './level.ts';
-import { ownersOf, type RankedOwner } from './owners.ts';
+import { ownersIn, type RankedOwner } from './owners.ts';
 import type { Level } from './publication.ts';
 import type { AlertsState, OutboxEntry, Pending, Topic } from './state.ts';
 import { topicLevel } from './topics.ts';
@@ -78,14 +78,10 @@ export interface OwnerSeen extends RankedOwner {
 
 /** The topic's owners by rank. Empty for an inline topic, or if this member is not in a cluster yet. */
 export function topicOwners(state: AlertsState, topicId: string): readonly OwnerSeen[] {
-  const { isInitialized, members, redundancy } = state.view;
+  const { isInitialized, members } = state.view;
   if (!isInitialized || state.topics.get(topicId)?.isInline === true) return [];
-  const able = members.some(({ mayOwn }) => mayOwn) ? members.filter(({ mayOwn }) => mayOwn) : members;
-  const statuses = new Map(able.map(({ id, status }) => [id, status]));
-  return ownersOf(topicId, [...statuses.keys()], redundancy).map((owner) => ({
-    ...owner,
-    status: statuses.get(owner.id) ?? 'dead',
-  }));
+  const statuses = new Map(members.map(({ id, status }) => [id, status]));
+  return ownersIn(state.view, topicId).map((owner) => ({ ...owner, status: statuses.get(owner.id) ?? 'dead' }));
 }
 
 /** How many events in a topic this member has received as an owner and not completed yet. */

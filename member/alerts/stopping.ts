@@ -3,18 +3,12 @@
  * the other members. It leaves all remaining events to the other owners, which take over as soon as they learn that it
  * is stopping (rule D18).
  */
-import { isReachable } from './peers.ts';
+import { canAnswer } from './peers.ts';
 import type { AlertsState, Peer, Pending } from './state.ts';
 
 /** True if this member is about to stop and another owner can handle the event. */
 export function leavesToOthers(state: AlertsState, { union }: Pending): boolean {
-  return (
-    state.isStopping &&
-    [...union].some((id) => {
-      const peer = state.peers.get(id);
-      return peer !== undefined && isReachable(state, peer);
-    })
-  );
+  return state.isStopping && [...union].some((id) => canAnswer(state, id));
 }
 
 /** True if nothing is being handled, and the other members know which events were handled. */

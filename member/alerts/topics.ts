@@ -1,3 +1,4 @@
+import type { EventState } from './alerts-io.ts';
 import { levelOfRank, levelRank } from './level.ts';
 import { joinKey } from './event-key.ts';
 import { textHash } from './murmur3.ts';
@@ -145,13 +146,26 @@ function rowKey(topic: Topic, ...parts: readonly string[]): string {
   return joinKey([topic.id, ...parts]);
 }
 
-export function persistRegister(
+/**
+ * Overwrites the state of an event that this member handles without the topic's owners. It has no key and no group,
+ * because only owners compare those.
+ */
+export function setLocalState(
   state: AlertsState,
   out: Outgoing,
   topic: Topic,
   event: string,
-  register: Register,
+  given: EventState,
+  previousLevel: Level,
 ): void {
+  const member = state.options.self;
+  const facts = { member, key: '', previousLevel, updatedWallMs: state.wallMs, group: null, confirmedMs: null };
+  const register = registerOf(given, facts);
+  setRegister(topic, event, register);
+  persistRegister(state, out, topic, event, register);
+}
+
+function persistRegister(state: AlertsState, out: Outgoing, topic: Topic, event: string, register: Register): void {
   state.newStatesBytes += registerBytes(event, register);
   if (!state.options.persistTopics && !state.view.isInitialized) return;
   const row = toWireRegister(topic.id, event, register);
@@ -168,11 +182,8 @@ export function groupOf({ name, group }: Publication): string {
   return joinKey([name, group]);
 }
 
-export function registerOf(
-  publication: Publication,
-  facts: Pick<Register, 'member' | 'key' | 'previousLevel' | 'updatedWallMs' | 'group' | 'confirmedMs'>,
-): Register {
-  const { level, timeNs, durationNs, message, details } = publication;
+export function registerOf(given: EventState, facts: Omit<Register, keyof EventState>): Register {
+  const { level, timeNs, durationNs, message, details } = given;
   const { member, key, previousLevel, updatedWallMs, group, confirmedMs } = facts;
   return { level, timeNs, durationNs, message, details, member, key, previousLevel, updatedWallMs, group, confirmedMs };
 }
