@@ -43,7 +43,7 @@ export function boundStates(state: AlertsState, out: Outgoing | null): void {
   if (bytes <= limit) return;
   const surplus = Math.ceil(ages.length * (1 - (limit * (1 - slack)) / bytes));
   const youngest = Float64Array.from(ages).sort()[surplus - 1] ?? 0;
-  forget(places, out, { surplus, youngest });
+  forget(places, out, surplus, youngest);
   state.hasForgottenStates = true;
 }
 
@@ -59,11 +59,7 @@ function ageOf({ level, updatedWallMs }: Register): number {
   return level === 'OK' ? updatedWallMs - Number.MAX_SAFE_INTEGER : updatedWallMs;
 }
 
-function forget(
-  places: readonly Place[],
-  out: Outgoing | null,
-  { surplus, youngest }: { readonly surplus: number; readonly youngest: number },
-): void {
+function forget(places: readonly Place[], out: Outgoing | null, surplus: number, youngest: number): void {
   let left = surplus;
   for (const { id, events, topic } of places) {
     const table = topic === null || topic.isInline ? 'alert-inline' : 'alert-registers';

@@ -141,14 +141,7 @@ export function dispatch(
       // Collect the event only once. If `round` is above 0, the event was withdrawn from the handlers' queues and is
       // being dispatched again, so this aggregate handler already has it.
       if (round === 0) runtime.gathered.push(publication);
-    } else
-      enqueue(context, runtime, {
-        event,
-        ref: facts.ref,
-        work: facts.work,
-        round,
-        retry: null,
-      });
+    } else enqueue(context, runtime, { event, ref: facts.ref, work: facts.work, round, retry: null });
   }
 }
 
@@ -316,7 +309,7 @@ function settleRetry(context: HandlingContext, runtime: HandlerRuntime, item: Qu
   }
   const { handler, previousLevel, untilWallMs, tries } = retry;
   out.write('alert-retries', retry.id, {
-    publication: { ...toWirePublication(publication) },
+    publication: toWirePublication(publication),
     handler,
     previousLevel,
     untilWallMs,
@@ -348,13 +341,8 @@ export function runRetry(context: HandlingContext, retry: Retry): void {
     return;
   }
   const event = toAlertEvent(publication, retry.previousLevel);
-  enqueue(context, runtime, {
-    event,
-    ref: eventRef(eventKey(publication, '0'), publication),
-    work: null,
-    round: 0,
-    retry,
-  });
+  const ref = eventRef(eventKey(publication, '0'), publication);
+  enqueue(context, runtime, { event, ref, work: null, round: 0, retry });
 }
 
 function aggregateTimer(spec: HandlerSpec): string {

@@ -114,7 +114,7 @@ export interface Topic {
    */
   readonly otherGroups: Map<string, { readonly event: string; readonly register: Register }>;
   /** Number of events at each level. The topic's own level is calculated from these. */
-  readonly levelCounts: [number, number, number, number];
+  levelCounts: Record<Level, number>;
   collected: number;
   /** Cached hash of all event states (registers). Null after a change. */
   hash: string | null;

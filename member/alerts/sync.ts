@@ -113,6 +113,7 @@ class AnswerParts {
   next: SyncPosition | null = null;
   readonly #resume: SyncPosition | null;
   #bytes = 0;
+  #last: SyncPosition | null = null;
 
   constructor(resume: SyncPosition | null) {
     this.#resume = resume;
@@ -125,21 +126,18 @@ class AnswerParts {
   }
 
   /**
-   * Reserves room for an entry in the response. Returns false if the response is full, in which case the entry must go
-   * in the next one.
+   * Reserves room for an entry in the response. If the response is full, sets `next` and returns false. The entry must
+   * then go in the next response.
    */
   take(value: WireRegister | Completion, last: SyncPosition): boolean {
     this.#bytes += JSON.stringify(value).length;
-    if (this.#bytes > answerLimitBytes && this.registers.length + this.completions.length > 0) return false;
+    if (this.#bytes > answerLimitBytes && this.registers.length + this.completions.length > 0) {
+      this.next = this.#last;
+      return false;
+    }
     this.#last = last;
     return true;
   }
-
-  stop(): void {
-    this.next = this.#last;
-  }
-
-  #last: SyncPosition | null = null;
 }
 
 function addTopic(
@@ -163,7 +161,7 @@ function addTopic(
     .sort((a, b) => (a.key < b.key ? -1 : 1));
   for (const completion of completions) {
     if (parts.isBehind(id, 'completions', completion.key)) continue;
-    if (!parts.take(completion, { topic: id, part: 'completions', id: completion.key })) return parts.stop();
+    if (!parts.take(completion, { topic: id, part: 'completions', id: completion.key })) return;
     parts.completions.push(completion);
   }
 }
@@ -173,10 +171,7 @@ function addRegisters(parts: AnswerParts, topic: Topic): boolean {
   for (const { row, event, register } of registers) {
     if (parts.isBehind(topic.id, 'registers', row)) continue;
     const wire = toWireRegister(topic.id, event, register);
-    if (!parts.take(wire, { topic: topic.id, part: 'registers', id: row })) {
-      parts.stop();
-      return false;
-    }
+    if (!parts.take(wire, { topic: topic.id, part: 'registers', id: row })) return false;
     parts.registers.push(wire);
   }
   return true;
@@ -201,17 +196,12 @@ export function syncAnswered(context: HandlingContext, peer: Peer, answer: SyncA
     round.resume = null;
   } else {
     peer.sync = null;
-    endRound(context, peer, round);
+    peer.hasSynced = true;
+    out.observe({ kind: 'topics-synced', with: peer.id, registers: round.registers, completions: round.completions });
+    noteSynced(context);
     return;
   }
   requestPart(context, peer);
-}
-
-function endRound(context: HandlingContext, peer: Peer, round: { registers: number; completions: number }): void {
-  const { out } = context;
-  peer.hasSynced = true;
-  out.observe({ kind: 'topics-synced', with: peer.id, registers: round.registers, completions: round.completions });
-  noteSynced(context);
 }
 
 /** Marks this member as up to date once it has synced with all other live, responsive members. */
@@ -240,14 +230,12 @@ export function syncFailed({ state }: HandlingContext, peer: Peer): void {
 }
 
 /**
- * Applies a topic deletion, which may have been made on this member or another one. Returns false if this deletion, or
- * a later one, was already known (rule D23).
+ * Applies a topic deletion, which may have been made on this member or another one. Does nothing if this deletion, or
+ * a later one, is already known (rule D23).
  */
-export function applyDeletion({ state, out }: HandlingContext, deletion: TopicDeletion): boolean {
-  const { topic, atWallMs } = deletion;
-  if ((state.deletions.get(topic) ?? Number.NEGATIVE_INFINITY) >= atWallMs) return false;
+export function applyDeletion({ state, out }: HandlingContext, { topic, atWallMs }: TopicDeletion): void {
+  if ((state.deletions.get(topic) ?? Number.NEGATIVE_INFINITY) >= atWallMs) return;
   state.deletions.set(topic, atWallMs);
   out.write('alert-deletions', topic.slice(0, 300), { topic, atWallMs });
   forgetEvents(state, out, topic, atWallMs);
-  return true;
 }

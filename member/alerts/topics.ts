@@ -1,23 +1,17 @@
 import type { EventState } from './alerts-io.ts';
-import { levelOfRank, levelRank } from './level.ts';
+import { levelRank } from './level.ts';
 import { joinKey } from './event-key.ts';
 import { textHash } from './murmur3.ts';
 import type { AskedEvent, WireRegister } from './messages.ts';
 import type { Outgoing } from './outgoing.ts';
-import type { Level, Publication } from './publication.ts';
+import { levels, type Level, type Publication } from './publication.ts';
 import { registerBytes } from './size.ts';
 import type { AlertsState, Register, Topic } from './state.ts';
 
+const noLevels = (): Topic['levelCounts'] => ({ OK: 0, INFO: 0, WARNING: 0, CRITICAL: 0 });
+
 export function newTopic(id: string, isInline: boolean): Topic {
-  return {
-    id,
-    isInline,
-    events: new Map(),
-    otherGroups: new Map(),
-    levelCounts: [0, 0, 0, 0],
-    collected: 0,
-    hash: null,
-  };
+  return { id, isInline, events: new Map(), otherGroups: new Map(), levelCounts: noLevels(), collected: 0, hash: null };
 }
 
 /** Returns the topic, creating it if necessary. */
@@ -31,14 +25,13 @@ export function ensureTopic(state: AlertsState, id: string): Topic {
 
 /** The worst level of a topic's events. OK if there are none. */
 export function topicLevel(topic: Topic): Level {
-  for (let rank = 3; rank > 0; rank--) if ((topic.levelCounts[rank] ?? 0) > 0) return levelOfRank(rank);
-  return 'OK';
+  return levels.findLast((level) => topic.levelCounts[level] > 0) ?? 'OK';
 }
 
 export function setRegister(topic: Topic, event: string, register: Register): void {
   const before = topic.events.get(event);
   if (before !== undefined) uncount(topic, before);
-  topic.levelCounts[index(register.level)]++;
+  topic.levelCounts[register.level]++;
   topic.events.set(event, register);
   topic.hash = null;
 }
@@ -48,7 +41,7 @@ export function setRegister(topic: Topic, event: string, register: Register): vo
  * `topic.events`.
  */
 export function uncount(topic: Topic, register: Register): void {
-  topic.levelCounts[index(register.level)]--;
+  topic.levelCounts[register.level]--;
   topic.hash = null;
 }
 
@@ -59,11 +52,6 @@ export function dropOtherGroups(topic: Topic, out: Outgoing | null): void {
     topic.otherGroups.delete(row);
     out?.write('alert-registers', row, null);
   }
-}
-
-function index(level: Level): 0 | 1 | 2 | 3 {
-  // The cast is safe because `levelRank` returns only 0 to 3.
-  return levelRank(level) as 0 | 1 | 2 | 3;
 }
 
 /** Compares two event states (registers) by event time, then level, then member (rule D23). Positive if `a` wins. */
@@ -248,7 +236,7 @@ export function forgetEvents(state: AlertsState, out: Outgoing, topicId: string,
   const before = new Map(registersOf(topic).map(({ row, ...held }) => [row, held]));
   topic.events.clear();
   topic.otherGroups.clear();
-  topic.levelCounts.fill(0);
+  topic.levelCounts = noLevels();
   topic.hash = null;
   for (const { event, register } of before.values())
     if (register.updatedWallMs > upToWallMs) placeRegister(topic, event, register);
