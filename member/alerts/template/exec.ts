@@ -12,7 +12,7 @@ import {
   commandText,
   nodeText,
   operandText,
-  pipeText,
+  positionIn,
   type Command,
   type Node,
   type Operand,
@@ -93,36 +93,20 @@ class Run {
   }
 
   #fail(message: string): never {
-    const before = this.#tree.source.slice(0, this.#place.at);
-    const lineStart = before.lastIndexOf('\n') + 1;
-    const line = before.split('\n').length;
-    const column = new TextEncoder().encode(before.slice(lineStart)).length;
-    const place = `${this.#tree.parseName}:${line}:${column}`;
+    const place = positionIn(this.#tree, this.#place.at);
     throw new ExecError(
       `template: ${place}: executing ${goQuote(this.#tree.name)} at <${this.#place.text()}>: ${message}`,
     );
   }
 
-  #at(node: Node | Operand | Pipe): void {
-    switch (node.kind) {
-      case 'text':
-      case 'action':
-      case 'if':
-      case 'with':
-      case 'range':
-      case 'template':
-      case 'break':
-      case 'continue':
-        this.#place = { at: node.at, text: () => nodeText(node) };
-        break;
-      default:
-        this.#place = { at: node.at, text: () => (node.kind === 'pipe' ? pipeText(node) : operandText(node)) };
-    }
+  /** Records what is being evaluated, for error messages. */
+  #at(operand: Operand): void {
+    this.#place = { at: operand.at, text: () => operandText(operand) };
   }
 
   #walkNode(dot: TemplateValue, node: Node): Leave {
     spend(nodeWork);
-    this.#at(node);
+    this.#place = { at: node.at, text: () => nodeText(node) };
     switch (node.kind) {
       case 'text':
         this.output.push(countText(this.#plan?.texts.get(node) ?? node.value));
@@ -131,7 +115,6 @@ class Run {
         const escapeWith = this.#plan?.escapers.get(node);
         const value = this.#pipeline(dot, node.pipe);
         if (node.pipe.variables.length > 0) return null;
-        this.#at(node);
         this.output.push(countText(this.#print(value, escapeWith)));
         return null;
       }

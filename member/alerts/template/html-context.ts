@@ -7,8 +7,8 @@ import { err, ok, type Result } from '../../base/result.ts';
 import { spend } from '../../base/work.ts';
 import { goQuote } from '../../base/go-quote.ts';
 import type { EscaperName } from './html-escapers.ts';
-import { afterText, startContext, valueStates, type Context } from './html-transitions.ts';
-import { nodeText, type Node, type Pipe, type Tree } from './tree.ts';
+import { afterText, describe, EscapeError, startContext, valueStates, type Context } from './html-transitions.ts';
+import { nodeText, positionIn, type Node, type Pipe, type Tree } from './tree.ts';
 
 /** How to escape one template for a given starting context. */
 export interface EscapePlan {
@@ -27,12 +27,12 @@ export function planEscaping(
   name: string,
   trees: ReadonlyMap<string, Tree>,
 ): Result<ReadonlyMap<string, EscapePlan>, string> {
-  const planner = new Planner(name, trees);
+  const planner = new Planner(trees);
   try {
     const end = planner.plan(name, startContext).end;
     if (end.state !== 'text') return err(`html/template:${name}: ends in a non-text context: ${describe(end)}`);
   } catch (error) {
-    if (error instanceof EscapeError) return err(error.message);
+    if (error instanceof EscapeError) return err(`html/template:${error.position ?? name}: ${error.message}`);
     throw error;
   }
   return ok(planner.plans);
@@ -41,31 +41,26 @@ export function planEscaping(
 /** The cost of finding one node's context, counted against the work limit (see `spend` in base/work.ts). */
 const nodeWork = 2_000;
 
-/** Thrown to abort `planEscaping` from deep inside its recursion. Caught in this file. */
-class EscapeError extends Error {}
-
-interface Place {
-  readonly at: number;
-  readonly tree: Tree;
+function fail(tree: Tree, node: Node, message: string): never {
+  throw new EscapeError(message, positionIn(tree, node.at));
 }
 
 class Planner {
   readonly plans = new Map<string, EscapePlan>();
   readonly #ends = new Map<string, Context>();
-  readonly #name: string;
   readonly #trees: ReadonlyMap<string, Tree>;
 
-  constructor(name: string, trees: ReadonlyMap<string, Tree>) {
-    this.#name = name;
+  constructor(trees: ReadonlyMap<string, Tree>) {
     this.#trees = trees;
   }
 
-  plan(name: string, start: Context, call: Place | null = null): { readonly key: string; readonly end: Context } {
+  /** `calledAt` gives the position of the `{{template}}` call, for error messages. */
+  plan(name: string, start: Context, calledAt?: () => string): { readonly key: string; readonly end: Context } {
     const key = sameContext(start, startContext) ? name : `${name}$${describe(start)}`;
     const known = this.#ends.get(key);
     if (known !== undefined) return { key, end: known };
     const tree = this.#trees.get(name);
-    if (tree === undefined) this.#fail(call, `no such template ${goQuote(name)}`);
+    if (tree === undefined) throw new EscapeError(`no such template ${goQuote(name)}`, calledAt?.());
     const plan: EscapePlan = { texts: new Map(), escapers: new Map(), calls: new Map() };
     this.plans.set(key, plan);
     // A recursive template is assumed to end in the context it started in.
@@ -73,14 +68,6 @@ class Planner {
     const end = this.#list(plan, start, tree, tree.root);
     this.#ends.set(key, end);
     return { key, end };
-  }
-
-  /** Throws an error with the position of a node. If `place` is null, the message contains only the template's name. */
-  #fail(place: Place | null, message: string): never {
-    if (place === null) throw new EscapeError(`html/template:${this.#name}: ${message}`);
-    const before = place.tree.source.slice(0, place.at);
-    const column = new TextEncoder().encode(before.slice(before.lastIndexOf('\n') + 1)).length;
-    throw new EscapeError(`html/template:${place.tree.parseName}:${before.split('\n').length}:${column}: ${message}`);
   }
 
   #list(plan: EscapePlan, start: Context, tree: Tree, nodes: readonly Node[]): Context {
@@ -93,10 +80,9 @@ class Planner {
     spend(nodeWork);
     switch (node.kind) {
       case 'text': {
-        const result = afterText(context, node.value);
-        if (!result.ok) return this.#fail(null, result.error);
-        if (result.value.text !== node.value) plan.texts.set(node, result.value.text);
-        return result.value.context;
+        const after = afterText(context, node.value);
+        if (after.text !== node.value) plan.texts.set(node, after.text);
+        return after.context;
       }
       case 'action':
         return this.#action(plan, context, tree, node);
@@ -105,7 +91,7 @@ class Planner {
       case 'range':
         return this.#branch(plan, context, tree, node);
       case 'template': {
-        const { key, end } = this.plan(node.name, context, { at: node.at, tree });
+        const { key, end } = this.plan(node.name, context, () => positionIn(tree, node.at));
         plan.calls.set(node, key);
         return end;
       }
@@ -135,13 +121,8 @@ class Planner {
 
   #join(a: Context, b: Context, tree: Tree, node: Node): Context {
     const joined = joinContexts(a, b);
-    return (
-      joined ??
-      this.#fail(
-        { at: node.at, tree },
-        `{{${node.kind}}} branches end in different contexts: ${describe(a)}, ${describe(b)}`,
-      )
-    );
+    if (joined !== null) return joined;
+    return fail(tree, node, `{{${node.kind}}} branches end in different contexts: ${describe(a)}, ${describe(b)}`);
   }
 
   #action(plan: EscapePlan, before: Context, tree: Tree, node: Extract<Node, { kind: 'action' }>): Context {
@@ -149,9 +130,8 @@ class Planner {
     const context = nudge(before);
     this.#refusePredefined(context, tree, node);
     if (isAddress(context) && context.urlPart === 'unknown')
-      this.#fail({ at: node.at, tree }, `${nodeText(node)} appears in an ambiguous context within a URL`);
-    if (context.state === 'js-template')
-      this.#fail({ at: node.at, tree }, `${nodeText(node)} appears in a JS template literal`);
+      fail(tree, node, `${nodeText(node)} appears in an ambiguous context within a URL`);
+    if (context.state === 'js-template') fail(tree, node, `${nodeText(node)} appears in a JS template literal`);
     const names = [...inner(context), ...outer(context)];
     plan.escapers.set(node, withoutPredefined(node.pipe, names));
     if (context.state === 'js') return { ...context, jsSlash: 'division' };
@@ -171,7 +151,7 @@ class Planner {
       if (first?.kind !== 'function' || (first.name !== 'html' && first.name !== 'urlquery')) continue;
       const isUnquoted = context.state === 'attr' && context.delimiter === 'space' && first.name === 'html';
       if (i < commands.length - 1 || isUnquoted)
-        this.#fail({ at: node.at, tree }, `predefined escaper ${goQuote(first.name)} disallowed in template`);
+        fail(tree, node, `predefined escaper ${goQuote(first.name)} disallowed in template`);
     }
   }
 }
@@ -256,67 +236,3 @@ function joinContexts(a: Context, b: Context): Context | null {
 function sameContext(a: Context, b: Context): boolean {
   return describe(a) === describe(b);
 }
-
-/** Formats a context as Go does. */
-function describe({ state, delimiter, urlPart, jsSlash, attr, element }: Context): string {
-  const names = [
-    goStates[state],
-    goDelimiters[delimiter],
-    goUrlParts[urlPart],
-    goSlashes[jsSlash],
-    `attr${goAttributes[attr]}`,
-  ];
-  return `{${names.join(' ')} element${element.charAt(0).toUpperCase()}${element.slice(1)} <nil>}`;
-}
-
-const goStates: Readonly<Record<Context['state'], string>> = {
-  text: 'stateText',
-  tag: 'stateTag',
-  'attr-name': 'stateAttrName',
-  'after-name': 'stateAfterName',
-  'before-value': 'stateBeforeValue',
-  'html-comment': 'stateHTMLCmt',
-  rcdata: 'stateRCDATA',
-  attr: 'stateAttr',
-  url: 'stateURL',
-  srcset: 'stateSrcset',
-  js: 'stateJS',
-  'js-dq': 'stateJSDqStr',
-  'js-sq': 'stateJSSqStr',
-  'js-template': 'stateJSBqStr',
-  'js-regexp': 'stateJSRegexp',
-  'js-block-comment': 'stateJSBlockCmt',
-  'js-line-comment': 'stateJSLineCmt',
-  css: 'stateCSS',
-  'css-dq': 'stateCSSDqStr',
-  'css-sq': 'stateCSSSqStr',
-  'css-url-dq': 'stateCSSDqURL',
-  'css-url-sq': 'stateCSSSqURL',
-  'css-url': 'stateCSSURL',
-  'css-comment': 'stateCSSBlockCmt',
-};
-const goDelimiters: Readonly<Record<Context['delimiter'], string>> = {
-  none: 'delimNone',
-  double: 'delimDoubleQuote',
-  single: 'delimSingleQuote',
-  space: 'delimSpaceOrTagEnd',
-};
-const goUrlParts: Readonly<Record<Context['urlPart'], string>> = {
-  none: 'urlPartNone',
-  path: 'urlPartPreQuery',
-  query: 'urlPartQueryOrFrag',
-  unknown: 'urlPartUnknown',
-};
-const goSlashes: Readonly<Record<Context['jsSlash'], string>> = {
-  regexp: 'jsCtxRegexp',
-  division: 'jsCtxDivOp',
-  unknown: 'jsCtxUnknown',
-};
-const goAttributes: Readonly<Record<Context['attr'], string>> = {
-  none: 'None',
-  script: 'Script',
-  'script-type': 'ScriptType',
-  style: 'Style',
-  url: 'URL',
-  srcset: 'Srcset',
-};

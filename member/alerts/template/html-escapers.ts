@@ -1,6 +1,6 @@
 /** Escapes a value for its HTML context, as Go's `html/template` does. */
 import { spend } from '../../base/work.ts';
-import { GoDuration, GoEnum, GoTime, SafeText, type TemplateValue } from './value.ts';
+import { GoDuration, GoEnum, SafeText, type TemplateValue } from './value.ts';
 import { jsonValue } from './go-json.ts';
 import { sprint } from './printing.ts';
 
@@ -13,16 +13,6 @@ function textOf(value: TemplateValue): string {
   if (typeof value === 'string') return value;
   return value === null ? '' : sprint([value]);
 }
-
-const htmlTable: Readonly<Record<string, string>> = {
-  '\0': '\ufffd',
-  '"': '&#34;',
-  '&': '&amp;',
-  "'": '&#39;',
-  '+': '&#43;',
-  '<': '&lt;',
-  '>': '&gt;',
-};
 
 /**
  * Escapes HTML. Alert details contain many quotes, so one `replace` per special character is faster than a single
@@ -42,18 +32,12 @@ function htmlText(value: TemplateValue): string {
     .replace(/\0/g, '\ufffd');
 }
 
-const nospaceTable: Readonly<Record<string, string>> = {
-  ...htmlTable,
-  '\0': '&#xfffd;',
-  '\t': '&#9;',
-  '\n': '&#10;',
-  '\v': '&#11;',
-  '\f': '&#12;',
-  '\r': '&#13;',
-  ' ': '&#32;',
-  '=': '&#61;',
-  '`': '&#96;',
-};
+const entities: Readonly<Record<string, string>> = { '\0': '&#xfffd;', '&': '&amp;', '<': '&lt;', '>': '&gt;' };
+
+/** Escapes the value of an attribute without quotes, where even a space would end the value. */
+function nospace(value: TemplateValue): string {
+  return textOf(value).replace(/[\0\t\n\v\f\r "&'+<=>`]/g, (char) => entities[char] ?? `&#${char.charCodeAt(0)};`);
+}
 
 function isSafeUrl(text: string): boolean {
   const colon = text.indexOf(':');
@@ -90,7 +74,7 @@ function srcset(value: TemplateValue): string {
 function jsValue(value: TemplateValue): string {
   if (value instanceof SafeText) return value.text;
   const printed = value instanceof GoDuration || value instanceof GoEnum ? textOf(value) : value;
-  const json = value instanceof GoTime ? jsonValue(value) : jsonValue(printed);
+  const json = jsonValue(printed);
   if (json === null) return ` /* json: unsupported value: ${textOf(value)} */null `;
   const isWord = /^[$\w]|[$\w]$/.test(json);
   return isWord ? ` ${json} ` : json;
@@ -99,22 +83,13 @@ function jsValue(value: TemplateValue): string {
 /** Escapes control characters, line separators and whatever `special` matches, for use in JavaScript. */
 function jsText(text: string, special: RegExp): string {
   return text
-    .replace(/[\u2028\u2029]|\p{Cc}/gu, escapeControl)
-    .replace(special, (char) => jsReplacements[char] ?? `\\${char}`);
+    .replace(/[\u2028\u2029]|\p{Cc}/gu, escapeChar)
+    .replace(special, (char) => (/["&'+<>`]/.test(char) ? escapeChar(char) : `\\${char}`));
 }
 
 const shortEscapes: Readonly<Record<string, string>> = { '\t': '\\t', '\n': '\\n', '\f': '\\f', '\r': '\\r' };
-const jsReplacements: Readonly<Record<string, string>> = {
-  '"': '\\u0022',
-  '&': '\\u0026',
-  "'": '\\u0027',
-  '+': '\\u002b',
-  '<': '\\u003c',
-  '>': '\\u003e',
-  '`': '\\u0060',
-};
 
-function escapeControl(char: string): string {
+function escapeChar(char: string): string {
   const code = char.charCodeAt(0);
   if (code >= 0x7f && code <= 0x9f) return char;
   return shortEscapes[char] ?? `\\u${code.toString(16).padStart(4, '0')}`;
@@ -155,28 +130,13 @@ function htmlName(value: TemplateValue): string {
     : unsafe;
 }
 
-export type EscaperName =
-  | 'html'
-  | 'attr'
-  | 'nospace'
-  | 'rcdata'
-  | 'url-filter'
-  | 'url-normal'
-  | 'url'
-  | 'srcset'
-  | 'js-value'
-  | 'js-text'
-  | 'js-regexp'
-  | 'css-value'
-  | 'css'
-  | 'name'
-  | 'comment';
+export type EscaperName = keyof typeof escapers;
 
-export const escapers: Readonly<Record<EscaperName, (value: TemplateValue) => TemplateValue>> = {
+export const escapers = {
   html: htmlText,
   attr: htmlText,
   rcdata: htmlText,
-  nospace: (value) => textOf(value).replace(/[\0\t\n\v\f\r "&'+<=>`]/g, (char) => nospaceTable[char] ?? char),
+  nospace,
   'url-filter': (value) => (isSafeUrl(textOf(value)) ? textOf(value) : `#${unsafe}`),
   'url-normal': (value) => urlText(textOf(value), true),
   url: (value) => urlText(textOf(value), false),
@@ -188,4 +148,4 @@ export const escapers: Readonly<Record<EscaperName, (value: TemplateValue) => Te
   css: cssText,
   name: htmlName,
   comment: () => '',
-};
+} satisfies Record<string, (value: TemplateValue) => string>;

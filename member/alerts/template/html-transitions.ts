@@ -3,42 +3,86 @@
  * Go's scanner, it advances by one tag, attribute, quote or comment at a time.
  */
 import { ownOf } from '../../base/own-members.ts';
-import { err, ok, type Result } from '../../base/result.ts';
 import { goQuote } from '../../base/go-quote.ts';
 
-export type State =
-  | 'text'
-  | 'tag'
-  | 'attr-name'
-  | 'after-name'
-  | 'before-value'
-  | 'html-comment'
-  | 'rcdata'
-  | 'attr'
-  | 'url'
-  | 'srcset'
-  | 'js'
-  | 'js-dq'
-  | 'js-sq'
-  | 'js-template'
-  | 'js-regexp'
-  | 'js-block-comment'
-  | 'js-line-comment'
-  | 'css'
-  | 'css-dq'
-  | 'css-sq'
-  | 'css-url-dq'
-  | 'css-url-sq'
-  | 'css-url'
-  | 'css-comment';
+/** The values of each part of a `Context`, with the names that Go's error messages use for them. */
+const goStates = {
+  text: 'stateText',
+  tag: 'stateTag',
+  'attr-name': 'stateAttrName',
+  'after-name': 'stateAfterName',
+  'before-value': 'stateBeforeValue',
+  'html-comment': 'stateHTMLCmt',
+  rcdata: 'stateRCDATA',
+  attr: 'stateAttr',
+  url: 'stateURL',
+  srcset: 'stateSrcset',
+  js: 'stateJS',
+  'js-dq': 'stateJSDqStr',
+  'js-sq': 'stateJSSqStr',
+  'js-template': 'stateJSBqStr',
+  'js-regexp': 'stateJSRegexp',
+  'js-block-comment': 'stateJSBlockCmt',
+  'js-line-comment': 'stateJSLineCmt',
+  css: 'stateCSS',
+  'css-dq': 'stateCSSDqStr',
+  'css-sq': 'stateCSSSqStr',
+  'css-url-dq': 'stateCSSDqURL',
+  'css-url-sq': 'stateCSSSqURL',
+  'css-url': 'stateCSSURL',
+  'css-comment': 'stateCSSBlockCmt',
+};
+const goDelimiters = {
+  none: 'delimNone',
+  double: 'delimDoubleQuote',
+  single: 'delimSingleQuote',
+  space: 'delimSpaceOrTagEnd',
+};
+const goUrlParts = {
+  none: 'urlPartNone',
+  path: 'urlPartPreQuery',
+  query: 'urlPartQueryOrFrag',
+  unknown: 'urlPartUnknown',
+};
+const goSlashes = {
+  regexp: 'jsCtxRegexp',
+  division: 'jsCtxDivOp',
+  unknown: 'jsCtxUnknown',
+};
+const goAttributes = {
+  none: 'attrNone',
+  script: 'attrScript',
+  'script-type': 'attrScriptType',
+  style: 'attrStyle',
+  url: 'attrURL',
+  srcset: 'attrSrcset',
+};
+
+type State = keyof typeof goStates;
 
 export interface Context {
   readonly state: State;
-  readonly delimiter: 'none' | 'double' | 'single' | 'space';
-  readonly urlPart: 'none' | 'path' | 'query' | 'unknown';
-  readonly jsSlash: 'regexp' | 'division' | 'unknown';
-  readonly attr: 'none' | 'script' | 'script-type' | 'style' | 'url' | 'srcset';
+  readonly delimiter: keyof typeof goDelimiters;
+  readonly urlPart: keyof typeof goUrlParts;
+  readonly jsSlash: keyof typeof goSlashes;
+  readonly attr: keyof typeof goAttributes;
   readonly element: 'none' | 'script' | 'style' | 'textarea' | 'title';
+}
+
+/** Formats a context as Go does. */
+export function describe({ state, delimiter, urlPart, jsSlash, attr, element }: Context): string {
+  const names = [goStates[state], goDelimiters[delimiter], goUrlParts[urlPart], goSlashes[jsSlash], goAttributes[attr]];
+  return `{${names.join(' ')} element${element.charAt(0).toUpperCase()}${element.slice(1)} <nil>}`;
+}
+
+/** Thrown if a template can't be escaped safely. `planEscaping` catches it. */
+export class EscapeError extends Error {
+  /** Where the problem is, if Go's error message says so. */
+  readonly position: string | undefined;
+  constructor(message: string, position?: string) {
+    super(message);
+    this.position = position;
+  }
 }
 
 export const startContext: Context = {
@@ -56,8 +100,6 @@ interface Step {
   readonly length: number;
 }
 
-type StepResult = Result<Step, string>;
-
 const urlAttributes = new Set(
   'action archive background cite classid codebase data formaction href icon longdesc manifest poster profile src usemap xmlns'.split(
     ' ',
@@ -69,19 +111,15 @@ const spaces = ' \t\n\f\r';
  * Returns the HTML context at the end of `text`, and the version of `text` to output, in which comments are removed and
  * any stray `<` is escaped.
  */
-export function afterText(
-  start: Context,
-  text: string,
-): Result<{ readonly context: Context; readonly text: string }, string> {
+export function afterText(start: Context, text: string): { readonly context: Context; readonly text: string } {
   let context = start;
   let at = 0;
   let written = 0;
   let output = '';
   while (at < text.length) {
     const step = nextStep(context, text.slice(at));
-    if (!step.ok) return step;
-    const after = step.value.context;
-    const next = at + step.value.length;
+    const after = step.context;
+    const next = at + step.length;
     if (context.state === 'text' || context.state === 'rcdata') {
       let end = next;
       if (after.state !== context.state) end = Math.max(at, text.lastIndexOf('<', next - 1));
@@ -103,13 +141,10 @@ export function afterText(
     context = after;
     at = next;
   }
-  if (written === 0)
-    return ok({
-      context,
-      text: isComment(context) && context.delimiter === 'none' && start.state === context.state ? '' : text,
-    });
-  if (!isComment(context) || context.delimiter !== 'none') output += text.slice(written);
-  return ok({ context, text: output });
+  const endsInComment = isComment(context) && context.delimiter === 'none';
+  if (written === 0) return { context, text: endsInComment && start.state === context.state ? '' : text };
+  if (!endsInComment) output += text.slice(written);
+  return { context, text: output };
 }
 
 function isComment({ state }: Context): boolean {
@@ -118,30 +153,29 @@ function isComment({ state }: Context): boolean {
   );
 }
 
-function nextStep(context: Context, text: string): StepResult {
+function nextStep(context: Context, text: string): Step {
   if (context.delimiter === 'none') {
     const end = specialTagEnd(context, text);
-    if (end === 0) return ok({ context: startContext, length: 0 });
+    if (end === 0) return { context: startContext, length: 0 };
     return transition(context, text.slice(0, end));
   }
   const end = attributeEnd(context, text);
   const value = text.slice(0, end);
   const bad = context.delimiter === 'space' ? /["'<=`]/.exec(value) : null;
-  if (bad !== null) return err(`${goQuote(bad[0])} in unquoted attr: ${goQuote(value)}`);
+  if (bad !== null) throw new EscapeError(`${goQuote(bad[0])} in unquoted attr: ${goQuote(value)}`);
   if (end < text.length) {
     const length = context.delimiter === 'space' ? end : end + 1;
     // A script element whose type attribute is not a recognized script type does not contain JavaScript.
     const element = context.attr === 'script-type' && !isScriptType(value) ? 'none' : context.element;
-    return ok({ context: { ...startContext, state: 'tag', element }, length });
+    return { context: { ...startContext, state: 'tag', element }, length };
   }
   let inside = context;
   for (let rest = decodeEntities(text); rest !== '';) {
     const step = transition(inside, rest);
-    if (!step.ok) return step;
-    inside = step.value.context;
-    rest = rest.slice(step.value.length);
+    inside = step.context;
+    rest = rest.slice(step.length);
   }
-  return ok({ context: inside, length: text.length });
+  return { context: inside, length: text.length };
 }
 
 const scriptTypes =
@@ -181,38 +215,32 @@ function decodeEntities(text: string): string {
   );
 }
 
-function transition(context: Context, text: string): StepResult {
+function transition(context: Context, text: string): Step {
   switch (context.state) {
     case 'text':
-      return ok(inText(context, text));
+      return inText(context, text);
     case 'tag':
       return inTag(context, text);
     case 'attr-name': {
       const end = attributeNameEnd(text, 0);
-      if (!end.ok) return end;
-      return ok({
-        context: end.value === text.length ? context : { ...context, state: 'after-name' },
-        length: end.value,
-      });
+      return { context: end === text.length ? context : { ...context, state: 'after-name' }, length: end };
     }
     case 'after-name': {
       const at = skipSpaces(text);
-      if (at === text.length) return ok({ context, length: at });
-      return ok(
-        text[at] === '='
-          ? { context: { ...context, state: 'before-value' }, length: at + 1 }
-          : { context: { ...context, state: 'tag' }, length: at },
-      );
+      if (at === text.length) return { context, length: at };
+      return text[at] === '='
+        ? { context: { ...context, state: 'before-value' }, length: at + 1 }
+        : { context: { ...context, state: 'tag' }, length: at };
     }
     case 'before-value':
-      return ok(beforeValue(context, text));
+      return beforeValue(context, text);
     case 'html-comment': {
       const end = text.indexOf('-->');
-      return ok(end < 0 ? { context, length: text.length } : { context: startContext, length: end + 3 });
+      return end < 0 ? { context, length: text.length } : { context: startContext, length: end + 3 };
     }
     case 'url':
     case 'srcset':
-      return ok({ context: inUrl(context, text), length: text.length });
+      return { context: inUrl(context, text), length: text.length };
     case 'js':
       return inScript(context, text);
     case 'js-dq':
@@ -223,18 +251,16 @@ function transition(context: Context, text: string): StepResult {
     case 'js-block-comment':
     case 'css-comment': {
       const end = text.indexOf('*/');
-      return ok(
-        end < 0
-          ? { context, length: text.length }
-          : { context: { ...context, state: context.state === 'css-comment' ? 'css' : 'js' }, length: end + 2 },
-      );
+      return end < 0
+        ? { context, length: text.length }
+        : { context: { ...context, state: context.state === 'css-comment' ? 'css' : 'js' }, length: end + 2 };
     }
     case 'js-line-comment': {
       const end = text.search(/[\n\r\u2028\u2029]/);
-      return ok(end < 0 ? { context, length: text.length } : { context: { ...context, state: 'js' }, length: end });
+      return end < 0 ? { context, length: text.length } : { context: { ...context, state: 'js' }, length: end };
     }
     case 'css':
-      return ok(inStyle(context, text));
+      return inStyle(context, text);
     case 'css-dq':
     case 'css-sq':
     case 'css-url-dq':
@@ -243,20 +269,19 @@ function transition(context: Context, text: string): StepResult {
       return inStyleText(context, text);
     case 'rcdata':
     case 'attr':
-      return ok({ context, length: text.length });
+      return { context, length: text.length };
     default:
       return context.state satisfies never;
   }
 }
 
 function inText(context: Context, text: string): Step {
-  for (const match of text.matchAll(/<!--|<(\/?)([A-Za-z][A-Za-z0-9]*(?:[:-][A-Za-z0-9]+)*)/g)) {
-    const [whole, slash, name = ''] = match;
-    const length = match.index + whole.length;
-    if (whole === '<!--') return { context: { ...startContext, state: 'html-comment' }, length };
-    return { context: { ...startContext, state: 'tag', element: slash === '/' ? 'none' : elementOf(name) }, length };
-  }
-  return { context, length: text.length };
+  const match = /<!--|<(\/?)([A-Za-z][A-Za-z0-9]*(?:[:-][A-Za-z0-9]+)*)/.exec(text);
+  if (match === null) return { context, length: text.length };
+  const [whole, slash, name = ''] = match;
+  const length = match.index + whole.length;
+  if (whole === '<!--') return { context: { ...startContext, state: 'html-comment' }, length };
+  return { context: { ...startContext, state: 'tag', element: slash === '/' ? 'none' : elementOf(name) }, length };
 }
 
 function elementOf(name: string): Context['element'] {
@@ -270,41 +295,33 @@ function skipSpaces(text: string): number {
   return at;
 }
 
-function attributeNameEnd(text: string, from: number): Result<number, string> {
+function attributeNameEnd(text: string, from: number): number {
   for (let i = from; i < text.length; i++) {
     const char = text[i] ?? '';
-    if (spaces.includes(char) || char === '=' || char === '>') return ok(i);
+    if (spaces.includes(char) || char === '=' || char === '>') return i;
     if (char === "'" || char === '"' || char === '<')
-      return err(`${goQuote(char)} in attribute name: ${goQuote(Array.from(text).slice(0, 32).join(''))}`);
+      throw new EscapeError(`${goQuote(char)} in attribute name: ${goQuote(Array.from(text).slice(0, 32).join(''))}`);
   }
-  return ok(text.length);
+  return text.length;
 }
 
-function inTag(context: Context, text: string): StepResult {
+function inTag(context: Context, text: string): Step {
   const at = skipSpaces(text);
-  if (at === text.length) return ok({ context, length: at });
+  if (at === text.length) return { context, length: at };
   if (text[at] === '>') {
     const states = { none: 'text', script: 'js', style: 'css', textarea: 'rcdata', title: 'rcdata' } as const;
-    return ok({
-      context: { ...startContext, state: states[context.element], element: context.element },
-      length: at + 1,
-    });
+    return { context: { ...startContext, state: states[context.element], element: context.element }, length: at + 1 };
   }
   const end = attributeNameEnd(text, at);
-  if (!end.ok) return end;
-  if (end.value === at) return err(`expected space, attr name, or end of tag, but got ${goQuote(text.slice(at))}`);
-  const name = text.slice(at, end.value).toLowerCase();
+  if (end === at) throw new EscapeError(`expected space, attr name, or end of tag, but got ${goQuote(text.slice(at))}`);
+  const name = text.slice(at, end).toLowerCase();
   const attr = context.element === 'script' && name === 'type' ? 'script-type' : attributeKind(name);
-  const state = end.value === text.length ? 'attr-name' : 'after-name';
-  return ok({ context: { ...startContext, state, element: context.element, attr }, length: end.value });
+  const state = end === text.length ? 'attr-name' : 'after-name';
+  return { context: { ...startContext, state, element: context.element, attr }, length: end };
 }
 
 function attributeKind(given: string): Context['attr'] {
-  const name = given.startsWith('data-')
-    ? given.slice(5)
-    : given.includes(':') && !given.startsWith('xmlns:')
-      ? given.slice(given.indexOf(':') + 1)
-      : given;
+  const name = given.replace(/^(?:data-|[^:]*:)/, '');
   if (given.startsWith('xmlns:') || urlAttributes.has(name)) return 'url';
   if (name === 'srcset') return 'srcset';
   if (name === 'style') return 'style';
@@ -352,21 +369,23 @@ function slashAfter(text: string, before: Context['jsSlash']): Context['jsSlash'
   return regexpWords.test(trimmed) ? 'regexp' : 'division';
 }
 
-function inScript(context: Context, text: string): StepResult {
+function inScript(context: Context, text: string): Step {
   const at = text.search(/["`'/]/);
-  if (at < 0) return ok({ context: { ...context, jsSlash: slashAfter(text, context.jsSlash) }, length: text.length });
+  if (at < 0) return { context: { ...context, jsSlash: slashAfter(text, context.jsSlash) }, length: text.length };
   const jsSlash = slashAfter(text.slice(0, at), context.jsSlash);
   const char = text[at];
   const quoted = char === '"' ? 'js-dq' : char === "'" ? 'js-sq' : char === '`' ? 'js-template' : null;
-  if (quoted !== null) return ok({ context: { ...context, state: quoted, jsSlash: 'regexp' }, length: at + 1 });
-  if (text[at + 1] === '/') return ok({ context: { ...context, state: 'js-line-comment', jsSlash }, length: at + 2 });
-  if (text[at + 1] === '*') return ok({ context: { ...context, state: 'js-block-comment', jsSlash }, length: at + 2 });
-  if (jsSlash === 'regexp') return ok({ context: { ...context, state: 'js-regexp', jsSlash }, length: at + 1 });
-  if (jsSlash === 'division') return ok({ context: { ...context, jsSlash: 'regexp' }, length: at + 1 });
-  return err(`'/' could start a division or regexp: ${goQuote(Array.from(text.slice(at)).slice(0, 32).join(''))}`);
+  if (quoted !== null) return { context: { ...context, state: quoted, jsSlash: 'regexp' }, length: at + 1 };
+  if (text[at + 1] === '/') return { context: { ...context, state: 'js-line-comment', jsSlash }, length: at + 2 };
+  if (text[at + 1] === '*') return { context: { ...context, state: 'js-block-comment', jsSlash }, length: at + 2 };
+  if (jsSlash === 'regexp') return { context: { ...context, state: 'js-regexp', jsSlash }, length: at + 1 };
+  if (jsSlash === 'division') return { context: { ...context, jsSlash: 'regexp' }, length: at + 1 };
+  throw new EscapeError(
+    `'/' could start a division or regexp: ${goQuote(Array.from(text.slice(at)).slice(0, 32).join(''))}`,
+  );
 }
 
-function inScriptText(context: Context, text: string): StepResult {
+function inScriptText(context: Context, text: string): Step {
   const end =
     context.state === 'js-sq' ? "'" : context.state === 'js-template' ? '`' : context.state === 'js-regexp' ? '/' : '"';
   let inCharset = false;
@@ -374,41 +393,35 @@ function inScriptText(context: Context, text: string): StepResult {
     const char = text[i];
     if (char === '\\') {
       i++;
-      if (i === text.length) return err(`unfinished escape sequence in JS string: ${goQuote(text)}`);
+      if (i === text.length) throw new EscapeError(`unfinished escape sequence in JS string: ${goQuote(text)}`);
     } else if (context.state === 'js-regexp' && (char === '[' || char === ']')) inCharset = char === '[';
     else if (char === end && !inCharset)
-      return ok({ context: { ...context, state: 'js', jsSlash: 'division' }, length: i + 1 });
+      return { context: { ...context, state: 'js', jsSlash: 'division' }, length: i + 1 };
   }
-  return inCharset ? err(`unfinished JS regexp charset: ${goQuote(text)}`) : ok({ context, length: text.length });
-}
-
-function inStyle(context: Context, text: string): Step {
-  for (const match of text.matchAll(/url[ \t\n\f\r]*\([ \t\n\f\r]*(["']?)|\/\/|\/\*|["']/gi)) {
-    const [whole, quote] = match;
-    const length = match.index + whole.length;
-    if (quote !== undefined)
-      return {
-        context: { ...context, state: quote === '"' ? 'css-url-dq' : quote === "'" ? 'css-url-sq' : 'css-url' },
-        length,
-      };
-    if (whole === '"') return { context: { ...context, state: 'css-dq' }, length };
-    if (whole === "'") return { context: { ...context, state: 'css-sq' }, length };
-    return { context: { ...context, state: 'css-comment' }, length };
-  }
+  if (inCharset) throw new EscapeError(`unfinished JS regexp charset: ${goQuote(text)}`);
   return { context, length: text.length };
 }
 
-function inStyleText(context: Context, text: string): StepResult {
+function inStyle(context: Context, text: string): Step {
+  const match = /url[ \t\n\f\r]*\([ \t\n\f\r]*(["']?)|\/\/|\/\*|["']/i.exec(text);
+  if (match === null) return { context, length: text.length };
+  const [whole, quote] = match;
+  const urlState = quote === '"' ? 'css-url-dq' : quote === "'" ? 'css-url-sq' : 'css-url';
+  const otherState = whole === '"' ? 'css-dq' : whole === "'" ? 'css-sq' : 'css-comment';
+  const state = quote === undefined ? otherState : urlState;
+  return { context: { ...context, state }, length: match.index + whole.length };
+}
+
+function inStyleText(context: Context, text: string): Step {
   const ends = context.state === 'css-url' ? '\t\n\f\r )' : context.state.endsWith('dq') ? '"' : "'";
   let current = context;
   for (let i = 0; i < text.length; i++) {
     const char = text[i] ?? '';
     if (char === '\\') {
       i++;
-      if (i === text.length) return err(`unfinished escape sequence in CSS string: ${goQuote(text)}`);
-    } else if (ends.includes(char))
-      return ok({ context: { ...current, state: 'css', urlPart: 'none' }, length: i + 1 });
+      if (i === text.length) throw new EscapeError(`unfinished escape sequence in CSS string: ${goQuote(text)}`);
+    } else if (ends.includes(char)) return { context: { ...current, state: 'css', urlPart: 'none' }, length: i + 1 };
     current = inUrl(current, char);
   }
-  return ok({ context: current, length: text.length });
+  return { context: current, length: text.length };
 }

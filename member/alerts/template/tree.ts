@@ -1,7 +1,5 @@
-/**
- * The syntax tree of a template. In each node, `at` is an index into the template source, and `text` is how Go's error
- * messages display the node.
- */
+/** The syntax tree of a template. In each node, `at` is an index into the template source. */
+import { utf8Length } from '../../base/utf8.ts';
 
 export interface Tree {
   readonly name: string;
@@ -56,6 +54,12 @@ export type Operand =
       readonly float: number | null;
     }
   | { readonly kind: 'string'; readonly at: number; readonly source: string; readonly value: string };
+
+/** A position as `name:line:column`, for error messages. As in Go, the column counts bytes from 0. */
+export function positionIn({ parseName, source }: Tree, at: number): string {
+  const lines = source.slice(0, at).split('\n');
+  return `${parseName}:${lines.length}:${utf8Length(lines.at(-1) ?? '')}`;
+}
 
 /** Prints an operand as Go does. */
 export function operandText(operand: Operand): string {
