@@ -6,7 +6,7 @@ import { countText, spend } from '../../base/work.ts';
 import { goQuote } from '../../base/go-quote.ts';
 import { escapers, type EscaperName } from './html-escapers.ts';
 import type { EscapePlan } from './html-context.ts';
-import { isTrue, methodOf, receiverType, type ParameterType, type TemplateFunction } from './functions.ts';
+import { isTrue, methodOf, type ParameterType, type TemplateFunction } from './functions.ts';
 import { printValue, typeName } from './printing.ts';
 import {
   commandText,
@@ -19,7 +19,7 @@ import {
   type Pipe,
   type Tree,
 } from './tree.ts';
-import { GoDuration, GoEnum, GoInt, GoMap, GoSlice, GoStruct, GoTime, SafeText, type TemplateValue } from './value.ts';
+import { GoDuration, GoInt, GoMap, GoSlice, GoStruct, type TemplateValue } from './value.ts';
 
 export interface Program {
   readonly name: string;
@@ -57,6 +57,7 @@ type Place = { readonly at: number; readonly text: () => string };
 /** Sentinel for when there is no value from a previous command in the pipeline. */
 const nothing = Symbol('nothing');
 type Final = TemplateValue | typeof nothing;
+type Variable = { readonly name: string; value: TemplateValue };
 type Leave = 'break' | 'continue' | null;
 
 class Run {
@@ -65,7 +66,7 @@ class Run {
   readonly #tree: Tree;
   readonly #plan: EscapePlan | null;
   readonly #depth: number;
-  readonly #variables: { readonly name: string; value: TemplateValue }[];
+  readonly #variables: Variable[];
   #place: Place = { at: 0, text: () => '' };
 
   constructor(
@@ -199,21 +200,14 @@ class Run {
     for (const command of pipe.commands) value = this.#command(dot, command, value);
     const result = value === nothing ? null : value;
     for (const name of pipe.variables) {
-      if (pipe.isAssign) this.#assign(name, result);
+      if (pipe.isAssign) this.#variable(name).value = result;
       else this.#variables.push({ name, value: result });
     }
     return result;
   }
 
-  #assign(name: string, value: TemplateValue): void {
-    const variable = this.#variables.findLast((candidate) => candidate.name === name);
-    if (variable === undefined) this.#fail(`undefined variable: ${name}`);
-    variable.value = value;
-  }
-
-  #variable(name: string): TemplateValue {
-    const variable = this.#variables.findLast((candidate) => candidate.name === name);
-    return variable === undefined ? this.#fail(`undefined variable: ${name}`) : variable.value;
+  #variable(name: string): Variable {
+    return this.#variables.findLast((variable) => variable.name === name) ?? this.#fail(`undefined variable: ${name}`);
   }
 
   #command(dot: TemplateValue, command: Command, final: Final): TemplateValue {
@@ -227,19 +221,17 @@ class Run {
         this.#at(first);
         if (first.names.length > 1) return this.#fields(dot, first, command.args, final);
         this.#noArguments(command.args, final);
-        return this.#variable(first.names[0] ?? '$');
+        return this.#variable(first.names[0] ?? '$').value;
       case 'function':
         return this.#function(dot, first, command, command.args, final);
       case 'pipe':
         this.#noArguments(command.args, final);
         return this.#pipeline(dot, first);
       default:
-        break;
+        this.#at(first);
+        this.#noArguments(command.args, final);
+        return first.kind === 'nil' ? this.#fail('nil is not a command') : this.#constant(dot, first);
     }
-    this.#at(first);
-    this.#noArguments(command.args, final);
-    if (first.kind === 'nil') return this.#fail('nil is not a command');
-    return this.#constant(dot, first);
   }
 
   #noArguments(args: readonly Operand[], final: Final): void {
@@ -256,12 +248,8 @@ class Run {
       case 'dot':
         return dot;
       case 'number': {
-        const isFloat =
-          operand.float !== null &&
-          /[.eEpP]/.test(operand.source) &&
-          !operand.source.startsWith("'") &&
-          !/^0[xX]/.test(operand.source);
-        if (isFloat && operand.float !== null) return operand.float;
+        const isFloat = /[.eEpP]/.test(operand.source) && !/^(?:'|0[xX])/.test(operand.source);
+        if (isFloat) return operand.float;
         if (operand.int !== null) return new GoInt(operand.int);
         return this.#fail(`${operand.source} overflows int`);
       }
@@ -282,7 +270,7 @@ class Run {
     let before: TemplateValue = null;
     let { names } = operand;
     if (operand.kind === 'variable') {
-      receiver = this.#variable(names[0] ?? '$');
+      receiver = this.#variable(names[0] ?? '$').value;
       names = names.slice(1);
     } else if (operand.kind === 'chain') {
       if (operand.of.kind === 'nil') this.#fail(`indirection through explicit nil in ${operandText(operand)}`);
@@ -324,7 +312,7 @@ class Run {
       if (hasArguments) this.#fail(`${name} is not a method but has arguments`);
       return receiver.entries.get(name) ?? null;
     }
-    return this.#fail(`can't evaluate field ${name} in type ${receiverType(receiver)}`);
+    return this.#fail(`can't evaluate field ${name} in type ${typeName(receiver)}`);
   }
 
   #function(
@@ -388,7 +376,7 @@ class Run {
         const value =
           operand.names.length > 1
             ? this.#fields(dot, operand, null, nothing)
-            : this.#variable(operand.names[0] ?? '$');
+            : this.#variable(operand.names[0] ?? '$').value;
         return this.#validated(value, type);
       }
       case 'pipe':
@@ -413,28 +401,13 @@ class Run {
   #validated(value: TemplateValue, type: ParameterType): TemplateValue {
     if (type === 'any') return value;
     if (value === null) return this.#fail(`invalid value; expected ${type}`);
-    return isOfType(value, type) ? value : this.#fail(`wrong type for value; expected ${type}; got ${typeName(value)}`);
+    return typeName(value) === type
+      ? value
+      : this.#fail(`wrong type for value; expected ${type}; got ${typeName(value)}`);
   }
 }
 
 /** Whether the value has neither fields nor methods. */
 function isPlain(value: TemplateValue): boolean {
   return value !== null && (typeof value !== 'object' || value instanceof GoInt);
-}
-
-function isOfType(value: TemplateValue, type: ParameterType): boolean {
-  switch (type) {
-    case 'string':
-      return typeof value === 'string';
-    case 'int':
-      return value instanceof GoInt;
-    case 'time.Time':
-      return value instanceof GoTime;
-    case 'time.Duration':
-      return value instanceof GoDuration;
-    case 'any':
-      return !(value instanceof SafeText && value instanceof GoEnum);
-    default:
-      return type satisfies never;
-  }
 }

@@ -9,7 +9,7 @@ import type { TimeZone } from '../../base/time-zone.ts';
 import { isPrintable } from '../../base/go-quote.ts';
 import { formatTime, months, shownTime, timeText, weekdays } from './go-time.ts';
 import { printValue, sprint, sprintf, sprintln, typeName } from './printing.ts';
-import { GoDuration, GoEnum, GoInt, GoMap, GoSlice, GoStruct, GoTime, SafeText, type TemplateValue } from './value.ts';
+import { GoDuration, GoEnum, GoInt, GoMap, GoSlice, GoTime, SafeText, type TemplateValue } from './value.ts';
 
 /** Type of a parameter. `any` accepts every value, including nil. */
 export type ParameterType = 'any' | 'string' | 'int' | 'time.Time' | 'time.Duration';
@@ -26,6 +26,14 @@ function fixed(
   call: (...args: TemplateValue[]) => Result<TemplateValue, string>,
 ): TemplateFunction {
   return { parameters, rest: null, call: (args) => call(...args) };
+}
+
+/** A function with one required argument, followed by any number of others. */
+function variadic(
+  type: ParameterType,
+  call: (first: TemplateValue, rest: TemplateValue[]) => Result<TemplateValue, string>,
+): TemplateFunction {
+  return { parameters: [type], rest: 'any', call: ([first = null, ...rest]) => call(first, rest) };
 }
 
 function printer(print: (args: readonly TemplateValue[]) => string): TemplateFunction {
@@ -46,35 +54,20 @@ export function functionOfOne(call: (value: TemplateValue) => TemplateValue): Te
  * The entries for `and` and `or` are placeholders: the executor evaluates those two itself, because they short-circuit.
  */
 export const builtins: ReadonlyMap<string, TemplateFunction> = new Map<string, TemplateFunction>([
-  ['and', { parameters: ['any'], rest: 'any', call: (args) => ok(args[0] ?? null) }],
-  ['or', { parameters: ['any'], rest: 'any', call: (args) => ok(args[0] ?? null) }],
+  ['and', variadic('any', ok)],
+  ['or', variadic('any', ok)],
   ['not', fixed(['any'], (value = null) => ok(!isTrue(value)))],
-  [
-    'call',
-    {
-      parameters: ['any'],
-      rest: 'any',
-      call: ([value]) =>
-        err(value === null || value === undefined ? 'call of nil' : `non-function of type ${typeName(value)}`),
-    },
-  ],
+  ['call', variadic('any', (value) => err(value === null ? 'call of nil' : `non-function of type ${typeName(value)}`))],
   ['html', printer((args) => htmlEscape(argumentText(args)))],
   ['js', printer((args) => jsEscape(argumentText(args)))],
   ['urlquery', printer((args) => queryEscape(argumentText(args)))],
-  ['index', { parameters: ['any'], rest: 'any', call: ([item = null, ...indexes]) => indexValue(item, indexes) }],
-  ['slice', { parameters: ['any'], rest: 'any', call: ([item = null, ...indexes]) => sliceValue(item, indexes) }],
+  ['index', variadic('any', indexValue)],
+  ['slice', variadic('any', sliceValue)],
   ['len', fixed(['any'], (value = null) => lengthOf(value))],
   ['print', printer(sprint)],
   ['println', printer(sprintln)],
-  [
-    'printf',
-    {
-      parameters: ['string'],
-      rest: 'any',
-      call: ([format, ...args]) => ok(sprintf(typeof format === 'string' ? format : '', args)),
-    },
-  ],
-  ['eq', { parameters: ['any'], rest: 'any', call: ([first = null, ...others]) => equalsAny(first, others) }],
+  ['printf', variadic('string', (format, args) => ok(sprintf(typeof format === 'string' ? format : '', args)))],
+  ['eq', variadic('any', equalsAny)],
   ['ne', fixed(['any', 'any'], (a = null, b = null) => negated(equalsAny(a, [b])))],
   ['lt', fixed(['any', 'any'], (a = null, b = null) => lessThan(a, b))],
   ['le', fixed(['any', 'any'], (a = null, b = null) => lessOrEqual(a, b))],
@@ -84,15 +77,9 @@ export const builtins: ReadonlyMap<string, TemplateFunction> = new Map<string, T
 
 /** Whether a value is truthy. The zero value of any type is false. */
 export function isTrue(value: TemplateValue): boolean {
-  if (value === null) return false;
-  if (typeof value === 'object') {
-    if (value instanceof GoInt || value instanceof GoEnum) return value.value !== 0n;
-    if (value instanceof GoDuration) return value.ns !== 0n;
-    if (value instanceof GoMap) return value.entries.size > 0;
-    if (value instanceof GoSlice) return value.items.length > 0;
-    return value instanceof SafeText ? value.text !== '' : true;
-  }
-  return Boolean(value);
+  if (value instanceof GoMap) return value.entries.size > 0;
+  if (value instanceof GoSlice) return value.items.length > 0;
+  return Boolean(value instanceof SafeText ? value.text : (integerOf(value) ?? value));
 }
 
 function integerOf(value: TemplateValue): bigint | undefined {
@@ -101,18 +88,10 @@ function integerOf(value: TemplateValue): bigint | undefined {
   return value instanceof GoDuration ? value.ns : undefined;
 }
 
-/** The type of a comparable value, and the value in a form that JavaScript can compare. */
-function basic(
-  value: TemplateValue,
-):
-  | { readonly kind: 'bool' | 'int' | 'float' | 'string'; readonly value: bigint | number | string | boolean }
-  | undefined {
-  if (typeof value === 'string') return { kind: 'string', value };
-  if (value instanceof SafeText) return { kind: 'string', value: value.text };
-  if (typeof value === 'boolean') return { kind: 'bool', value };
-  if (typeof value === 'number') return { kind: 'float', value };
-  const integer = integerOf(value);
-  return integer === undefined ? undefined : { kind: 'int', value: integer };
+/** The value in a form that JavaScript can compare. Undefined for nil, maps, slices and structs. */
+function basic(value: TemplateValue): bigint | number | string | boolean | undefined {
+  if (value instanceof SafeText) return value.text;
+  return typeof value === 'object' ? integerOf(value) : value;
 }
 
 const incompatible = 'incompatible types for comparison';
@@ -123,10 +102,10 @@ function equalsAny(first: TemplateValue, others: readonly TemplateValue[]): Resu
   const a = basic(first);
   for (const other of others) {
     const b = basic(other);
-    if (a?.kind !== b?.kind) {
+    if (typeof a !== typeof b) {
       if (first !== null && other !== null) return err(incompatible);
-    } else if (a !== undefined && b !== undefined) {
-      if (a.value === b.value) return ok(true);
+    } else if (a !== undefined) {
+      if (a === b) return ok(true);
     } else if (first === null || other === null) {
       if (first === other) return ok(true);
     } else if (goKind(first) !== goKind(other))
@@ -146,10 +125,10 @@ function lessThan(first: TemplateValue, second: TemplateValue): Result<boolean, 
   const a = basic(first);
   const b = basic(second);
   if (a === undefined || b === undefined) return err(invalid);
-  if (a.kind !== b.kind) return err(incompatible);
-  if (a.kind === 'bool') return err(invalid);
-  if (typeof a.value === 'string' && typeof b.value === 'string') return ok(byteOrder(a.value, b.value) < 0);
-  return ok(a.value < b.value);
+  if (typeof a !== typeof b) return err(incompatible);
+  if (typeof a === 'boolean') return err(invalid);
+  if (typeof a === 'string' && typeof b === 'string') return ok(byteOrder(a, b) < 0);
+  return ok(a < b);
 }
 
 function lessOrEqual(first: TemplateValue, second: TemplateValue): Result<boolean, string> {
@@ -383,9 +362,4 @@ function addDate(time: GoTime, years: number, monthsBy: number, days: number): G
   const clock = Number(moved / second) + before;
   const after = zone.offset(clock - zone.offset(clock));
   return new GoTime(moved + BigInt(before - after) * second, zone);
-}
-
-/** The type name to show in the error `can't evaluate field X in type T`. */
-export function receiverType(value: TemplateValue): string {
-  return value instanceof GoStruct ? value.typeName : typeName(value);
 }

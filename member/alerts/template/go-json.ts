@@ -35,31 +35,23 @@ export function jsonValue(value: TemplateValue): string | null {
   if (value === nilMap) return 'null';
   if (value instanceof GoMap) {
     const pairs = [...value.entries].sort(([a], [b]) => byteOrder(a, b));
-    return joined(
-      pairs.map(([key, item]) => member(key, jsonValue(item))),
-      '{',
-      '}',
-    );
+    const members = pairs.map(([key, item]) => member(key, jsonValue(item)));
+    return joined(members, '{', '}');
   }
-  return joined(structMembers(value), '{', '}');
+  return joined(addMembers(value, []), '{', '}');
 }
 
 function jsonTime(time: GoTime): string {
   return time.zone === utc ? formatRfc3339(time.ns) : formatTime(time, '2006-01-02T15:04:05.999999999Z07:00');
 }
 
-function structMembers(value: GoStruct): (string | null)[] {
-  const members: (string | null)[] = [];
-  addMembers(value, members);
-  return members;
-}
-
-function addMembers(value: GoStruct, members: (string | null)[]): void {
+function addMembers(value: GoStruct, members: (string | null)[]): (string | null)[] {
   for (const { field, name, omitEmpty } of value.json) {
     const item = value.fields.get(field) ?? null;
     if (item instanceof GoStruct && isEmbedded(field, item)) addMembers(item, members);
     else if (!omitEmpty || !isEmpty(item)) members.push(member(name, jsonValue(item)));
   }
+  return members;
 }
 
 function isEmpty(value: TemplateValue): boolean {

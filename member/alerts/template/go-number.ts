@@ -2,16 +2,14 @@
  * Parses a number in a template, as both an integer and a float where possible. Returns undefined if the number is
  * malformed.
  */
-export function parseNumber(text: string): { readonly int: bigint | null; readonly float: number | null } | undefined {
+export function parseNumber(text: string): { readonly int: bigint | null; readonly float: number } | undefined {
   const clean = text.replaceAll('_', '');
   const sign = clean.startsWith('-') ? -1n : 1n;
   const digits = clean.replace(/^[+-]/, '');
   const int = parseInteger(digits);
   if (int !== undefined) {
     const value = sign * int;
-    return BigInt.asIntN(64, value) === value
-      ? { int: value, float: Number(value) }
-      : { int: null, float: Number(value) };
+    return { int: BigInt.asIntN(64, value) === value ? value : null, float: Number(value) };
   }
   if (!/^(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?$/.test(digits)) return undefined;
   const float = Number(clean);

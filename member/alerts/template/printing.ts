@@ -305,7 +305,7 @@ function codePoint(integer: bigint): string {
 }
 
 /** Formats a character like `%U`: `U+0041`. */
-export function unicodeName(integer: bigint): string {
+function unicodeName(integer: bigint): string {
   return `U+${integer.toString(16).toUpperCase().padStart(4, '0')}`;
 }
 
@@ -325,7 +325,6 @@ function padInteger(integer: bigint, base: number, prefix: string, flags: Flags)
 }
 
 function formatFloatVerb(value: number, verb: string, flags: Flags): string {
-  if (!'vbgGxXfFeE'.includes(verb)) return badVerb(value, verb, flags);
   const kind = verb === 'v' ? 'g' : verb;
   if (kind !== 'g' && kind !== 'G' && kind !== 'f' && kind !== 'F' && kind !== 'e' && kind !== 'E')
     return badVerb(value, verb, flags);

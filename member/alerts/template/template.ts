@@ -13,12 +13,6 @@ import { jsonValue } from './go-json.ts';
 import { parseTemplate } from './parser.ts';
 import { SafeText, type TemplateValue } from './value.ts';
 
-declare const brand: unique symbol;
-
-export interface Template {
-  readonly [brand]: true;
-}
-
 export interface TemplateOptions {
   /** The template's name in error messages, such as `id`, `message` or `details`. */
   readonly name: string;
@@ -30,7 +24,7 @@ export interface TemplateOptions {
   readonly zone?: TimeZone;
 }
 
-interface Compiled {
+export interface Template {
   readonly program: Program;
   /**
    * Why HTML auto-escaping failed for this template, or null. Go reports this only when the template is first rendered.
@@ -52,17 +46,14 @@ function compile(text: string, options: TemplateOptions): Result<Template, strin
   if (!trees.ok) return trees;
   const plans = options.html ? planEscaping(options.name, trees.value) : null;
   const escape = plans?.ok === true ? plans.value : null;
-  const compiled: Compiled = {
+  return ok({
     program: { name: options.name, trees: trees.value, functions, escape, zone: options.zone ?? utc },
     escapeError: plans?.ok === false ? plans.error : null,
-  };
-  // The branded type hides a compiled template's internals from callers. Only `renderTemplate` reads them.
-  return ok(compiled as unknown as Template);
+  });
 }
 
 /** Renders a compiled template with data. Error messages match Go's. */
-export function renderTemplate(template: Template, data: TemplateValue): Result<string, string> {
-  const { program, escapeError } = template as unknown as Compiled;
+export function renderTemplate({ program, escapeError }: Template, data: TemplateValue): Result<string, string> {
   return escapeError === null ? bounded(program.name, () => runProgram(program, data)) : err(escapeError);
 }
 
@@ -91,7 +82,7 @@ function boundedPart<T>(name: string, run: () => Result<T, string>): Result<T, s
  * The `json` function for an alert's `details` template. It encodes the value as Go does, with a trailing newline, and
  * marks the result as safe to use in an HTML `<script>` element.
  */
-export const detailsJson: TemplateFunction = functionOfOne((value) => new SafeText('template.JS', jsonLine(value)));
+export const detailsJson: TemplateFunction = functionOfOne((value) => new SafeText(jsonLine(value)));
 
 /** The `json` function for httppost's body templates. It returns plain text. */
 export const bodyJson: TemplateFunction = functionOfOne(jsonLine);

@@ -51,7 +51,7 @@ export type Operand =
       readonly at: number;
       readonly source: string;
       readonly int: bigint | null;
-      readonly float: number | null;
+      readonly float: number;
     }
   | { readonly kind: 'string'; readonly at: number; readonly source: string; readonly value: string };
 

@@ -125,10 +125,9 @@ export interface JsonField {
 
 /** Text that a template function has marked as safe JavaScript, like `template.JS` in Go's `html/template`. */
 export class SafeText {
-  readonly typeName: 'template.JS';
+  readonly typeName = 'template.JS';
   readonly text: string;
-  constructor(typeName: 'template.JS', text: string) {
-    this.typeName = typeName;
+  constructor(text: string) {
     this.text = text;
   }
 }
