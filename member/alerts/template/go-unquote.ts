@@ -22,38 +22,27 @@ const simple: Readonly<Record<string, string>> = {
   v: '\v',
   '\\': '\\',
 };
-const escape = /\\(?:x([\da-fA-F]{2})|u([\da-fA-F]{4})|U([\da-fA-F]{8})|([0-7]{3})|(.)|$)/gsu;
+/** Matches a run of byte escapes (`\xe2\230`), a code point (`\u2603`) or any other escape. */
+const escape = /((?:\\x[\da-fA-F]{2}|\\[0-7]{3})+)|\\(u[\da-fA-F]{4}|U[\da-fA-F]{8})|\\(.|$)/gsu;
 
 function unescape(body: string, quote: string): string | undefined {
-  let isBad = false;
-  // Single bytes (`\xe2`) are collected here and decoded as UTF-8 below.
-  let bytes: number[] = [];
-  const flush = (): string => {
-    const text = bytes.length === 0 ? '' : decodeUtf8(new Uint8Array(bytes));
-    bytes = [];
-    return text;
-  };
-  let text = '';
-  let last = 0;
-  for (const match of body.matchAll(escape)) {
-    const [whole, hex, short, long, octal, char] = match;
-    const before = body.slice(last, match.index);
-    if (before !== '') text += flush() + before;
-    last = match.index + whole.length;
-    if (hex !== undefined || octal !== undefined) {
-      const byte = Number.parseInt(hex ?? octal ?? '', hex === undefined ? 8 : 16);
-      if (byte > 255) isBad = true;
-      bytes.push(byte);
-      continue;
-    }
-    text += flush();
-    const code = Number.parseInt(short ?? long ?? '', 16);
-    if (Number.isNaN(code)) {
-      const named = char === quote ? quote : char === undefined ? undefined : simple[char];
-      if (named === undefined) isBad = true;
-      text += named ?? '';
-    } else if (code > 0x10ffff || (code >= 0xd800 && code <= 0xdfff)) isBad = true;
-    else text += String.fromCodePoint(code);
-  }
-  return isBad ? undefined : text + flush() + body.slice(last);
+  let isValid = true;
+  const text = body.replace(escape, (_, bytes?: string, code?: string, char: string = '') => {
+    const named = char === quote ? quote : simple[char];
+    const decoded = bytes !== undefined ? fromBytes(bytes) : code !== undefined ? fromCode(code) : named;
+    isValid &&= decoded !== undefined;
+    return decoded ?? '';
+  });
+  return isValid ? text : undefined;
+}
+
+/** The bytes are decoded together, because one UTF-8 character can span several of them. */
+function fromBytes(escapes: string): string | undefined {
+  const bytes = Array.from(escapes.match(/[^\\]+/g) ?? [], (one) => Number(one[0] === 'x' ? `0${one}` : `0o${one}`));
+  return bytes.some((byte) => byte > 255) ? undefined : decodeUtf8(new Uint8Array(bytes));
+}
+
+function fromCode(escaped: string): string | undefined {
+  const code = Number.parseInt(escaped.slice(1), 16);
+  return code > 0x10ffff || (code >= 0xd800 && code <= 0xdfff) ? undefined : String.fromCodePoint(code);
 }

@@ -43,12 +43,15 @@ export interface Token {
 const keywords = new Set(['block', 'break', 'continue', 'define', 'else', 'end', 'if', 'range', 'template', 'with']);
 const space = /[ \t\r\n]/;
 /** Hexadecimal, octal, binary and decimal numbers, each with an optional sign, fraction and imaginary suffix (`2i`). */
-const numberPatterns = [
-  /[+-]?0[xX][\da-fA-F_]*\.?[\da-fA-F_]*(?:[pP][+-]?[\d_]*)?i?/y,
-  /[+-]?0[oO][0-7_]*\.?[0-7_]*i?/y,
-  /[+-]?0[bB][01_]*\.?[01_]*i?/y,
-  /[+-]?[\d_]*\.?[\d_]*(?:[eE][+-]?[\d_]*)?i?/y,
-] as const;
+const numberPattern = new RegExp(
+  [
+    /[+-]?0[xX][\da-fA-F_]*\.?[\da-fA-F_]*(?:[pP][+-]?[\d_]*)?i?/.source,
+    /[+-]?0[oO][0-7_]*\.?[0-7_]*i?/.source,
+    /[+-]?0[bB][01_]*\.?[01_]*i?/.source,
+    /[+-]?[\d_]*\.?[\d_]*(?:[eE][+-]?[\d_]*)?i?/.source,
+  ].join('|'),
+  'y',
+);
 const word = /[\p{L}\p{Nd}_]/u;
 
 export function lex(text: string): readonly Token[] {
@@ -73,10 +76,11 @@ class Lexer {
     while (this.#lexText()) if (!this.#lexAction()) return;
   }
 
-  #emit(kind: TokenKind): void {
+  #emit(kind: TokenKind): true {
     const text = this.#text.slice(this.#start, this.#at);
     this.tokens.push({ kind, text, at: this.#start, line: this.#line });
     this.#ignore();
+    return true;
   }
 
   #ignore(): void {
@@ -183,13 +187,13 @@ class Lexer {
   #lexSymbol(char: string): boolean {
     switch (char) {
       case '=':
-        return this.#done('assign');
+        return this.#emit('assign');
       case ':':
         if (this.#text[this.#at] !== '=') return this.#fail('expected :=');
         this.#at++;
-        return this.#done('declare');
+        return this.#emit('declare');
       case '|':
-        return this.#done('pipe');
+        return this.#emit('pipe');
       case '"':
         return this.#lexQuoted('"', 'string', 'unterminated quoted string');
       case "'":
@@ -201,43 +205,38 @@ class Lexer {
         return this.#lexName('variable');
       case '(':
         this.#depth++;
-        return this.#done('open');
+        return this.#emit('open');
       case ')':
         this.#depth--;
-        if (this.#depth >= 0) return this.#done('close');
+        if (this.#depth >= 0) return this.#emit('close');
         this.#emit('close');
         return this.#fail(`unexpected right paren ${describeChar(')')}`);
       default:
         return /^[\x20-\x7e]$/.test(char)
-          ? this.#done('char')
+          ? this.#emit('char')
           : this.#fail(`unrecognized character in action: ${describeChar(char)}`);
     }
   }
 
-  #done(kind: TokenKind): true {
-    this.#emit(kind);
-    return true;
-  }
-
   #lexSpace(): true {
     while (space.test(this.#text[this.#at] ?? '') && !this.#hasRightTrim(this.#at)) this.#at++;
-    return this.#at > this.#start ? this.#done('space') : true;
+    return this.#at > this.#start ? this.#emit('space') : true;
   }
 
   /** Reads a field or a variable: `.` or `$`, then letters and digits. */
   #lexName(kind: 'field' | 'variable'): boolean {
     this.#at++;
-    if (this.#isAtTerminator()) return this.#done(kind === 'field' ? 'dot' : 'variable');
+    if (this.#isAtTerminator()) return this.#emit(kind === 'field' ? 'dot' : 'variable');
     this.#skipWord();
-    return this.#isAtTerminator() ? this.#done(kind) : this.#fail(`bad character ${describeChar(this.#peek())}`);
+    return this.#isAtTerminator() ? this.#emit(kind) : this.#fail(`bad character ${describeChar(this.#peek())}`);
   }
 
   #lexIdentifier(): boolean {
     this.#skipWord();
     if (!this.#isAtTerminator()) return this.#fail(`bad character ${describeChar(this.#peek())}`);
     const text = this.#text.slice(this.#start, this.#at);
-    if (text === 'true' || text === 'false') return this.#done('bool');
-    return this.#done(text === 'nil' ? 'nil' : keywords.has(text) ? 'keyword' : 'identifier');
+    if (text === 'true' || text === 'false') return this.#emit('bool');
+    return this.#emit(text === 'nil' ? 'nil' : keywords.has(text) ? 'keyword' : 'identifier');
   }
 
   #skipWord(): void {
@@ -252,7 +251,7 @@ class Lexer {
   #lexQuoted(quote: string, kind: TokenKind, problem: string): boolean {
     for (;;) {
       let char = this.#text[this.#at++];
-      if (char === quote) return this.#done(kind);
+      if (char === quote) return this.#emit(kind);
       if (char === '\\') char = this.#text[this.#at++];
       if (char === undefined || char === '\n') return this.#fail(problem);
     }
@@ -262,32 +261,20 @@ class Lexer {
     const end = this.#text.indexOf('`', this.#at);
     if (end < 0) return this.#fail('unterminated raw quoted string');
     this.#at = end + 1;
-    return this.#done('raw');
+    return this.#emit('raw');
   }
 
   #lexNumber(): boolean {
     const isGood = this.#scanNumber();
-    if (isGood && !/[+-]/.test(this.#peek())) return this.#done('number');
-    if (isGood && this.#scanNumber() && this.#text[this.#at - 1] === 'i') return this.#done('complex');
+    if (isGood && !/[+-]/.test(this.#peek())) return this.#emit('number');
+    if (isGood && this.#scanNumber() && this.#text[this.#at - 1] === 'i') return this.#emit('complex');
     return this.#fail(`bad number syntax: ${goQuote(this.#text.slice(this.#start, this.#at))}`);
   }
 
   /** Also accepts some invalid numbers, as Go does. The parser rejects them. */
   #scanNumber(): boolean {
-    const [hex, octal, binary, decimal] = numberPatterns;
-    const start = this.#text
-      .slice(this.#at, this.#at + 3)
-      .replace(/^[+-]/, '')
-      .toLowerCase();
-    const pattern = start.startsWith('0x')
-      ? hex
-      : start.startsWith('0o')
-        ? octal
-        : start.startsWith('0b')
-          ? binary
-          : decimal;
-    pattern.lastIndex = this.#at;
-    this.#at += pattern.exec(this.#text)?.[0].length ?? 0;
+    numberPattern.lastIndex = this.#at;
+    this.#at += numberPattern.exec(this.#text)?.[0].length ?? 0;
     const next = this.#peek();
     if (next === '' || !word.test(next)) return true;
     this.#at += next.length;

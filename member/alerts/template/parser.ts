@@ -122,10 +122,9 @@ class Parser {
     this.#fail(`unexpected ${tokenText(token)} in ${context}`);
   }
 
-  #expect(kind: TokenKind, context: string): Token {
+  #expect(kind: TokenKind, context: string): void {
     const token = this.#nextNonSpace();
     if (token.kind !== kind) this.#unexpected(token, context);
-    return token;
   }
 
   #add(name: string, root: readonly Node[]): void {
@@ -146,20 +145,18 @@ class Parser {
   #definition(): void {
     const name = this.#templateName('define clause');
     this.#expect('right', 'define clause');
-    this.#inFreshScope(() => {
-      const { list, ending } = this.#itemList();
-      if (ending.kind !== 'end') this.#fail(`unexpected ${endingText(ending)} in define clause`);
-      this.#add(name, list);
-    });
+    this.#body(name, 'define clause');
   }
 
-  /** A nested template definition can't see the outer template's variables and is not part of its loops. */
-  #inFreshScope(parse: () => void): void {
+  /** Parses the body of a nested template. It can't see the outer template's variables and is outside its loops. */
+  #body(name: string, context: string): void {
     const variables = this.#variables;
     const rangeDepth = this.#rangeDepth;
     this.#variables = ['$'];
     this.#rangeDepth = 0;
-    parse();
+    const { list, ending } = this.#itemList();
+    if (ending.kind !== 'end') this.#fail(`unexpected ${endingText(ending)} in ${context}`);
+    this.#add(name, list);
     this.#variables = variables;
     this.#rangeDepth = rangeDepth;
   }
@@ -224,8 +221,7 @@ class Parser {
   }
 
   #leaveRange(token: Token, kind: 'break' | 'continue'): Node {
-    const next = this.#nextNonSpace();
-    if (next.kind !== 'right') this.#unexpected(next, `{{${kind}}}`);
+    this.#expect('right', `{{${kind}}}`);
     if (this.#rangeDepth === 0) this.#fail(`{{${kind}}} outside {{range}}`);
     return { kind, at: token.at };
   }
@@ -262,11 +258,7 @@ class Parser {
     const at = this.#peekNonSpace().at;
     const name = this.#templateName('block clause');
     const pipe = this.#pipeline('block clause', 'right');
-    this.#inFreshScope(() => {
-      const { list, ending } = this.#itemList();
-      if (ending.kind !== 'end') this.#fail(`unexpected ${endingText(ending)} in block clause`);
-      this.#add(name, list);
-    });
+    this.#body(name, 'block clause');
     return { kind: 'template', at, name, pipe };
   }
 
@@ -310,19 +302,15 @@ class Parser {
       if (variable.kind !== 'variable') return false;
       this.#next();
       const next = this.#peekNonSpace();
-      if (next.kind === 'assign' || next.kind === 'declare') {
-        this.#nextNonSpace();
-        variables.push(variable.text);
-        this.#variables.push(variable.text);
-        return next.kind === 'assign';
-      }
-      if (next.kind !== 'char' || next.text !== ',') {
+      const isLast = next.kind === 'assign' || next.kind === 'declare';
+      if (!isLast && (next.kind !== 'char' || next.text !== ',')) {
         this.#at = start;
         return false;
       }
       this.#nextNonSpace();
       variables.push(variable.text);
       this.#variables.push(variable.text);
+      if (isLast) return next.kind === 'assign';
       if (context !== 'range' || variables.length >= 2) this.#fail(`too many declarations in ${context}`);
       if (!['variable', 'right', 'close'].includes(this.#peekNonSpace().kind))
         this.#fail('range can only initialize variables');
