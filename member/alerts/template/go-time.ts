@@ -1,4 +1,4 @@
-/** Formats times and durations as Go's `time` package does. */
+/** Formats times as Go's `time` package does. */
 import { civilTime, type CivilTime } from '../../base/rfc3339.ts';
 import type { GoTime } from './value.ts';
 
@@ -27,13 +27,50 @@ interface Shown extends CivilTime {
   readonly zoneName: () => string;
 }
 
-/** The placeholders in a Go time layout (format string). If one is a prefix of another, the longer one comes first. */
-const chunks = (
-  'January Jan Monday Mon MST 002 01 02 03 04 05 06 2006 -070000 -07:00:00 -0700 -07:00 -07 Z070000 Z07:00:00 Z0700 Z07:00 Z07 ' +
-  '_2006 __2 _2 15 1 2 3 4 5 PM pm'
-)
-  .split(' ')
-  .sort((a, b) => b.length - a.length);
+const hour12 = ({ hour }: Shown): number => hour % 12 || 12;
+
+/** The placeholders in a Go time layout (format string), apart from UTC offsets and fractions of a second. */
+const placeholders: Readonly<Record<string, (time: Shown) => string>> = {
+  January: ({ month }) => months[month - 1] ?? '',
+  Jan: ({ month }) => (months[month - 1] ?? '').slice(0, 3),
+  Monday: ({ weekday }) => weekdays[weekday] ?? '',
+  Mon: ({ weekday }) => (weekdays[weekday] ?? '').slice(0, 3),
+  MST: ({ zoneName, offset }) => zoneName() || formatOffset('-0700', offset),
+  '2006': ({ year }) => pad(year, 4),
+  _2006: ({ year }) => `_${pad(year, 4)}`,
+  '06': ({ year }) => pad(((year % 100) + 100) % 100, 2),
+  '01': ({ month }) => pad(month, 2),
+  '1': ({ month }) => String(month),
+  '02': ({ day }) => pad(day, 2),
+  _2: ({ day }) => String(day).padStart(2, ' '),
+  '2': ({ day }) => String(day),
+  '002': ({ yearDay }) => pad(yearDay, 3),
+  __2: ({ yearDay }) => String(yearDay).padStart(3, ' '),
+  '15': ({ hour }) => pad(hour, 2),
+  '03': (time) => pad(hour12(time), 2),
+  '3': (time) => String(hour12(time)),
+  '04': ({ minute }) => pad(minute, 2),
+  '4': ({ minute }) => String(minute),
+  '05': ({ second }) => pad(second, 2),
+  '5': ({ second }) => String(second),
+  PM: ({ hour }) => (hour >= 12 ? 'PM' : 'AM'),
+  pm: ({ hour }) => (hour >= 12 ? 'pm' : 'am'),
+};
+
+/**
+ * Matches any placeholder. Longer ones come first, because some are prefixes of others. As in Go, `Jan` and `Mon` count
+ * only if no lower-case letter follows, so a word such as `Month` is left unchanged.
+ */
+const placeholder = new RegExp(
+  [
+    /[.,](?:0+|9+)(?!\d)/.source,
+    /[-Z]07(?::00:00|0000|:00|00)?/.source,
+    ...Object.keys(placeholders)
+      .sort((a, b) => b.length - a.length)
+      .map((name) => (name === 'Jan' || name === 'Mon' ? `${name}(?![a-z])` : name)),
+  ].join('|'),
+  'g',
+);
 
 /** The date and time of day in the time's own zone. */
 export function shownTime({ ns, zone }: GoTime): CivilTime {
@@ -45,34 +82,10 @@ export function formatTime(time: GoTime, layout: string): string {
   const { ns, zone } = time;
   const seconds = Number(ns / nsPerSecond);
   const shown: Shown = { ...shownTime(time), offset: zone.offset(seconds), zoneName: () => zone.name(seconds) };
-  let text = '';
-  let rest = layout;
-  while (rest !== '') {
-    const fraction = /^[.,](0+|9+)(?!\d)/.exec(rest);
-    if (fraction !== null) {
-      text += formatFraction(shown.nanosecond, fraction[0]);
-      rest = rest.slice(fraction[0].length);
-      continue;
-    }
-    const chunk = chunks.find((candidate) => rest.startsWith(candidate) && isChunk(candidate, rest));
-    if (chunk === undefined) {
-      text += rest[0] ?? '';
-      rest = rest.slice(1);
-      continue;
-    }
-    text += formatChunk(chunk, shown);
-    rest = rest.slice(chunk.length);
-  }
-  return text;
-}
-
-/**
- * As in Go, `Jan` and `Mon` are placeholders only if no lower-case letter follows, so a word such as `Month` is left
- * unchanged.
- */
-function isChunk(chunk: string, rest: string): boolean {
-  if (chunk !== 'Jan' && chunk !== 'Mon') return true;
-  return !/^[a-z]/.test(rest.slice(3));
+  return layout.replace(placeholder, (chunk) => {
+    if (/^[.,]/.test(chunk)) return formatFraction(shown.nanosecond, chunk);
+    return placeholders[chunk]?.(shown) ?? formatOffset(chunk, shown.offset);
+  });
 }
 
 function formatFraction(nanosecond: number, chunk: string): string {
@@ -81,62 +94,6 @@ function formatFraction(nanosecond: number, chunk: string): string {
   if (chunk[1] === '0') return separator + digits.padEnd(chunk.length - 1, '0');
   const short = digits.replace(/0+$/, '');
   return short === '' ? '' : separator + short;
-}
-
-function formatChunk(chunk: string, time: Shown): string {
-  const hour12 = time.hour % 12 === 0 ? 12 : time.hour % 12;
-  switch (chunk) {
-    case 'January':
-      return months[time.month - 1] ?? '';
-    case 'Jan':
-      return (months[time.month - 1] ?? '').slice(0, 3);
-    case 'Monday':
-      return weekdays[time.weekday] ?? '';
-    case 'Mon':
-      return (weekdays[time.weekday] ?? '').slice(0, 3);
-    case 'MST':
-      return time.zoneName() || formatOffset('-0700', time.offset);
-    case '2006':
-      return pad(time.year, 4);
-    case '_2006':
-      return `_${pad(time.year, 4)}`;
-    case '06':
-      return pad(((time.year % 100) + 100) % 100, 2);
-    case '01':
-      return pad(time.month, 2);
-    case '1':
-      return String(time.month);
-    case '02':
-      return pad(time.day, 2);
-    case '_2':
-      return String(time.day).padStart(2, ' ');
-    case '2':
-      return String(time.day);
-    case '002':
-      return pad(time.yearDay, 3);
-    case '__2':
-      return String(time.yearDay).padStart(3, ' ');
-    case '15':
-      return pad(time.hour, 2);
-    case '03':
-      return pad(hour12, 2);
-    case '3':
-      return String(hour12);
-    case '04':
-      return pad(time.minute, 2);
-    case '4':
-      return String(time.minute);
-    case '05':
-      return pad(time.second, 2);
-    case '5':
-      return String(time.second);
-    case 'PM':
-      return time.hour >= 12 ? 'PM' : 'AM';
-    case 'pm':
-      return time.hour >= 12 ? 'pm' : 'am';
-    default:
-      return formatOffset(chunk, time.offset);
-  }
 }
 
 /**
