@@ -1,5 +1,6 @@
 /** Fields that several alert services share. */
-import { bool, needed, notEmpty, text, webAddress } from '../base/config-fields.ts';
+import { bool, needed, notEmpty, text, webAddress, type Fields } from '../base/config-fields.ts';
+import { single } from '../base/config-section.ts';
 
 export const enabled = { enabled: bool('Lets tasks and topics send alerts to this service.') } as const;
 export const global = {
@@ -26,3 +27,8 @@ export const alwaysUrl = { check: (value: string) => notEmpty(value) ?? webAddre
 export const urlWhenEnabled = { check: webAddress, ...needed } as const;
 
 export const overridable = { overridable: true } as const;
+
+/** The section of a service that is configured once, like `[smtp]`. Its first option is always `enabled`. */
+export function serviceSection<F extends Fields>(fields: F) {
+  return single({ ...enabled, ...fields }, overridable);
+}

@@ -1,6 +1,5 @@
 /** `alerta`: creates an alert in Alerta. */
 import { duration, secret, text, tlsClient } from '../../base/config-fields.ts';
-import { single } from '../../base/config-section.ts';
 import { err, ok } from '../../base/result.ts';
 import { seriesJson } from '../../alerts/event-json.ts';
 import { alertService } from '../alert-service.ts';
@@ -8,26 +7,22 @@ import { jsonPost, withHeader, withPath } from '../http-request.ts';
 import { compileTexts } from '../option-templates.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
-import { enabled, overridable, urlWhenEnabled } from '../section-fields.ts';
+import { serviceSection, urlWhenEnabled } from '../section-fields.ts';
 
 const oneDayNs = 86_400_000_000_000n;
 const secondNs = 1_000_000_000n;
 
 export const alerta = alertService({
   kind: 'alerta',
-  section: single(
-    {
-      ...enabled,
-      url: text('The address of Alerta.', '', urlWhenEnabled),
-      'insecure-skip-verify': tlsClient['insecure-skip-verify'],
-      token: secret('The API key.'),
-      'token-prefix': text('The word before the key in the request. Empty means `Bearer`.'),
-      environment: text('The environment of the alerts, such as `Production`.'),
-      origin: text('The sender that Alerta shows.'),
-      timeout: duration('Has no effect here. Set it in the script or the handler.', '0s'),
-    },
-    overridable,
-  ),
+  section: serviceSection({
+    url: text('The address of Alerta.', '', urlWhenEnabled),
+    'insecure-skip-verify': tlsClient['insecure-skip-verify'],
+    token: secret('The API key.'),
+    'token-prefix': text('The word before the key in the request. Empty means `Bearer`.'),
+    environment: text('The environment of the alerts, such as `Production`.'),
+    origin: text('The sender that Alerta shows.'),
+    timeout: duration('Has no effect here. Set it in the script or the handler.', '0s'),
+  }),
   address: ['url'],
   example: { url: 'https://alerta.example.com', environment: 'Production' },
   options: {

@@ -1,26 +1,21 @@
 /** `hipchat`: posts a message to a HipChat room. */
 import { secret, text } from '../../base/config-fields.ts';
-import { single } from '../../base/config-section.ts';
 import { ok } from '../../base/result.ts';
 import { alertService } from '../alert-service.ts';
 import { jsonPost, withPath } from '../http-request.ts';
 import { withTarget } from '../json-parts.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
-import { enabled, globalWithState, overridable, urlWhenEnabled } from '../section-fields.ts';
+import { globalWithState, serviceSection, urlWhenEnabled } from '../section-fields.ts';
 
 export const hipchat = alertService({
   kind: 'hipchat',
-  section: single(
-    {
-      ...enabled,
-      url: text('The address of HipChat.', '', urlWhenEnabled),
-      token: secret('The token for HipChat.'),
-      room: text('The default room for alerts.'),
-      ...globalWithState,
-    },
-    overridable,
-  ),
+  section: serviceSection({
+    url: text('The address of HipChat.', '', urlWhenEnabled),
+    token: secret('The token for HipChat.'),
+    room: text('The default room for alerts.'),
+    ...globalWithState,
+  }),
   address: ['url', 'room'],
   example: { url: 'https://example.hipchat.com/v2/room', room: 'ops' },
   options: { room: option.text(), token: option.secret() },

@@ -1,6 +1,5 @@
 /** `opsgenie`: creates an alert through version 1 of OpsGenie's API. */
 import { list, needed, secret, text } from '../../base/config-fields.ts';
-import { single } from '../../base/config-section.ts';
 import { ok } from '../../base/result.ts';
 import { seriesJson } from '../../alerts/event-json.ts';
 import { alertService } from '../alert-service.ts';
@@ -8,26 +7,22 @@ import { jsonPost } from '../http-request.ts';
 import { listed } from '../json-parts.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
-import { alwaysUrl, enabled, global, overridable } from '../section-fields.ts';
+import { alwaysUrl, global, serviceSection } from '../section-fields.ts';
 
 export const opsgenie = alertService({
   kind: 'opsgenie',
-  section: single(
-    {
-      ...enabled,
-      'api-key': secret('The API key of the integration.', '', needed),
-      teams: list('The default teams for alerts.'),
-      recipients: list('The default recipients for alerts.'),
-      url: text('The address of OpsGenie.', 'https://api.opsgenie.com/v1/json/alert', alwaysUrl),
-      recovery_url: text(
-        'The address for alerts that have recovered.',
-        'https://api.opsgenie.com/v1/json/alert/note',
-        alwaysUrl,
-      ),
-      ...global,
-    },
-    overridable,
-  ),
+  section: serviceSection({
+    'api-key': secret('The API key of the integration.', '', needed),
+    teams: list('The default teams for alerts.'),
+    recipients: list('The default recipients for alerts.'),
+    url: text('The address of OpsGenie.', 'https://api.opsgenie.com/v1/json/alert', alwaysUrl),
+    recovery_url: text(
+      'The address for alerts that have recovered.',
+      'https://api.opsgenie.com/v1/json/alert/note',
+      alwaysUrl,
+    ),
+    ...global,
+  }),
   address: ['url', 'recovery_url'],
   options: { 'teams-list': option.list(option.text()), 'recipients-list': option.list(option.text()) },
   form: { title: 'OpsGenie', labels: { 'teams-list': 'Teams', 'recipients-list': 'Recipients' } },

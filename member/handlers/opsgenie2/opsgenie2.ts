@@ -4,7 +4,6 @@
  */
 import { encodeBase64 } from '../../base/base64.ts';
 import { list, needed, secret, text } from '../../base/config-fields.ts';
-import { single } from '../../base/config-section.ts';
 import { ok } from '../../base/result.ts';
 import { seriesJson } from '../../alerts/event-json.ts';
 import { alertService, notEnabled } from '../alert-service.ts';
@@ -12,22 +11,18 @@ import { jsonPost, withHeader, withPath } from '../http-request.ts';
 import { listed } from '../json-parts.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
-import { always, alwaysUrl, enabled, global, overridable } from '../section-fields.ts';
+import { always, alwaysUrl, global, serviceSection } from '../section-fields.ts';
 
 export const opsgenie2 = alertService({
   kind: 'opsgenie2',
-  section: single(
-    {
-      ...enabled,
-      'api-key': secret('The API key of the integration.', '', needed),
-      teams: list('The default teams for alerts.'),
-      recipients: list('The default recipients for alerts.'),
-      url: text('The address of OpsGenie.', 'https://api.opsgenie.com/v2/alerts', alwaysUrl),
-      recovery_action: text('What happens when an alert recovers: `notes`, `close` and so on.', 'notes', always),
-      ...global,
-    },
-    overridable,
-  ),
+  section: serviceSection({
+    'api-key': secret('The API key of the integration.', '', needed),
+    teams: list('The default teams for alerts.'),
+    recipients: list('The default recipients for alerts.'),
+    url: text('The address of OpsGenie.', 'https://api.opsgenie.com/v2/alerts', alwaysUrl),
+    recovery_action: text('What happens when an alert recovers: `notes`, `close` and so on.', 'notes', always),
+    ...global,
+  }),
   address: ['url'],
   options: { 'teams-list': option.list(option.text()), 'recipients-list': option.list(option.text()) },
   form: { title: 'OpsGenie v2', labels: { 'teams-list': 'Teams', 'recipients-list': 'Recipients' } },

@@ -1,28 +1,23 @@
 /** `pagerduty`: sends an event through version 1 of PagerDuty's API, which does not accept INFO events. */
 import { secret, text } from '../../base/config-fields.ts';
-import { single } from '../../base/config-section.ts';
 import { err, ok } from '../../base/result.ts';
 import { alertService } from '../alert-service.ts';
 import { jsonPost } from '../http-request.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
-import { alwaysUrl, enabled, global, overridable } from '../section-fields.ts';
+import { alwaysUrl, global, serviceSection } from '../section-fields.ts';
 
 export const pagerduty = alertService({
   kind: 'pagerduty',
-  section: single(
-    {
-      ...enabled,
-      url: text(
-        'The address of PagerDuty.',
-        'https://events.pagerduty.com/generic/2010-04-15/create_event.json',
-        alwaysUrl,
-      ),
-      'service-key': secret('The key of the service in PagerDuty.'),
-      ...global,
-    },
-    overridable,
-  ),
+  section: serviceSection({
+    url: text(
+      'The address of PagerDuty.',
+      'https://events.pagerduty.com/generic/2010-04-15/create_event.json',
+      alwaysUrl,
+    ),
+    'service-key': secret('The key of the service in PagerDuty.'),
+    ...global,
+  }),
   address: ['url'],
   options: { 'service-key': option.secret() },
   form: {

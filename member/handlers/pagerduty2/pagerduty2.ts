@@ -1,6 +1,5 @@
 /** `pagerduty2`: sends an event through version 2 of PagerDuty's API. */
 import { secret, text } from '../../base/config-fields.ts';
-import { single } from '../../base/config-section.ts';
 import { ok } from '../../base/result.ts';
 import { formatRfc3339 } from '../../base/rfc3339.ts';
 import { seriesJson } from '../../alerts/event-json.ts';
@@ -10,19 +9,15 @@ import { listOf, recordOf, textOf } from '../json-parts.ts';
 import { compileTexts } from '../option-templates.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
-import { alwaysUrl, enabled, global, overridable } from '../section-fields.ts';
+import { alwaysUrl, global, serviceSection } from '../section-fields.ts';
 
 export const pagerduty2 = alertService({
   kind: 'pagerduty2',
-  section: single(
-    {
-      ...enabled,
-      url: text('The address of PagerDuty.', 'https://events.pagerduty.com/v2/enqueue', alwaysUrl),
-      'routing-key': secret('The key of the integration in PagerDuty.'),
-      ...global,
-    },
-    overridable,
-  ),
+  section: serviceSection({
+    url: text('The address of PagerDuty.', 'https://events.pagerduty.com/v2/enqueue', alwaysUrl),
+    'routing-key': secret('The key of the integration in PagerDuty.'),
+    ...global,
+  }),
   address: ['url'],
   options: {
     'routing-key': option.secret(),

@@ -1,25 +1,20 @@
 /** `pushover`: sends a Pushover notification. */
 import { needed, secret, text } from '../../base/config-fields.ts';
-import { single } from '../../base/config-section.ts';
 import { ok } from '../../base/result.ts';
 import { alertService } from '../alert-service.ts';
 import { formPost } from '../http-request.ts';
 import { withTarget } from '../json-parts.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
-import { enabled, overridable, urlWhenEnabled } from '../section-fields.ts';
+import { serviceSection, urlWhenEnabled } from '../section-fields.ts';
 
 export const pushover = alertService({
   kind: 'pushover',
-  section: single(
-    {
-      ...enabled,
-      token: secret('The token of your Pushover application.', '', needed),
-      'user-key': secret('The key of the user or group that gets the alerts.', '', needed),
-      url: text('The address of Pushover.', 'https://api.pushover.net/1/messages.json', urlWhenEnabled),
-    },
-    overridable,
-  ),
+  section: serviceSection({
+    token: secret('The token of your Pushover application.', '', needed),
+    'user-key': secret('The key of the user or group that gets the alerts.', '', needed),
+    url: text('The address of Pushover.', 'https://api.pushover.net/1/messages.json', urlWhenEnabled),
+  }),
   address: ['url'],
   options: {
     device: option.text(),

@@ -1,6 +1,5 @@
 /** `sensu`: sends a check result to Sensu's socket, which responds with `ok`. */
 import { list, needed, text } from '../../base/config-fields.ts';
-import { single } from '../../base/config-section.ts';
 import { err, ok } from '../../base/result.ts';
 import { goQuote } from '../../base/go-quote.ts';
 import { alertService } from '../alert-service.ts';
@@ -8,21 +7,17 @@ import { recordOf, textOf } from '../json-parts.ts';
 import { compileTexts } from '../option-templates.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
-import { enabled, overridable } from '../section-fields.ts';
+import { serviceSection } from '../section-fields.ts';
 
 const validName = /^[\w.-]+$/;
 
 export const sensu = alertService({
   kind: 'sensu',
-  section: single(
-    {
-      ...enabled,
-      addr: text('The address of the Sensu client, as host:port.', '', needed),
-      source: text('The sender that Sensu shows.', 'Kapacitor'),
-      handlers: list('The default Sensu handlers for alerts.'),
-    },
-    overridable,
-  ),
+  section: serviceSection({
+    addr: text('The address of the Sensu client, as host:port.', '', needed),
+    source: text('The sender that Sensu shows.', 'Kapacitor'),
+    handlers: list('The default Sensu handlers for alerts.'),
+  }),
   address: ['addr'],
   example: { addr: 'sensu.example.com:3030' },
   options: { source: option.text(), handlers: option.list(option.text()), metadata: option.anyMap() },

@@ -10,13 +10,12 @@ import {
   text,
   type Check,
 } from '../../base/config-fields.ts';
-import { single } from '../../base/config-section.ts';
 import { err, ok } from '../../base/result.ts';
 import { alertService } from '../alert-service.ts';
 import { listed, listOf, textOf } from '../json-parts.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
-import { always, enabled, globalWithState, overridable } from '../section-fields.ts';
+import { always, globalWithState, serviceSection } from '../section-fields.ts';
 
 const address: Check<string> = (value) => (value === '' || value.includes('@') ? null : 'an email address');
 const addresses: Check<readonly string[]> = (values) =>
@@ -24,23 +23,19 @@ const addresses: Check<readonly string[]> = (values) =>
 
 export const smtp = alertService({
   kind: 'smtp',
-  section: single(
-    {
-      ...enabled,
-      host: text('The mail server.', 'localhost', always),
-      port: int('The port of the mail server.', 25, {
-        check: (port) => (port > 0 && port <= 65_535 ? null : 'a port from 1 to 65535'),
-      }),
-      username: text('The user for the mail server.'),
-      password: secret('The password of that user.'),
-      'no-verify': tlsClient['insecure-skip-verify'],
-      from: text('The sender of the emails.', '', { check: address, ...needed }),
-      to: list('The default recipients for alerts.', undefined, { check: addresses }),
-      'idle-timeout': duration('How long an unused connection stays open.', '30s', { check: notNegativeDuration }),
-      ...globalWithState,
-    },
-    overridable,
-  ),
+  section: serviceSection({
+    host: text('The mail server.', 'localhost', always),
+    port: int('The port of the mail server.', 25, {
+      check: (port) => (port > 0 && port <= 65_535 ? null : 'a port from 1 to 65535'),
+    }),
+    username: text('The user for the mail server.'),
+    password: secret('The password of that user.'),
+    'no-verify': tlsClient['insecure-skip-verify'],
+    from: text('The sender of the emails.', '', { check: address, ...needed }),
+    to: list('The default recipients for alerts.', undefined, { check: addresses }),
+    'idle-timeout': duration('How long an unused connection stays open.', '30s', { check: notNegativeDuration }),
+    ...globalWithState,
+  }),
   address: ['host', 'port'],
   example: { host: 'smtp.example.com', from: 'kapacitor@example.com', to: ['you@example.com'] },
   options: { to: option.list(option.text()) },

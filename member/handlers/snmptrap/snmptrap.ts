@@ -1,6 +1,5 @@
 /** `snmptrap`: sends an SNMP trap, version 2c. Receivers do not acknowledge traps, so a lost trap goes undetected. */
 import { int, needed, secret, text } from '../../base/config-fields.ts';
-import { single } from '../../base/config-section.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { goQuote } from '../../base/go-quote.ts';
 import { alertService } from '../alert-service.ts';
@@ -9,7 +8,7 @@ import { compileTexts } from '../option-templates.ts';
 import * as option from '../options.ts';
 import type { TrapVariable } from '../ports.ts';
 import * as script from '../script.ts';
-import { enabled, overridable } from '../section-fields.ts';
+import { serviceSection } from '../section-fields.ts';
 
 interface TrapData {
   readonly oid: string;
@@ -19,15 +18,11 @@ interface TrapData {
 
 export const snmptrap = alertService({
   kind: 'snmptrap',
-  section: single(
-    {
-      ...enabled,
-      addr: text('The address that gets the traps, as host:port.', 'localhost:162', needed),
-      community: secret('The SNMP community.', 'kapacitor'),
-      retries: int('Has no effect here. Each trap is sent once.', 1),
-    },
-    overridable,
-  ),
+  section: serviceSection({
+    addr: text('The address that gets the traps, as host:port.', 'localhost:162', needed),
+    community: secret('The SNMP community.', 'kapacitor'),
+    retries: int('Has no effect here. Each trap is sent once.', 1),
+  }),
   address: ['addr'],
   example: { addr: 'snmp.example.com:162' },
   options: {

@@ -1,22 +1,17 @@
 /** `talk`: sends a message to the Talk chat service. Any options set on the handler are ignored, as in 1.5.4. */
 import { secret, text } from '../../base/config-fields.ts';
-import { single } from '../../base/config-section.ts';
 import { ok } from '../../base/result.ts';
 import { alertService } from '../alert-service.ts';
 import { jsonPost } from '../http-request.ts';
 import * as script from '../script.ts';
-import { enabled, overridable, urlWhenEnabled } from '../section-fields.ts';
+import { serviceSection, urlWhenEnabled } from '../section-fields.ts';
 
 export const talk = alertService({
   kind: 'talk',
-  section: single(
-    {
-      ...enabled,
-      url: secret('The webhook of the Talk channel.', '', urlWhenEnabled),
-      author_name: text('The name of the sender.'),
-    },
-    overridable,
-  ),
+  section: serviceSection({
+    url: secret('The webhook of the Talk channel.', '', urlWhenEnabled),
+    author_name: text('The name of the sender.'),
+  }),
   address: ['url'],
   example: { url: 'https://talk.example.com/v2/services/webhook/example' },
   options: {},

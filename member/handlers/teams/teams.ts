@@ -4,21 +4,20 @@
  * no longer exist.
  */
 import { secret } from '../../base/config-fields.ts';
-import { single } from '../../base/config-section.ts';
 import { ok } from '../../base/result.ts';
 import { alertService } from '../alert-service.ts';
 import { jsonPost } from '../http-request.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
-import { enabled, globalWithState, overridable, urlWhenEnabled } from '../section-fields.ts';
+import { globalWithState, serviceSection, urlWhenEnabled } from '../section-fields.ts';
 
 export const teams = alertService({
   kind: 'teams',
   isNew: true,
-  section: single(
-    { ...enabled, 'channel-url': secret('The webhook of the Teams channel.', '', urlWhenEnabled), ...globalWithState },
-    overridable,
-  ),
+  section: serviceSection({
+    'channel-url': secret('The webhook of the Teams channel.', '', urlWhenEnabled),
+    ...globalWithState,
+  }),
   address: ['channel-url'],
   example: { 'channel-url': 'https://example.webhook.office.com/webhookb2/example' },
   options: { 'channel-url': option.secret() },

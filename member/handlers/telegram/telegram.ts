@@ -1,29 +1,24 @@
 /** `telegram`: sends a Telegram message. */
 import { bool, needed, secret, text } from '../../base/config-fields.ts';
-import { single } from '../../base/config-section.ts';
 import { err, ok } from '../../base/result.ts';
 import { alertService } from '../alert-service.ts';
 import { jsonPost } from '../http-request.ts';
 import { withTarget } from '../json-parts.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
-import { enabled, globalWithState, overridable, urlWhenEnabled } from '../section-fields.ts';
+import { globalWithState, serviceSection, urlWhenEnabled } from '../section-fields.ts';
 
 export const telegram = alertService({
   kind: 'telegram',
-  section: single(
-    {
-      ...enabled,
-      url: text('The address of Telegram.', 'https://api.telegram.org/bot', urlWhenEnabled),
-      token: secret('The token of your bot.', '', needed),
-      'chat-id': text('The default chat for alerts.'),
-      'parse-mode': text('How the text is marked up: `Markdown` or `HTML`.'),
-      'disable-web-page-preview': bool('Disables link previews.'),
-      'disable-notification': bool('Sends without a sound.'),
-      ...globalWithState,
-    },
-    overridable,
-  ),
+  section: serviceSection({
+    url: text('The address of Telegram.', 'https://api.telegram.org/bot', urlWhenEnabled),
+    token: secret('The token of your bot.', '', needed),
+    'chat-id': text('The default chat for alerts.'),
+    'parse-mode': text('How the text is marked up: `Markdown` or `HTML`.'),
+    'disable-web-page-preview': bool('Disables link previews.'),
+    'disable-notification': bool('Sends without a sound.'),
+    ...globalWithState,
+  }),
   address: ['url'],
   example: { token: 'example', 'chat-id': '@ops' },
   options: {

@@ -1,6 +1,5 @@
 /** `victorops`: creates an alert in VictorOps. */
 import { bool, secret, text } from '../../base/config-fields.ts';
-import { single } from '../../base/config-section.ts';
 import { jsonText } from '../../base/json-text.ts';
 import { ok } from '../../base/result.ts';
 import { seriesJson } from '../../alerts/event-json.ts';
@@ -9,25 +8,21 @@ import { jsonPost, withPath } from '../http-request.ts';
 import { withTarget } from '../json-parts.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
-import { alwaysUrl, enabled, global, overridable } from '../section-fields.ts';
+import { alwaysUrl, global, serviceSection } from '../section-fields.ts';
 
 export const victorops = alertService({
   kind: 'victorops',
-  section: single(
-    {
-      ...enabled,
-      'api-key': secret('The API key of the integration.'),
-      'routing-key': text('The default team for alerts.'),
-      url: text(
-        'The address of VictorOps.',
-        'https://alert.victorops.com/integrations/generic/20131114/alert',
-        alwaysUrl,
-      ),
-      ...global,
-      'json-data': bool('Sends the data as JSON instead of as text.'),
-    },
-    overridable,
-  ),
+  section: serviceSection({
+    'api-key': secret('The API key of the integration.'),
+    'routing-key': text('The default team for alerts.'),
+    url: text(
+      'The address of VictorOps.',
+      'https://alert.victorops.com/integrations/generic/20131114/alert',
+      alwaysUrl,
+    ),
+    ...global,
+    'json-data': bool('Sends the data as JSON instead of as text.'),
+  }),
   address: ['url'],
   options: { 'routing-key': option.text() },
   form: {
