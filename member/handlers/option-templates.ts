@@ -4,47 +4,49 @@ import type { TimeZone } from '../base/time-zone.ts';
 import type { AlertEvent } from '../alerts/event.ts';
 import { compileTemplate, renderTemplate, type Template } from '../alerts/template/template.ts';
 import { anyMap, GoDuration, goStruct, GoTime, stringMap, type GoStruct } from '../alerts/template/value.ts';
+import type { OutgoingRequest } from './ports.ts';
 
 /** The source text of each template, keyed by the name that Go-style error messages use for that template. */
 type Texts = Readonly<Record<string, string | readonly string[]>>;
 type Rendered<T extends Texts> = { readonly [Name in keyof T]: T[Name] extends string ? string : readonly string[] };
 
-/** Compiles the templates, and returns a function that renders them all for an event. */
-export function compileTexts<const T extends Texts>(
+/**
+ * Compiles the templates, and returns a function that builds the request for an event. That function renders all the
+ * templates and passes the texts to `build`, followed by its own arguments.
+ */
+export function withTemplates<const T extends Texts, Rest extends unknown[]>(
   texts: T,
   zone: TimeZone,
-): Result<(event: AlertEvent) => Result<Rendered<T>, string>, string> {
-  const compiled: (readonly [name: string, template: Template | readonly Template[]])[] = [];
+  build: (rendered: Rendered<T>, event: AlertEvent, ...rest: Rest) => Result<OutgoingRequest, string>,
+): Result<(event: AlertEvent, ...rest: Rest) => Result<OutgoingRequest, string>, string> {
+  const compiled = new Map<string, readonly Template[]>();
   for (const [name, text] of Object.entries(texts)) {
-    const templates: Template[] = [];
-    for (const one of typeof text === 'string' ? [text] : text) {
-      const template = compileTemplate(one, { name, html: false, zone });
-      if (!template.ok) return template;
-      templates.push(template.value);
-    }
-    compiled.push([name, typeof text === 'string' && templates[0] !== undefined ? templates[0] : templates]);
+    const templates = mapAll([text].flat(), (one) => compileTemplate(one, { name, html: false, zone }));
+    if (!templates.ok) return templates;
+    compiled.set(name, templates.value);
   }
-  return ok((event) => {
+  return ok((event, ...rest) => {
     const data = eventTextData(event);
     const rendered: Record<string, string | readonly string[]> = {};
-    for (const [name, template] of compiled) {
-      const all = renderAll([template].flat(), data);
+    for (const [name, templates] of compiled) {
+      const all = mapAll(templates, (template) => renderTemplate(template, data));
       if (!all.ok) return err(`template of ${name}: ${all.error}`);
-      rendered[name] = Array.isArray(template) ? all.value : (all.value[0] ?? '');
+      rendered[name] = typeof texts[name] === 'string' ? (all.value[0] ?? '') : all.value;
     }
     // The cast is safe, because a string option renders to a string, and a list option renders to a list.
-    return ok(rendered as Rendered<T>);
+    return build(rendered as Rendered<T>, event, ...rest);
   });
 }
 
-function renderAll(templates: readonly Template[], data: GoStruct): Result<readonly string[], string> {
-  const texts: string[] = [];
-  for (const template of templates) {
-    const text = renderTemplate(template, data);
-    if (!text.ok) return text;
-    texts.push(text.value);
+/** Converts each item, and stops at the first error. */
+function mapAll<A, B>(items: readonly A[], convert: (item: A) => Result<B, string>): Result<readonly B[], string> {
+  const values: B[] = [];
+  for (const item of items) {
+    const result = convert(item);
+    if (!result.ok) return result;
+    values.push(result.value);
   }
-  return ok(texts);
+  return ok(values);
 }
 
 function eventTextData(event: AlertEvent): GoStruct {

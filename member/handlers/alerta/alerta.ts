@@ -4,7 +4,7 @@ import { err, ok } from '../../base/result.ts';
 import { seriesJson } from '../../alerts/event-json.ts';
 import { alertService } from '../alert-service.ts';
 import { jsonPost, withHeader, withPath } from '../http-request.ts';
-import { compileTexts } from '../option-templates.ts';
+import { withTemplates } from '../option-templates.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
 import { serviceSection, urlWhenEnabled } from '../section-fields.ts';
@@ -82,14 +82,10 @@ export const alerta = alertService({
   },
   prepare: (options, { zone }) => {
     const { resource, event: name, environment, group, value, service } = options;
-    const texts = compileTexts({ resource, event: name, environment, group, value, service }, zone);
-    if (!texts.ok) return texts;
-    return ok((event, configured) => {
-      const rendered = texts.value(event);
-      if (!rendered.ok) return rendered;
+    const templates = { resource, event: name, environment, group, value, service };
+    return withTemplates(templates, zone, (message, event, configured) => {
       const data = seriesJson(event.series);
       if (!data.ok) return data;
-      const message = rendered.value;
       if (message.resource === '' || message.event === '')
         return err('Resource and Event are required to send an alert');
       const services = service.length === 0 ? [event.name] : message.service;

@@ -5,7 +5,7 @@ import { err, ok } from '../../base/result.ts';
 import { formatRfc3339 } from '../../base/rfc3339.ts';
 import { alertService, notEnabled } from '../alert-service.ts';
 import { jsonPost, tlsOf } from '../http-request.ts';
-import { compileTexts } from '../option-templates.ts';
+import { withTemplates } from '../option-templates.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
 import { enabled, globalWithState, overridable, urlWhenEnabled, workspace } from '../section-fields.ts';
@@ -67,19 +67,15 @@ export const discord = alertService({
       embedTitle: script.text('embed-title'),
     },
   },
-  prepare: (options, { zone }) => {
-    const texts = compileTexts({ embedTitle: options['embed-title'] }, zone);
-    if (!texts.ok) return texts;
-    return ok((event, workspaces) => {
-      const rendered = texts.value(event);
-      if (!rendered.ok) return rendered;
+  prepare: (options, { zone }) =>
+    withTemplates({ embedTitle: options['embed-title'] }, zone, (rendered, event, workspaces) => {
       const workspace = workspaceOf(workspaces, options.workspace);
       if (workspace === undefined) return err('workspace id not found');
       if (!workspace.enabled) return err(notEnabled);
       const { message, level, timeNs } = event;
       const embed = {
         // If one of the handler's options is empty, the value from the workspace's configuration is used.
-        title: (rendered.value.embedTitle || workspace['embed-title']).slice(0, longest.title),
+        title: (rendered.embedTitle || workspace['embed-title']).slice(0, longest.title),
         description: message.slice(0, longest.description),
         color: level === 'CRITICAL' ? 0xf9_5f_53 : level === 'WARNING' ? 0xf4_8d_38 : 0x7a_65_f2,
         ...(workspace.timestamp ? { timestamp: formatRfc3339(timeNs) } : {}),
@@ -95,8 +91,7 @@ export const discord = alertService({
         embeds: [embed],
       };
       return ok({ ...jsonPost(workspace.url, JSON.stringify(body)), tls: tlsOf(workspace) });
-    });
-  },
+    }),
   testOptions: (workspaces) => ({
     workspace: workspaceOf(workspaces, '')?.workspace ?? '',
     message: 'test discord message',

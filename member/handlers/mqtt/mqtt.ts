@@ -6,7 +6,7 @@ import { goQuote } from '../../base/go-quote.ts';
 import { alertService } from '../alert-service.ts';
 import { tlsOf } from '../http-request.ts';
 import { withTarget } from '../json-parts.ts';
-import { compileTexts } from '../option-templates.ts';
+import { withTemplates } from '../option-templates.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
 import { always, enabled, overridable, urlWhenEnabled } from '../section-fields.ts';
@@ -63,13 +63,8 @@ export const mqtt = alertService({
       retained: script.flag('retained'),
     },
   },
-  prepare: (options, { zone }) => {
-    const texts = compileTexts({ topic: options.topic }, zone);
-    if (!texts.ok) return texts;
-    return ok((event, brokers) => {
-      const rendered = texts.value(event);
-      if (!rendered.ok) return rendered;
-      const { topic } = rendered.value;
+  prepare: (options, { zone }) =>
+    withTemplates({ topic: options.topic }, zone, ({ topic }, event, brokers) => {
       if (topic === '') return err('missing MQTT topic');
       const { 'broker-name': broker, qos, retained: isRetained } = options;
       const element = broker === '' ? usualBroker(brokers) : brokers.find(({ name }) => name === broker);
@@ -77,8 +72,7 @@ export const mqtt = alertService({
       const { url, username, password, name } = element;
       const server = { url, username, password, clientId: element['client-id'] || name, tls: tlsOf(element) };
       return ok({ port: 'mqtt', server, message: { topic, payload: event.message, qos, isRetained } });
-    });
-  },
+    }),
   testOptions: (brokers) => ({
     'broker-name': usualBroker(brokers)?.name ?? '',
     topic: '',

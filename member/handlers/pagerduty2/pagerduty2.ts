@@ -6,7 +6,7 @@ import { seriesJson } from '../../alerts/event-json.ts';
 import { alertService } from '../alert-service.ts';
 import { jsonPost, withHeader } from '../http-request.ts';
 import { listOf, recordOf, textOf } from '../json-parts.ts';
-import { compileTexts } from '../option-templates.ts';
+import { withTemplates } from '../option-templates.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
 import { alwaysUrl, global, serviceSection } from '../section-fields.ts';
@@ -52,14 +52,10 @@ export const pagerduty2 = alertService({
     },
   },
   prepare: ({ 'routing-key': routingKey, links }, { zone }) => {
-    const texts = compileTexts({ href: links.map(({ href }) => href), text: links.map((link) => link.text) }, zone);
-    if (!texts.ok) return texts;
-    return ok((event, service, { apiUrl }) => {
+    const templates = { href: links.map(({ href }) => href), text: links.map((link) => link.text) };
+    return withTemplates(templates, zone, ({ href: addresses, text: labels }, event, service, { apiUrl }) => {
       const result = seriesJson(event.series);
       if (!result.ok) return result;
-      const rendered = texts.value(event);
-      if (!rendered.ok) return rendered;
-      const { href: addresses, text: labels } = rendered.value;
       const post = (body: string) =>
         ok(withHeader(jsonPost(service.url, body), 'Accept', 'application/vnd.pagerduty+json;version=2'));
       const head = { routing_key: routingKey || service['routing-key'], dedup_key: event.id };

@@ -4,7 +4,7 @@ import { err, ok } from '../../base/result.ts';
 import { goQuote } from '../../base/go-quote.ts';
 import { alertService } from '../alert-service.ts';
 import { recordOf, textOf } from '../json-parts.ts';
-import { compileTexts } from '../option-templates.ts';
+import { withTemplates } from '../option-templates.ts';
 import * as option from '../options.ts';
 import * as script from '../script.ts';
 import { serviceSection } from '../section-fields.ts';
@@ -43,25 +43,20 @@ export const sensu = alertService({
       })),
     },
   },
-  prepare: ({ source, handlers, metadata }, { zone }) => {
-    const texts = compileTexts({ source }, zone);
-    if (!texts.ok) return texts;
-    return ok((event, service) => {
+  prepare: ({ source, handlers, metadata }, { zone }) =>
+    withTemplates({ source }, zone, (rendered, event, service) => {
       const { id: name, message: output, level } = event;
-      const rendered = texts.value(event);
-      if (!rendered.ok) return rendered;
       if (!validName.test(name)) return err(`invalid name ${goQuote(name)} for sensu alert. Must match ^[\\w\\.-]+$`);
       const body = {
         ...metadata,
         name,
-        source: rendered.value.source || service.source,
+        source: rendered.source || service.source,
         output,
         status: level === 'CRITICAL' ? 2 : level === 'WARNING' ? 1 : 0,
         handlers: handlers.length === 0 ? service.handlers : handlers,
       };
       return ok({ port: 'tcp', address: service.addr, body: `${JSON.stringify(body)}\n`, isAnswered: true });
-    });
-  },
+    }),
   testOptions: () => ({
     name: 'testName',
     source: 'Kapacitor',

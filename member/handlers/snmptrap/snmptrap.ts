@@ -4,7 +4,7 @@ import { err, ok, type Result } from '../../base/result.ts';
 import { goQuote } from '../../base/go-quote.ts';
 import { alertService } from '../alert-service.ts';
 import { listOf, recordOf, textOf, type JsonObject } from '../json-parts.ts';
-import { compileTexts } from '../option-templates.ts';
+import { withTemplates } from '../option-templates.ts';
 import * as option from '../options.ts';
 import type { TrapVariable } from '../ports.ts';
 import * as script from '../script.ts';
@@ -50,22 +50,17 @@ export const snmptrap = alertService({
     },
     problem,
   },
-  prepare: ({ 'trap-oid': oid, 'data-list': list }, { zone }) => {
-    const texts = compileTexts({ data: list.map(({ value }) => value) }, zone);
-    if (!texts.ok) return texts;
-    return ok((event, { addr: address, community }) => {
-      const rendered = texts.value(event);
-      if (!rendered.ok) return rendered;
+  prepare: ({ 'trap-oid': oid, 'data-list': list }, { zone }) =>
+    withTemplates({ data: list.map(({ value }) => value) }, zone, ({ data }, _event, { addr: address, community }) => {
       if (!isOid(oid)) return err(`invalid trap Oid ${goQuote(oid)}`);
       const variables: TrapVariable[] = [];
       for (const [index, one] of list.entries()) {
-        const variable = variableOf({ ...one, value: rendered.value.data[index] ?? '' });
+        const variable = variableOf({ ...one, value: data[index] ?? '' });
         if (!variable.ok) return variable;
         variables.push(variable.value);
       }
       return ok({ port: 'snmp', server: { address, community }, message: { oid, variables } });
-    });
-  },
+    }),
   testOptions: () => ({
     'trap-oid': '1.1.1.1',
     'data-list': [{ oid: '1.1.1.1.2', type: 's', value: 'test snmptrap message' }],
