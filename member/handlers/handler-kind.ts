@@ -1,7 +1,8 @@
 import type { Fields } from '../base/config-fields.ts';
 import type { Section } from '../base/config-section.ts';
-import { err, type Result } from '../base/result.ts';
+import { err, ok, type Result } from '../base/result.ts';
 import type { JsonValue } from '../base/store.ts';
+import { eventJson } from '../alerts/event-json.ts';
 import type { AlertEvent, HandlerEffect, HandlerSpec } from '../alerts/event.ts';
 import type { HandlerEnvironment } from './environment.ts';
 import type { Answer, OutgoingRequest } from './ports.ts';
@@ -85,6 +86,12 @@ export interface RunnableHandler extends Verdict {
 }
 
 export const send: HandlerEffect = { kind: 'send' };
+
+/** The event as one line of JSON, as `post`, `log`, `tcp` and `exec` send it. */
+export function eventLine(event: AlertEvent): Result<string, string> {
+  const json = eventJson(event);
+  return json.ok ? ok(`${json.value}\n`) : err(`failed to marshal alert data json: ${json.error}`);
+}
 
 /**
  * Creates a handler that sends nothing to the outside world, such as `publish` or `aggregate`. The alerts core runs it.

@@ -1,8 +1,7 @@
 /** `exec`: runs a program for each event, with the event as JSON on its standard input. */
-import { err, ok } from '../../base/result.ts';
-import { eventJson } from '../../alerts/event-json.ts';
+import { ok } from '../../base/result.ts';
 import { handlerForm } from '../form.ts';
-import { send, type HandlerKind } from '../handler-kind.ts';
+import { eventLine, send, type HandlerKind } from '../handler-kind.ts';
 import { textOf } from '../json-parts.ts';
 import { list, readOptions, text } from '../options.ts';
 import * as script from '../script.ts';
@@ -18,9 +17,8 @@ export const exec: HandlerKind = {
     return ok({
       effect: send,
       render: (event) => {
-        const json = eventJson(event);
-        if (!json.ok) return err(`failed to marshal alert data json: ${json.error}`);
-        return ok({ port: 'exec', program: prog, args, input: `${json.value}\n` });
+        const line = eventLine(event);
+        return line.ok ? ok({ port: 'exec', program: prog, args, input: line.value }) : line;
       },
       judge: (answer) => {
         if (answer === null || !('failure' in answer) || answer.failure === '') return null;

@@ -1,8 +1,7 @@
 /** `log`: appends one line of JSON per event to a file. */
 import { err, ok } from '../../base/result.ts';
-import { eventJson } from '../../alerts/event-json.ts';
 import { handlerForm } from '../form.ts';
-import { send, type HandlerKind } from '../handler-kind.ts';
+import { eventLine, send, type HandlerKind } from '../handler-kind.ts';
 import { textOf } from '../json-parts.ts';
 import { fileMode, readOptions, text } from '../options.ts';
 import * as script from '../script.ts';
@@ -23,10 +22,8 @@ export const log: HandlerKind = {
     return ok({
       effect: send,
       render: (event) => {
-        const json = eventJson(event);
-        return json.ok
-          ? ok({ port: 'append', path, mode, body: `${json.value}\n` })
-          : err(`failed to marshal alert data json: ${json.error}`);
+        const line = eventLine(event);
+        return line.ok ? ok({ port: 'append', path, mode, body: line.value }) : line;
       },
       judge: () => null,
       failed: (reason) => `failed to open file for alert logging: ${reason}`,

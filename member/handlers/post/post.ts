@@ -2,14 +2,15 @@
 import { map, ofTexts, text } from '../../base/config-fields.ts';
 import { repeating } from '../../base/config-section.ts';
 import { err, ok, type Result } from '../../base/result.ts';
-import { eventJson, eventTemplateData } from '../../alerts/event-json.ts';
+import { eventTemplateData } from '../../alerts/event-json.ts';
 import type { AlertEvent } from '../../alerts/event.ts';
 import { bodyJson, compileTemplate, renderTemplate, type Template } from '../../alerts/template/template.ts';
+import { mapValues } from '../../alerts/wire.ts';
 import type { TimeZone } from '../../base/time-zone.ts';
 import { encodeBase64 } from '../../base/base64.ts';
 import type { HandlerEnvironment, HttpPostEndpoint } from '../environment.ts';
 import { handlerForm } from '../form.ts';
-import { send, type ServiceKind } from '../handler-kind.ts';
+import { eventLine, send, type ServiceKind } from '../handler-kind.ts';
 import { jsonPost } from '../http-request.ts';
 import { recordOf, textOf } from '../json-parts.ts';
 import * as option from '../options.ts';
@@ -116,12 +117,12 @@ export const post: ServiceKind<'httppost', typeof section> = {
     }),
     // As in 1.5.4, the service test posts to the URL in its options, not to a configured endpoint.
     test: (options) => {
-      const headers = new Headers();
-      for (const [name, value] of Object.entries(recordOf(options['headers'])))
-        headers.set(name, typeof value === 'string' ? value : JSON.stringify(value));
-      headers.set('Content-Type', 'application/json');
+      const given = mapValues(recordOf(options['headers']), (one) =>
+        typeof one === 'string' ? one : JSON.stringify(one),
+      );
+      const request = jsonPost(textOf(options['url']), emptyAlert);
       return ok({
-        request: { ...jsonPost(textOf(options['url']), emptyAlert), headers: headers.list() },
+        request: { ...request, headers: withoutRepeats([...Object.entries(given), ...request.headers]) },
         judge: (answer) =>
           answer === null || !('status' in answer) || isSuccess(answer.status)
             ? null
@@ -158,81 +159,48 @@ function isSuccess(status: number): boolean {
 
 function render(event: AlertEvent, options: PostOptions, environment: HandlerEnvironment): Result<HttpRequest, string> {
   const endpoint = environment.endpoints.find((candidate) => candidate.endpoint === options.endpoint);
-  const body =
-    endpoint === undefined || endpoint.alertTemplate === ''
-      ? jsonBody(event)
-      : templateBody(event, endpoint, environment.zone);
+  const hasTemplate = endpoint !== undefined && endpoint.alertTemplate !== '';
+  const body = hasTemplate ? templateBody(event, endpoint, environment.zone) : eventLine(event);
   if (!body.ok) return body;
-  const headers = new Headers();
+  const headers: Header[] = [];
   if (endpoint !== undefined && endpoint.username !== '' && endpoint.password !== '') {
-    headers.set(
-      'Authorization',
-      `Basic ${encodeBase64(new TextEncoder().encode(`${endpoint.username}:${endpoint.password}`))}`,
-    );
+    const login = new TextEncoder().encode(`${endpoint.username}:${endpoint.password}`);
+    headers.push(['Authorization', `Basic ${encodeBase64(login)}`]);
   }
-  for (const [name, value] of Object.entries(endpoint?.headers ?? {})) headers.set(name, value);
-  for (const [name, value] of Object.entries(options.headers)) headers.set(name, value);
-  if (body.value.contentType !== null) headers.set('Content-Type', body.value.contentType);
-  if (environment.memberId !== null) headers.set('X-Kapacitor-Member', environment.memberId);
+  headers.push(...Object.entries(endpoint?.headers ?? {}), ...Object.entries(options.headers));
+  // As in Kapacitor 1.5.4, a body from a template has a Content-Type only if the user has set that header.
+  if (!hasTemplate) headers.push(['Content-Type', 'application/json']);
+  if (environment.memberId !== null) headers.push(['X-Kapacitor-Member', environment.memberId]);
   return ok({
     port: 'http',
     method: 'POST',
     url: endpoint?.url ?? options.url,
-    headers: headers.list(),
-    body: body.value.text,
+    headers: withoutRepeats(headers),
+    body: body.value,
     timeoutMs: options.timeout > 0n ? Math.max(1, Number(options.timeout / 1_000_000n)) : null,
     tls: { ca: '', cert: '', key: '', isInsecure: options['skip-ssl-verification'] },
   });
 }
 
-interface Body {
-  readonly text: string;
-  /**
-   * The Content-Type header. Null for a body rendered from a template: as in Kapacitor 1.5.4, that header is then sent
-   * only if it is among the configured headers.
-   */
-  readonly contentType: string | null;
-}
-
-function jsonBody(event: AlertEvent): Result<Body, string> {
-  const json = eventJson(event);
-  return json.ok
-    ? ok({ text: `${json.value}\n`, contentType: 'application/json' })
-    : err(`failed to marshal alert data json: ${json.error}`);
-}
-
 /** A cache of compiled body templates. Each entry is dropped along with its endpoint's configuration. */
 const compiled = new WeakMap<HttpPostEndpoint, Result<Template, string>>();
 
-/** Returns an endpoint's compiled `alert-template`. Also used to validate the endpoint's configuration. */
-export function bodyTemplate(endpoint: HttpPostEndpoint, zone: TimeZone): Result<Template, string> {
-  const known = compiled.get(endpoint);
-  if (known !== undefined) return known;
-  const functions = endpoint.isTemplateFile ? {} : { functions: new Map([['json', bodyJson]]) };
-  const template = compileTemplate(endpoint.alertTemplate, { name: 'body', html: false, zone, ...functions });
-  compiled.set(endpoint, template);
-  return template;
-}
-
-function templateBody(event: AlertEvent, endpoint: HttpPostEndpoint, zone: TimeZone): Result<Body, string> {
-  const template = bodyTemplate(endpoint, zone);
+function templateBody(event: AlertEvent, endpoint: HttpPostEndpoint, zone: TimeZone): Result<string, string> {
+  let template = compiled.get(endpoint);
+  if (template === undefined) {
+    const functions = new Map(endpoint.isTemplateFile ? [] : [['json', bodyJson]]);
+    template = compileTemplate(endpoint.alertTemplate, { name: 'body', html: false, zone, functions });
+    compiled.set(endpoint, template);
+  }
   const rendered = template.ok ? renderTemplate(template.value, eventTemplateData(event)) : template;
-  return rendered.ok
-    ? ok({ text: rendered.value, contentType: null })
-    : err(`failed to execute alert template: ${rendered.error}`);
+  return rendered.ok ? rendered : err(`failed to execute alert template: ${rendered.error}`);
 }
 
-/** Headers with one value for each name. Names are not case-sensitive, and the last value is kept. */
-class Headers {
-  readonly #values = new Map<string, readonly [string, string]>();
+type Header = HttpRequest['headers'][number];
 
-  set(name: string, value: string): void {
-    this.#values.set(name.toLowerCase(), [name, value]);
-  }
-
-  list(): readonly (readonly [string, string])[] {
-    return [...this.#values.values()];
-  }
+/** Keeps only the last value for each header name. Names are not case-sensitive. */
+function withoutRepeats(headers: readonly Header[]): readonly Header[] {
+  return [...new Map(headers.map((header) => [header[0].toLowerCase(), header])).values()];
 }
 
 function judge(answer: Answer, isCaptured: boolean): string | null {

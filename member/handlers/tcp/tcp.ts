@@ -1,8 +1,7 @@
 /** `tcp`: opens a connection for each event, and sends the event as a line of JSON followed by an empty line. */
-import { err, ok } from '../../base/result.ts';
-import { eventJson } from '../../alerts/event-json.ts';
+import { ok } from '../../base/result.ts';
 import { handlerForm } from '../form.ts';
-import { send, type HandlerKind } from '../handler-kind.ts';
+import { eventLine, send, type HandlerKind } from '../handler-kind.ts';
 import { withTarget } from '../json-parts.ts';
 import { readOptions, text } from '../options.ts';
 import * as script from '../script.ts';
@@ -17,9 +16,8 @@ export const tcp: HandlerKind = {
     return ok({
       effect: send,
       render: (event) => {
-        const json = eventJson(event);
-        if (!json.ok) return err(`failed to marshal alert data json: ${json.error}`);
-        return ok({ port: 'tcp', address: options.value.address, body: `${json.value}\n\n` });
+        const line = eventLine(event);
+        return line.ok ? ok({ port: 'tcp', address: options.value.address, body: `${line.value}\n` }) : line;
       },
       judge: () => null,
       failed: (reason) => `tcp handler failed to connect: ${reason}`,
