@@ -7,6 +7,7 @@ import type { AlertEvent, HandlerEffect, HandlerSpec } from '../alerts/event.ts'
 import type { HandlerEnvironment } from './environment.ts';
 import type { Answer, OutgoingRequest } from './ports.ts';
 import type { HandlerForm } from './form.ts';
+import type { JsonObject } from './json-parts.ts';
 import type { ScriptHandler } from './script.ts';
 
 /**
@@ -58,9 +59,7 @@ export interface AlertService {
   readonly global: (config: HandlerEnvironment['config']) => { readonly isStateChangesOnly: boolean } | null;
 }
 
-export interface TestOptions {
-  readonly [name: string]: JsonValue;
-}
+export type TestOptions = JsonObject;
 
 /** How to interpret a response, or the lack of one. */
 export interface Verdict {

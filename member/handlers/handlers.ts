@@ -14,7 +14,7 @@ import type { HandlerEnvironment } from './environment.ts';
 import type { AlertService, Delivery, RunnableHandler, TestOptions } from './handler-kind.ts';
 import { hideSecrets } from './hide-secrets.ts';
 import { testToInbox, toInbox, wayOf, withExamples } from './inbox.ts';
-import type { Answer, HandlerPorts, OutgoingRequest } from './ports.ts';
+import type { HandlerPorts } from './ports.ts';
 import { handlerKind } from './registry.ts';
 
 /** Compiles a `match` expression. The caller provides this function, because handlers must not depend on TICKscript. */
@@ -118,7 +118,7 @@ export class HandlerRunner {
   #deliveries(spec: HandlerSpec, event: AlertEvent): Result<readonly Delivery[], string> {
     const { inbox, memberId } = this.#usual.environment;
     const usual = this.#usual.deliveryOf(spec, event);
-    if (inbox === null) return usual.ok ? ok([usual.value].flatMap((one) => one ?? [])) : usual;
+    if (inbox === null) return usual.ok ? ok(usual.value === null ? [] : [usual.value]) : usual;
     const caught = (delivery: Delivery | null, isExample: boolean): Delivery =>
       toInbox(spec, event, delivery, { inbox: inbox.url, memberId, isExample });
     if (usual.ok) {
@@ -150,32 +150,10 @@ export class HandlerRunner {
   }
 
   async #deliver({ request, judge, failed, secrets }: Delivery, limitMs: number | null): Promise<string | null> {
-    const answer = await this.#send(request, limitMs);
+    // The cast is safe, because each request names the port that takes it.
+    const answer = await this.#ports[request.port](request as never, limitMs);
     const problem = answer.ok ? judge(answer.value) : failed(answer.error);
     return problem === null ? null : shown(problem, secrets);
-  }
-
-  async #send(request: OutgoingRequest, limitMs: number | null): Promise<Result<Answer, string>> {
-    switch (request.port) {
-      case 'http':
-        return await this.#ports.http(request, limitMs);
-      case 'exec':
-        return await this.#ports.exec(request, limitMs);
-      case 'tcp':
-        return await this.#ports.tcp(request, limitMs);
-      case 'append':
-        return await this.#ports.append(request);
-      case 'mail':
-        return await this.#ports.mail(request, limitMs);
-      case 'mqtt':
-        return await this.#ports.mqtt(request, limitMs);
-      case 'kafka':
-        return await this.#ports.kafka(request, limitMs);
-      case 'snmp':
-        return await this.#ports.snmp(request, limitMs);
-      default:
-        return request satisfies never;
-    }
   }
 }
 

@@ -9,7 +9,7 @@ import { formatRfc3339 } from '../base/rfc3339.ts';
 import { describeRequest, hostsOf } from './describe-request.ts';
 import type { HandlerEnvironment, Inbox } from './environment.ts';
 import type { Delivery } from './handler-kind.ts';
-import { jsonPost } from './http-request.ts';
+import { jsonPost, withHeader } from './http-request.ts';
 import type { OutgoingRequest } from './ports.ts';
 import { alertServices } from './registry.ts';
 
@@ -19,9 +19,7 @@ import { alertServices } from './registry.ts';
  */
 export type Way = 'target' | 'inbox' | 'both';
 
-export function wayOf(request: OutgoingRequest, inbox: Inbox | null): Way {
-  if (inbox === null) return 'target';
-  const { isHere } = inbox;
+export function wayOf(request: OutgoingRequest, { isHere }: Inbox): Way {
   if (isHere === null) return 'inbox';
   if (request.port === 'append') return 'both';
   return hostsOf(request).every(isHere) ? 'target' : 'inbox';
@@ -37,29 +35,18 @@ export function toInbox(
   delivery: Delivery | null,
   { inbox, memberId, isExample }: InboxSender,
 ): Delivery {
-  const caught: CaughtRequest | undefined =
+  const caught: CaughtRequest | null =
     delivery === null
-      ? undefined
-      : {
-          handler: spec.id,
-          kind: spec.kind,
-          isExample,
-          ...describeRequest(delivery.request, delivery.secrets),
-        };
+      ? null
+      : { handler: spec.id, kind: spec.kind, isExample, ...describeRequest(delivery.request, delivery.secrets) };
   const json = eventJson(event);
   const { id, message, level, timeNs } = event;
   const known = json.ok ? json.value : JSON.stringify({ id, message, time: formatRfc3339(timeNs), level });
-  const body = caught === undefined ? known : `${known.slice(0, -1)},"caught":${JSON.stringify(caught)}}`;
+  const body = caught === null ? known : `${known.slice(0, -1)},"caught":${JSON.stringify(caught)}}`;
   const post = jsonPost(`${inbox}/t/${encodeURIComponent(spec.topic)}`, `${body}\n`);
+  const request = withHeader(post, 'X-Kapacitor-Handler', spec.kind);
   return {
-    request: {
-      ...post,
-      headers: [
-        ...post.headers,
-        ['X-Kapacitor-Handler', spec.kind],
-        ...(memberId === null ? [] : [['X-Kapacitor-Member', memberId] as const]),
-      ],
-    },
+    request: memberId === null ? request : withHeader(request, 'X-Kapacitor-Member', memberId),
     judge: (answer) =>
       answer !== null && 'status' in answer && answer.status === 200
         ? null

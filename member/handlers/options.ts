@@ -5,7 +5,9 @@
 import { byteOrder } from '../base/byte-order.ts';
 import { ownOf } from '../base/own-members.ts';
 import { err, ok, type Result } from '../base/result.ts';
+import { isObject } from '../base/shape.ts';
 import type { JsonValue } from '../base/store.ts';
+import { recordOf, type JsonObject } from './json-parts.ts';
 
 /**
  * One handler option. `initial` is required because parsing continues after an error to collect all errors, so even an
@@ -35,7 +37,7 @@ export type ReadOptions<Schema extends Options> = {
 export function readOptions<Schema extends Options>(
   goType: string,
   schema: Schema,
-  given: { readonly [name: string]: JsonValue } | null,
+  given: JsonObject | null,
 ): Result<ReadOptions<Schema>, string> {
   const mistakes: string[] = [];
   const values = readFields('', schema, given ?? {}, mistakes);
@@ -55,7 +57,7 @@ export function secretOptions(schema: Options, options: Readonly<Record<string, 
 function readFields<Schema extends Options>(
   path: string,
   schema: Schema,
-  given: { readonly [name: string]: JsonValue },
+  given: JsonObject,
   mistakes: string[],
 ): ReadOptions<Schema> {
   const unused = new Set(Object.keys(given));
@@ -183,18 +185,14 @@ export function textMap(): Option<Readonly<Record<string, string>>> {
   };
 }
 
-export function anyMap(): Option<{ readonly [name: string]: JsonValue }> {
+export function anyMap(): Option<JsonObject> {
   return { initial: {}, shape: 'json', read: readMap };
 }
 
-function readMap(name: string, value: JsonValue, mistakes: string[]): { readonly [name: string]: JsonValue } {
-  if (isMap(value)) return value;
+function readMap(name: string, value: JsonValue, mistakes: string[]): JsonObject {
+  if (isObject(value)) return recordOf(value);
   mistakes.push(`'${name}' expected a map, got '${goKind(value)}'`);
   return {};
-}
-
-function isMap(value: JsonValue): value is { readonly [name: string]: JsonValue } {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 /** An option whose value is an object of nested options. */

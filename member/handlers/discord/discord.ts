@@ -78,16 +78,12 @@ export const discord = alertService({
         title: (rendered.embedTitle || workspace['embed-title']).slice(0, longest.title),
         description: message.slice(0, longest.description),
         color: level === 'CRITICAL' ? 0xf9_5f_53 : level === 'WARNING' ? 0xf4_8d_38 : 0x7a_65_f2,
-        ...(workspace.timestamp ? { timestamp: formatRfc3339(timeNs) } : {}),
+        timestamp: workspace.timestamp ? formatRfc3339(timeNs) : undefined,
       };
-      const [username, avatar] = [
-        options.username || workspace.username,
-        options['avatar-url'] || workspace['avatar-url'],
-      ];
       const body = {
         // Discord rejects empty values. If they are omitted, it shows the webhook's own name and avatar.
-        ...(username === '' ? {} : { username }),
-        ...(avatar === '' ? {} : { avatar_url: avatar }),
+        username: options.username || workspace.username || undefined,
+        avatar_url: options['avatar-url'] || workspace['avatar-url'] || undefined,
         embeds: [embed],
       };
       return ok({ ...jsonPost(workspace.url, JSON.stringify(body)), tls: tlsOf(workspace) });
