@@ -30,9 +30,7 @@ export interface HandlingContext {
   readonly finished: (pending: Pending) => void;
 }
 
-/**
- * Replaces the standalone handlers (those defined on a topic, not in a TICKscript). Unchanged ones keep their queues.
- */
+/** Replaces the handlers that are defined on topics, not in scripts. Unchanged ones keep their queues. */
 export function replaceHandlers(context: HandlingContext, specs: readonly HandlerSpec[]): void {
   const { state } = context;
   const wanted = new Map(specs.map((spec) => [handlerName(spec), spec]));

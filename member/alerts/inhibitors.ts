@@ -1,4 +1,5 @@
 import { ownOf } from '../base/own-members.ts';
+
 /**
  * Suppresses a category of alerts for certain tags (`.inhibit`, `.category`). Each member keeps one list of inhibitors
  * for all its tasks, and never stores the list or sends it to peers. A member never publishes an event that it

@@ -159,9 +159,7 @@ function sendCompletions(state: AlertsState, out: Outgoing, peer: Peer): void {
   out.afterDisk(call(state, details, { kind: 'completions', completions }, timeoutMs(state, peer, bytes)));
 }
 
-/**
- * The topic's stored state (`Register`) for an event that has been handled. Null if a later event has overwritten it.
- */
+/** The stored state of an event that has been handled. Null if a later event has overwritten it. */
 function registerOfCompleted(state: AlertsState, completion: Completion | undefined): Register | null {
   const topic = completion === undefined ? undefined : state.topics.get(completion.topic);
   if (topic === undefined || completion === undefined) return null;

@@ -113,7 +113,7 @@ export interface Topic {
    * holds the latest state of each of the remaining groups, keyed by its row key in the store.
    */
   readonly otherGroups: Map<string, { readonly event: string; readonly register: Register }>;
-  /** Number of events at each level. The topic's own level is calculated from these. */
+  /** The number of events at each level. The topic's own level is calculated from these. */
   levelCounts: Record<Level, number>;
   collected: number;
   /** Cached hash of all event states (registers). Null after a change. */
@@ -126,10 +126,7 @@ export interface Register extends EventState {
   readonly key: string;
   readonly previousLevel: Level;
   readonly updatedWallMs: number;
-  /**
-   * The event's measurement and group, as one string. Null if this state was stored by an older version of this
-   * program.
-   */
+  /** The event's measurement and group, as one string. Null if it was handled locally or by an older version. */
   readonly group: string | null;
   /**
    * The last time that this member handled a fresh event (not a late or reprocessed one) with this level. Null if
@@ -220,11 +217,9 @@ export interface Pending extends EventCopy {
    */
   told: Register | null;
   cause: HandlingCause;
-  /**
-   * How many handler deliveries of this event are still queued or running. `hasStarted` is true once any of them has
-   * begun.
-   */
+  /** How many deliveries of this event are still queued or running. */
   attemptsLeft: number;
+  /** True once any of these deliveries has begun. */
   hasStarted: boolean;
   /**
    * Each entry in a handler's queue records the `round` in which it was queued, and is skipped if that round is over.

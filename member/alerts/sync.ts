@@ -216,9 +216,7 @@ export function noteSynced({ state, out }: HandlingContext): void {
   }
 }
 
-/**
- * Called when a sync request gets no response. Retries later if the peer seems alive, or otherwise when it comes back.
- */
+/** Called when a sync request fails. Retries soon if the peer seems alive, and otherwise when it comes back. */
 export function syncFailed({ state }: HandlingContext, peer: Peer): void {
   peer.sync = null;
   const isAlive = state.view.members.some(({ id, status }) => id === peer.id && status === 'alive');

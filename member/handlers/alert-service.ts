@@ -45,12 +45,9 @@ interface ServiceDefinition<Name extends string, S extends Section<Fields>, O ex
    * field of the test event. That event is then sent like any other.
    */
   readonly testOptions: (service: Service<S>) => TestOptions;
-  /**
-   * For each service test option whose name differs from the handler option or event field that it sets, gives the name
-   * of that option or field.
-   */
+  /** Maps a test option to the handler option or event field that it sets. Needed only if their names differ. */
   readonly testNames?: { readonly [option: string]: (keyof O & string) | keyof AlertEvent };
-  /** Builds those fields of the test event that can't simply be copied from the test options, but need converting. */
+  /** Builds the test event's fields that can't be copied from the test options as they are. */
   readonly testEvent?: (options: TestOptions) => Partial<AlertEvent>;
   /** The error to report while the service is disabled, if Kapacitor 1.5.4 has a specific message for that case. */
   readonly notEnabled?: string;

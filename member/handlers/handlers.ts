@@ -159,9 +159,7 @@ export class HandlerRunner {
 
 const longestProblem = 1_000;
 
-/**
- * Truncates the message and removes secrets, because a receiver may respond with megabytes of data or echo the request.
- */
+/** Shortens the message and masks secrets, because a receiver may return megabytes or echo the request. */
 function shown(problem: string, secrets: readonly string[]): string {
   const text = hideSecrets(problem, secrets, '***');
   return text.length > longestProblem ? `${text.slice(0, longestProblem)} …` : text;

@@ -37,7 +37,7 @@ export interface ScriptCall {
   readonly args: readonly ScriptType[];
   /** The type of any additional arguments. */
   readonly rest: ScriptType | undefined;
-  /** Returns the updated options after the call. */
+  /** Returns the options that the call changes, with their new values. */
   readonly set: (args: readonly JsonValue[], options: ScriptOptions) => ScriptOptions;
 }
 

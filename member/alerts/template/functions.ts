@@ -50,9 +50,7 @@ export function functionOfOne(call: (value: TemplateValue) => TemplateValue): Te
   return fixed(['any'], (value = null) => ok(call(value)));
 }
 
-/**
- * The entries for `and` and `or` are placeholders: the executor evaluates those two itself, because they short-circuit.
- */
+/** `and` and `or` are only placeholders here. They short-circuit, so `exec.ts` evaluates them itself. */
 export const builtins: ReadonlyMap<string, TemplateFunction> = new Map<string, TemplateFunction>([
   ['and', variadic('any', ok)],
   ['or', variadic('any', ok)],
@@ -311,9 +309,7 @@ function enumOf(type: string, value: number, text = ''): GoEnum {
   return new GoEnum(type, BigInt(value), text);
 }
 
-/**
- * Converts the time to nanoseconds since Go's zero time (the year 1), applies `change`, and converts the result back.
- */
+/** Applies `change` to the time, counted in nanoseconds since Go's zero time (the year 1). */
 function counted({ ns, zone }: GoTime, change: (ns: bigint) => bigint): GoTime {
   return new GoTime(zeroTimeNs + change(ns - zeroTimeNs), zone);
 }

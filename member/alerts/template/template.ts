@@ -26,9 +26,7 @@ export interface TemplateOptions {
 
 export interface Template {
   readonly program: Program;
-  /**
-   * Why HTML auto-escaping failed for this template, or null. Go reports this only when the template is first rendered.
-   */
+  /** Why HTML escaping failed, or null. As in Go, this is reported only when the template is rendered. */
   readonly escapeError: string | null;
 }
 
@@ -57,9 +55,7 @@ export function renderTemplate({ program, escapeError }: Template, data: Templat
   return escapeError === null ? bounded(program.name, () => runProgram(program, data)) : err(escapeError);
 }
 
-/**
- * A template that exceeds the work limit or is nested too deeply produces an error, like any other invalid template.
- */
+/** Returns an error if the template exceeds the work limit or is nested too deeply. */
 function bounded<T>(name: string, run: () => Result<T, string>): Result<T, string> {
   const result = boundedPart(name, run);
   // `spend(0)` checks the caller's overall work limit. Many templates together can exceed it, even if each stays within

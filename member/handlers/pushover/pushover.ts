@@ -75,7 +75,7 @@ export const pushover = alertService({
   }),
 });
 
-/** Pushover's priority for each level, from silent to loud enough to wake someone. */
+/** Pushover's priority for each level, from -2 (no notification) to 1 (ignores quiet hours). */
 const priorities: ReadonlyMap<string, string> = new Map([
   ['OK', '-2'],
   ['INFO', '-1'],
