@@ -198,6 +198,12 @@ function readIndex(state: FormatState): boolean {
 function formatArgument(value: TemplateValue, verb: string, flags: Flags): string {
   if (verb === 'T') return pad(typeName(value), flags);
   if (value === null) return verb === 'v' ? pad('<nil>', flags) : badVerb(value, verb, flags);
+  return formatItem(value, verb, flags);
+}
+
+/** Formats an argument, or an item in a map, slice or struct. */
+function formatItem(value: TemplateValue, verb: string, flags: Flags): string {
+  if (value === null) return verb === 'v' ? '<nil>' : badVerb(null, verb, flags);
   // `%+v` adds field names to structs, but does not add a sign to numbers.
   return formatValue(value, verb, verb === 'v' && !isComposite(value) ? { ...flags, plus: false } : flags);
 }
@@ -246,10 +252,6 @@ function formatComposite(value: GoMap | GoSlice | GoStruct, verb: string, flags:
     ([name, item]) => (flags.plus ? `${name}:` : '') + formatItem(item, verb, flags),
   );
   return `{${fields.join(' ')}}`;
-}
-
-function formatItem(value: TemplateValue, verb: string, flags: Flags): string {
-  return value === null ? (verb === 'v' ? '<nil>' : badVerb(null, verb, flags)) : formatValue(value, verb, flags);
 }
 
 function formatText(value: TemplateValue, text: string, verb: string, flags: Flags): string {

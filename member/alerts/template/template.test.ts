@@ -61,6 +61,10 @@ describe('templates give the same results and errors as in Go', () => {
     expect(differing).toEqual([]);
   });
 
+  test('%+v adds no sign to the numbers in a map', () => {
+    expect(run('message', '{{ printf "%+v" .Fields }}').output).toContain(' f:3.14159 half:2.5 i:42 ');
+  });
+
   test('a byte order mark written as bytes is kept as a character', () => {
     expect(run('message', String.raw`{{ "\xef\xbb\xbfa" }}`)).toEqual({ output: '\ufeffa' });
     expect(run('message', String.raw`{{ slice "\ufeffab" 0 4 }}`)).toEqual({ output: '\ufeffa' });
