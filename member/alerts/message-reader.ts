@@ -192,16 +192,13 @@ export const peerAnswer = messageOneOf(
 /** A failed delivery, as it is stored until its next retry. */
 type StoredRetry = Omit<Retry, 'id' | 'publication'> & { readonly publication: WirePublication };
 
-/** These validate rows read from the store. Rows in an older format are rejected. */
-export const isStoredCompletion = isRow<Completion>(completion);
-export const isStoredRegister = isRow<WireRegister>(register);
-export const isStoredCopy = isRow<PublicationCopy>(copy);
-export const isStoredDeletion = isRow<TopicDeletion>(topicDeletion);
-export const areStoredLeaps = isRow<readonly Leap[]>(list(shape({ fromWallMs: number, toWallMs: number })));
-export const isStoredRetry = isRow<StoredRetry>(
-  shape({ publication, handler: text, previousLevel: level, untilWallMs: number, tries: number }),
-);
+const retry = shape({ publication, handler: text, previousLevel: level, untilWallMs: number, tries: number });
+const leaps = list(shape({ fromWallMs: number, toWallMs: number }));
 
-function isRow<Row>(check: Check): (value: unknown) => value is Row {
-  return (value): value is Row => check(value, 'row') === null;
-}
+/** These validate rows read from the store. Rows in an older format are rejected. */
+export const isStoredCompletion = (value: unknown): value is Completion => completion(value, 'row') === null;
+export const isStoredRegister = (value: unknown): value is WireRegister => register(value, 'row') === null;
+export const isStoredCopy = (value: unknown): value is PublicationCopy => copy(value, 'row') === null;
+export const isStoredDeletion = (value: unknown): value is TopicDeletion => topicDeletion(value, 'row') === null;
+export const areStoredLeaps = (value: unknown): value is readonly Leap[] => leaps(value, 'row') === null;
+export const isStoredRetry = (value: unknown): value is StoredRetry => retry(value, 'row') === null;
