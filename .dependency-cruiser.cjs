@@ -1,18 +1,20 @@
 // Which folders may import from which. This table defines the architecture, so do not relax a rule to make a build
 // pass.
-const cores = ['gossip', 'cluster', 'alerts', 'tick', 'pipeline', 'tasks', 'influx', 'config', 'api', 'handlers'];
+/** Each core, and the other cores that it may import. */
 const arrows = {
   gossip: [],
   cluster: ['gossip'],
   alerts: [],
   tick: [],
+  template: [],
   influx: [],
-  pipeline: ['tick', 'alerts', 'influx', 'handlers'],
+  pipeline: ['tick', 'template', 'alerts', 'influx', 'handlers'],
   tasks: ['pipeline', 'tick', 'influx'],
   config: ['handlers'],
   api: [],
-  handlers: ['alerts', 'api'],
+  handlers: ['alerts', 'api', 'template', 'tick'],
 };
+const cores = Object.keys(arrows);
 /** The page's layers. The app shell may import the screens, and the screens may import the shared layers below them. */
 const pageFloors = {
   ui: [],
@@ -92,7 +94,7 @@ module.exports = {
     only(
       'member-sim-imports',
       '^member/sim/',
-      '^member/(sim|base|api|gossip|cluster|alerts|tick|pipeline|tasks|influx|config|handlers)/|^member/daemon/compose',
+      `^member/${alternatives(['sim', 'base', ...cores])}/|^member/daemon/compose`,
       'the simulator runs cores and the wiring function',
     ),
     {
@@ -134,7 +136,7 @@ module.exports = {
     only(
       'renderer-imports',
       '^renderer/',
-      '^(renderer|electron/contract|member/(api|base|tick|pipeline|influx|alerts|tasks|handlers))/|^member/config/(schema|print|value|environment)\\.ts$',
+      '^(renderer|electron/contract|member/(api|base|tick|template|pipeline|influx|alerts|tasks|handlers))/|^member/config/(schema|print|value|environment)\\.ts$',
       // The host parses configuration files, because the TOML parser needs eval. The page only describes their options.
       'the page sees the contract, and pure cores that run a script while it is typed, and describe handlers',
     ),

@@ -82,7 +82,7 @@ const parts = {
       'member/api',
       'member/base',
       // The UI also depends on these folders, because it runs TICKscripts with the same code as a member.
-      ...['alerts', 'handlers', 'influx', 'pipeline', 'tasks', 'tick'].map((core) => `member/${core}`),
+      ...['alerts', 'handlers', 'influx', 'pipeline', 'tasks', 'template', 'tick'].map((core) => `member/${core}`),
       'vite.config.ts',
       'package-lock.json',
     ],

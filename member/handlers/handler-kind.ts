@@ -2,7 +2,7 @@ import type { Fields } from '../base/config-fields.ts';
 import type { Section } from '../base/config-section.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import type { JsonValue } from '../base/store.ts';
-import { eventJson } from '../alerts/event-json.ts';
+import { eventJson } from './event-json.ts';
 import type { AlertEvent, HandlerEffect, HandlerSpec } from '../alerts/event.ts';
 import type { HandlerEnvironment } from './environment.ts';
 import type { Answer, OutgoingRequest } from './ports.ts';

@@ -3,7 +3,7 @@
  * definitions are not modified.
  */
 import type { CaughtRequest } from '../api/caught-request.ts';
-import { eventJson } from '../alerts/event-json.ts';
+import { eventJson } from './event-json.ts';
 import type { AlertEvent, HandlerSpec } from '../alerts/event.ts';
 import { formatRfc3339 } from '../base/rfc3339.ts';
 import { describeRequest, hostsOf } from './describe-request.ts';

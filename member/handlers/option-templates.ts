@@ -2,8 +2,8 @@
 import { err, ok, type Result } from '../base/result.ts';
 import type { TimeZone } from '../base/time-zone.ts';
 import type { AlertEvent } from '../alerts/event.ts';
-import { compileTemplate, renderTemplate, type Template } from '../alerts/template/template.ts';
-import { anyMap, GoDuration, goStruct, GoTime, stringMap, type GoStruct } from '../alerts/template/value.ts';
+import { compileTemplate, renderTemplate, type Template } from '../template/template.ts';
+import { anyMap, GoDuration, goStruct, GoTime, stringMap, type GoStruct } from '../template/value.ts';
 import type { OutgoingRequest } from './ports.ts';
 
 /** The source text of each template, keyed by the name that Go-style error messages use for that template. */

@@ -1,8 +1,8 @@
 /** `aggregate`: combines all events within an interval into one event for another topic. */
 import { err, ok, type Result } from '../../base/result.ts';
 import { formatGoDuration } from '../../base/duration.ts';
-import { compileTemplate, renderTemplate, type Template } from '../../alerts/template/template.ts';
-import { GoDuration, GoInt, goStruct } from '../../alerts/template/value.ts';
+import { compileTemplate, renderTemplate, type Template } from '../../template/template.ts';
+import { GoDuration, GoInt, goStruct } from '../../template/value.ts';
 import { handlerForm } from '../form.ts';
 import { internal, type HandlerKind } from '../handler-kind.ts';
 import { textOf } from '../json-parts.ts';

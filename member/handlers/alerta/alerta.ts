@@ -1,7 +1,7 @@
 /** `alerta`: creates an alert in Alerta. */
 import { duration, secret, text, tlsClient } from '../../base/config-fields.ts';
 import { err, ok } from '../../base/result.ts';
-import { seriesJson } from '../../alerts/event-json.ts';
+import { seriesJson } from '../event-json.ts';
 import { alertService } from '../alert-service.ts';
 import { jsonPost, withHeader, withPath } from '../http-request.ts';
 import { withTemplates } from '../option-templates.ts';

@@ -2,9 +2,9 @@
 import { bool, duration, int, list, needed, text, tlsClient } from '../../base/config-fields.ts';
 import { repeating } from '../../base/config-section.ts';
 import { err, ok } from '../../base/result.ts';
-import { eventJson, eventTemplateData } from '../../alerts/event-json.ts';
+import { eventJson, eventTemplateData } from '../event-json.ts';
 import { goQuote } from '../../base/go-quote.ts';
-import { compileTemplate, renderTemplate } from '../../alerts/template/template.ts';
+import { compileTemplate, renderTemplate } from '../../template/template.ts';
 import { alertService } from '../alert-service.ts';
 import { tlsOf } from '../http-request.ts';
 import { withTarget } from '../json-parts.ts';

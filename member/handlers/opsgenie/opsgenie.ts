@@ -1,7 +1,7 @@
 /** `opsgenie`: creates an alert through version 1 of OpsGenie's API. */
 import { list, needed, secret, text } from '../../base/config-fields.ts';
 import { ok } from '../../base/result.ts';
-import { seriesJson } from '../../alerts/event-json.ts';
+import { seriesJson } from '../event-json.ts';
 import { alertService } from '../alert-service.ts';
 import { jsonPost } from '../http-request.ts';
 import { listed } from '../json-parts.ts';

@@ -5,7 +5,7 @@
 import { encodeBase64 } from '../../base/base64.ts';
 import { list, needed, secret, text } from '../../base/config-fields.ts';
 import { ok } from '../../base/result.ts';
-import { seriesJson } from '../../alerts/event-json.ts';
+import { seriesJson } from '../event-json.ts';
 import { alertService, notEnabled } from '../alert-service.ts';
 import { jsonPost, withHeader, withPath } from '../http-request.ts';
 import { listed } from '../json-parts.ts';

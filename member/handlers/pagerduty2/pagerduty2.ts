@@ -2,7 +2,7 @@
 import { secret, text } from '../../base/config-fields.ts';
 import { ok } from '../../base/result.ts';
 import { formatRfc3339 } from '../../base/rfc3339.ts';
-import { seriesJson } from '../../alerts/event-json.ts';
+import { seriesJson } from '../event-json.ts';
 import { alertService } from '../alert-service.ts';
 import { jsonPost, withHeader } from '../http-request.ts';
 import { listOf, recordOf, textOf } from '../json-parts.ts';

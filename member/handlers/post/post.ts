@@ -2,9 +2,9 @@
 import { map, ofTexts, text } from '../../base/config-fields.ts';
 import { repeating } from '../../base/config-section.ts';
 import { err, ok, type Result } from '../../base/result.ts';
-import { eventTemplateData } from '../../alerts/event-json.ts';
+import { eventTemplateData } from '../event-json.ts';
 import type { AlertEvent } from '../../alerts/event.ts';
-import { bodyJson, compileTemplate, renderTemplate, type Template } from '../../alerts/template/template.ts';
+import { bodyJson, compileTemplate, renderTemplate, type Template } from '../../template/template.ts';
 import { mapValues } from '../../alerts/wire.ts';
 import type { TimeZone } from '../../base/time-zone.ts';
 import { encodeBase64 } from '../../base/base64.ts';

@@ -2,7 +2,7 @@
 import { bool, secret, text } from '../../base/config-fields.ts';
 import { jsonText } from '../../base/json-text.ts';
 import { ok } from '../../base/result.ts';
-import { seriesJson } from '../../alerts/event-json.ts';
+import { seriesJson } from '../event-json.ts';
 import { alertService } from '../alert-service.ts';
 import { jsonPost, withPath } from '../http-request.ts';
 import { withTarget } from '../json-parts.ts';

@@ -1,9 +1,9 @@
 import { err, ok } from '../../base/result.ts';
 import type { Result } from '../../base/result.ts';
 import type { TimeZone } from '../../base/time-zone.ts';
-import { bodyJson, compileTemplate, renderTemplate } from '../../alerts/template/template.ts';
-import { anyMap, GoSlice, goStruct, GoTime, stringMap } from '../../alerts/template/value.ts';
-import type { TemplateValue } from '../../alerts/template/value.ts';
+import { bodyJson, compileTemplate, renderTemplate } from '../../template/template.ts';
+import { anyMap, GoSlice, goStruct, GoTime, stringMap } from '../../template/value.ts';
+import type { TemplateValue } from '../../template/value.ts';
 import { rowResultJson } from '../../influx/result-json.ts';
 import type { ResultRow, ResultValue } from '../../influx/result.ts';
 

@@ -4,7 +4,7 @@
  */
 import { Inhibitors } from '../../alerts/inhibitors.ts';
 import type { EventState } from '../../alerts/alerts-io.ts';
-import { eventJson } from '../../alerts/event-json.ts';
+import { eventJson } from '../../handlers/event-json.ts';
 import type { HandlerSpec } from '../../alerts/event.ts';
 import type { Level, Publication } from '../../alerts/publication.ts';
 import { err, ok } from '../../base/result.ts';

@@ -6,7 +6,7 @@ import type { MemberConfig } from '../../config/config.ts';
 import type { HandlerEnvironment } from '../../handlers/environment.ts';
 import type { AlertService, TestOptions } from '../../handlers/handler-kind.ts';
 import { HandlerRunner, prepareForCore } from '../../handlers/handlers.ts';
-import { compileMatch } from '../../pipeline/match-lambda.ts';
+import { compileMatch } from '../../handlers/match.ts';
 import type { Logger } from '../log/log.ts';
 import { createHandlerPorts } from '../outgoing/handler-ports.ts';
 import type { HttpSender } from '../outgoing/http-sender.ts';

@@ -1,6 +1,6 @@
 /** Lets pipelines and handlers send HTTP POST requests and access InfluxDB, using the current configuration. */
 import { readFileSync } from 'node:fs';
-import { bodyJson, compileTemplate } from '../../alerts/template/template.ts';
+import { bodyJson, compileTemplate } from '../../template/template.ts';
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { MemberConfig } from '../../config/config.ts';

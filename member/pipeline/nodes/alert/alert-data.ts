@@ -5,7 +5,7 @@
 import { byteOrder } from '../../../base/byte-order.ts';
 import { ownOf, setOwn } from '../../../base/own-members.ts';
 import type { DataSeries, DataValue } from '../../../alerts/publication.ts';
-import { GoDuration, type TemplateValue } from '../../../alerts/template/value.ts';
+import { GoDuration, type TemplateValue } from '../../../template/value.ts';
 import type { ResultValue } from '../../../influx/result.ts';
 import type { Batch } from '../../engine/batch.ts';
 import { batchRow } from '../../engine/result-rows.ts';

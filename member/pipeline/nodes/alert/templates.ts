@@ -1,10 +1,10 @@
 import { ok } from '../../../base/result.ts';
 import type { Result } from '../../../base/result.ts';
 import type { Level } from '../../../alerts/publication.ts';
-import { compileTemplate, detailsJson, renderTemplate } from '../../../alerts/template/template.ts';
-import type { Template } from '../../../alerts/template/template.ts';
-import { anyMap, GoDuration, goStruct, GoTime, nilMap, stringMap } from '../../../alerts/template/value.ts';
-import type { GoMap, GoStruct, TemplateValue } from '../../../alerts/template/value.ts';
+import { compileTemplate, detailsJson, renderTemplate } from '../../../template/template.ts';
+import type { Template } from '../../../template/template.ts';
+import { anyMap, GoDuration, goStruct, GoTime, nilMap, stringMap } from '../../../template/value.ts';
+import type { GoMap, GoStruct, TemplateValue } from '../../../template/value.ts';
 import type { PipelineEnvironment, ServerInfo } from '../../environment.ts';
 import type { PipelineNode } from '../../graph/node.ts';
 import type { AlertNode } from './alert.ts';

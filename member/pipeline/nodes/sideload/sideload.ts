@@ -1,6 +1,6 @@
-import { compileTemplate, renderTemplate } from '../../../alerts/template/template.ts';
-import type { Template } from '../../../alerts/template/template.ts';
-import { stringMap } from '../../../alerts/template/value.ts';
+import { compileTemplate, renderTemplate } from '../../../template/template.ts';
+import type { Template } from '../../../template/template.ts';
+import { stringMap } from '../../../template/value.ts';
 import { ok } from '../../../base/result.ts';
 import type { Result } from '../../../base/result.ts';
 import type { TagSet } from '../../../influx/tag-table.ts';

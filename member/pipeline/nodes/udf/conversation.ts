@@ -5,8 +5,8 @@
  * a full period, the UDF is considered dead. After the first failure, nothing more is written or processed.
  */
 import { BinaryWriter } from '@bufbuild/protobuf/wire';
-import { timeText } from '../../../alerts/template/go-time.ts';
-import { GoTime } from '../../../alerts/template/value.ts';
+import { timeText } from '../../../template/go-time.ts';
+import { GoTime } from '../../../template/value.ts';
 import { earliest, never } from '../../../base/deadline.ts';
 import type { Millis } from '../../../base/deadline.ts';
 import { errorText } from '../../../base/error-text.ts';

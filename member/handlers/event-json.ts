@@ -3,9 +3,9 @@ import { byteOrder } from '../base/byte-order.ts';
 import { jsonFloat, jsonText } from '../base/json-text.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import { formatRfc3339 } from '../base/rfc3339.ts';
-import type { AlertEvent } from './event.ts';
-import type { DataSeries, DataValue } from './publication.ts';
-import { levelRank } from './level.ts';
+import type { AlertEvent } from '../alerts/event.ts';
+import type { DataSeries, DataValue } from '../alerts/publication.ts';
+import { levelRank } from '../alerts/level.ts';
 import {
   GoDuration,
   GoEnum,
@@ -15,7 +15,7 @@ import {
   stringMap,
   type GoStruct,
   type TemplateValue,
-} from './template/value.ts';
+} from '../template/value.ts';
 
 /**
  * Returns a single JSON object without a newline. Fails only if a float can't be represented in JSON, in which case the

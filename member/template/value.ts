@@ -2,7 +2,7 @@
  * Template values with the types that they would have in Go. A JavaScript number is a float64 and a bigint an int64, so
  * fields are printed as in Kapacitor 1.5.4. The classes below represent all other types.
  */
-import { utc, type TimeZone } from '../../base/time-zone.ts';
+import { utc, type TimeZone } from '../base/time-zone.ts';
 
 export type TemplateValue =
   | null
