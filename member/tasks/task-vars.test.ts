@@ -102,3 +102,7 @@ test('refuses a type that is a very large integer', () => {
     error: 'invalid var x: unknown var type 100000000000000000',
   });
 });
+
+test('reports a stored row with a damaged integer as invalid', () => {
+  expect(varsOfRow({ x: { type: 'int', value: '12x', description: '' } })).toBeUndefined();
+});

@@ -131,7 +131,7 @@ function integersOfVar(variable: WireValue): WireValue {
   if (!isWireObject(variable)) return variable;
   const { type, value } = variable;
   if (type === 'list' && Array.isArray(value)) return { ...variable, value: value.map(integersOfVar) };
-  if ((type === 'int' || type === 'duration') && typeof value === 'string')
+  if ((type === 'int' || type === 'duration') && typeof value === 'string' && /^-?\d+$/.test(value))
     return { ...variable, value: BigInt(value) };
   return variable;
 }
