@@ -2,6 +2,7 @@
  * Runs a topic's handlers for an event. As in Kapacitor 1.5.4, each handler processes one event at a time, in order,
  * from a bounded queue. The next attempt starts when the previous one finishes.
  */
+import { zeroTimeNs } from '../base/rfc3339.ts';
 import { assert } from '../base/assert.ts';
 import type { Millis } from '../base/deadline.ts';
 import type { EventRef } from '../base/observation.ts';
@@ -396,6 +397,3 @@ export function flushAggregate(context: HandlingContext, runtime: HandlerRuntime
     null,
   );
 }
-
-/** Go's zero time, 1 January of the year 1. */
-const zeroTimeNs = -62_135_596_800_000_000_000n;

@@ -5,7 +5,7 @@
  */
 import { err, ok } from '../base/result.ts';
 import type { Result } from '../base/result.ts';
-import { parseRfc3339 } from '../base/rfc3339.ts';
+import { parseRfc3339, zeroTimeNs } from '../base/rfc3339.ts';
 import { isObject } from '../base/shape.ts';
 import { listOf, parseObject, tagsOf, textOf, valueOf, type JsonObject } from './json-object.ts';
 import type { QueriedBatch, QueriedField, QueriedValue } from './queried-batch.ts';
@@ -15,9 +15,6 @@ export interface AnswerError {
   readonly kind: 'query' | 'content';
   readonly message: string;
 }
-
-/** Go's `time.Time{}`, which marks rows without a timestamp. */
-const zeroTimeNs = -62_135_596_800_000_000_000n;
 
 export class AnswerReader {
   private readonly byName: boolean;

@@ -4,7 +4,7 @@ import { ownOf } from '../base/own-members.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import { formatGoDuration } from '../base/duration.ts';
 import { decodeUtf8, utf8Length } from '../base/utf8.ts';
-import { daysFromCivil } from '../base/rfc3339.ts';
+import { daysFromCivil, zeroTimeNs } from '../base/rfc3339.ts';
 import type { TimeZone } from '../base/time-zone.ts';
 import { isPrintable } from '../base/go-quote.ts';
 import { formatTime, months, shownTime, timeText, weekdays } from './go-time.ts';
@@ -271,8 +271,6 @@ const numberOf = (value: TemplateValue | undefined): number => (value instanceof
 const millisecond = 1_000_000n;
 const second = 1_000_000_000n;
 const day = 86_400n * second;
-/** Go's zero time. `Truncate` and `Round` align timestamps relative to it. */
-const zeroTimeNs = -62_135_596_800n * second;
 
 const timeMethods: Readonly<Record<string, Method<GoTime>>> = {
   Format: [['string'], (time, layout) => formatTime(time, typeof layout === 'string' ? layout : '')],

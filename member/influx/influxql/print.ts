@@ -70,7 +70,11 @@ function printMeasurement({ database, retentionPolicy, name, pattern }: Measurem
 }
 
 function printName(name: string): string {
-  if (/^[A-Za-z_][A-Za-z0-9_]*$/.test(name) && !isKeyword(name)) return name;
+  return /^[A-Za-z_][A-Za-z0-9_]*$/.test(name) && !isKeyword(name) ? name : quoteName(name);
+}
+
+/** Puts an InfluxQL identifier in double quotes, and escapes any backslashes, quotes and newlines in it. */
+export function quoteName(name: string): string {
   return `"${name.replaceAll(/[\\"]/g, '\\$&').replaceAll('\n', '\\n')}"`;
 }
 

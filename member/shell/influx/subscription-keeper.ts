@@ -3,10 +3,11 @@
  * incorrect. Checks them periodically, backing off while InfluxDB is not responding. During an outage, the member logs
  * the failure and keeps running.
  */
+import { quoteName } from '../../influx/influxql/print.ts';
 import { hidePasswords } from '../../base/hide-passwords.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { Logger } from '../log/log.ts';
-import { quoteName, type InfluxClient } from './influx-client.ts';
+import type { InfluxClient } from './influx-client.ts';
 import { dropStatement, planSubscriptions, type Subscription, type Wanted } from './subscription-plan.ts';
 
 export interface SubscriptionKeeper {

@@ -2,9 +2,10 @@
  * Compares a member's existing InfluxDB subscriptions with the required ones, and returns the statements needed to
  * reconcile them.
  */
+import { quoteName } from '../../influx/influxql/print.ts';
 import { isUuid } from '../../base/ids.ts';
 import type { Dbrp } from '../../pipeline/definition.ts';
-import { quoteName, quoteText } from './influx-client.ts';
+import { quoteText } from './influx-client.ts';
 
 export interface Subscription {
   readonly db: string;

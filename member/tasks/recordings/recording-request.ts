@@ -1,6 +1,6 @@
 /** Reads the requests that start recordings and replays. Checks run in the same order as in Kapacitor 1.5.4. */
 import { err, ok, type Result } from '../../base/result.ts';
-import { parseRfc3339 } from '../../base/rfc3339.ts';
+import { parseRfc3339, zeroTimeNs } from '../../base/rfc3339.ts';
 import type { TaskType } from '../../pipeline/definition.ts';
 import { badRequest, invalidId, type ApiError } from '../api-error.ts';
 import { isValidId } from '../task.ts';
@@ -43,7 +43,7 @@ export function readRecordStream(
   if (!read.ok) return read;
   const id = readId('recording', read.value.object, context);
   // Without a stop time, the recording ends as soon as the first point arrives.
-  return id.ok ? ok({ id: id.value, task: read.value.texts.task, stopNs: read.value.times.stop ?? earliest }) : id;
+  return id.ok ? ok({ id: id.value, task: read.value.texts.task, stopNs: read.value.times.stop ?? zeroTimeNs }) : id;
 }
 
 export function readRecordBatch(body: WireValue, context: RequestContext): Result<RecordBatchRequest, ApiError> {
@@ -119,9 +119,6 @@ export function readReplayQuery(
   return query === '' ? err(badRequest('must provide query')) : ok({ ...read.value.request, query, cluster });
 }
 
-/** Go's zero time, in nanoseconds since 1970. */
-const earliest = -62_135_596_800_000_000_000n;
-
 type TimeName = 'start' | 'stop';
 
 interface TimedBody<Name extends string> extends RequestBody<Name> {
@@ -162,7 +159,7 @@ function readTimedBody<Name extends string>(
     const time = typeof value === 'string' ? parseRfc3339(value) : undefined;
     if (time === undefined)
       return err(badRequest(`invalid JSON: ${name} must be a time such as "2006-01-02T15:04:05Z"`));
-    if (time !== earliest) times[name] = time;
+    if (time !== zeroTimeNs) times[name] = time;
   }
   return ok({ ...read.value, times });
 }

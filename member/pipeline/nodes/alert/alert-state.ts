@@ -1,7 +1,7 @@
+import { zeroTimeNs } from '../../../base/rfc3339.ts';
 import { spend } from '../../../base/work.ts';
 import type { Inhibitor } from '../../../alerts/inhibitors.ts';
 import type { TagSet } from '../../../influx/tag-table.ts';
-import { zeroTimeSeconds } from '../../engine/times.ts';
 import type { AlertNode } from './alert.ts';
 import type { LevelRank } from './levels.ts';
 import type { EventSubject } from './templates.ts';
@@ -14,7 +14,6 @@ const largestWeight = 1.2;
  */
 const levelWork = 10;
 
-const zeroTimeNs = BigInt(zeroTimeSeconds) * 1_000_000_000n;
 const longestNs = 2n ** 63n - 1n;
 
 /**

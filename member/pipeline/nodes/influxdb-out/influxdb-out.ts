@@ -1,3 +1,4 @@
+import { quoteName } from '../../../influx/influxql/print.ts';
 import { setOwn } from '../../../base/own-members.ts';
 import { err, ok } from '../../../base/result.ts';
 import type { Result } from '../../../base/result.ts';
@@ -104,9 +105,9 @@ class InfluxdbOutMachine extends Machine<InfluxdbOutNode> {
   override start(): Result<void, string> {
     const { creates, database, retentionPolicy } = this.node;
     if (!creates) return ok(undefined);
-    const policy = retentionPolicy === '' ? '' : ` WITH NAME ${quotedName(retentionPolicy)}`;
+    const policy = retentionPolicy === '' ? '' : ` WITH NAME ${quoteName(retentionPolicy)}`;
     // The database must be created before any points are sent, or InfluxDB would reject them.
-    const statement = `CREATE DATABASE ${quotedName(database)}${policy}`;
+    const statement = `CREATE DATABASE ${quoteName(database)}${policy}`;
     this.outbox.add({ kind: 'statement', statement, points: 0 });
     return ok(undefined);
   }
@@ -234,11 +235,6 @@ class InfluxdbOutMachine extends Machine<InfluxdbOutNode> {
     const fate = isLost ? 'points_lost' : 'points_kept';
     this.report('failed to write points to InfluxDB', message, [fate, String(points)]);
   }
-}
-
-/** Puts an InfluxQL identifier in double quotes, and escapes any backslashes, quotes and newlines in it. */
-function quotedName(name: string): string {
-  return `"${name.replaceAll(/[\\"]/g, '\\$&').replaceAll('\n', '\\n')}"`;
 }
 
 export const influxdbOutModule = chainMethod('influxDBOut', adding(InfluxdbOutNode), [

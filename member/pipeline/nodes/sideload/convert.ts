@@ -1,3 +1,4 @@
+import { parseGoBool } from '../../../base/go-bool.ts';
 import { goQuote } from '../../../base/go-quote.ts';
 import { formatFloatPlain } from '../../../base/plain-float.ts';
 import { err, ok } from '../../../base/result.ts';
@@ -7,9 +8,6 @@ import { goTypeOfCell } from '../../../tick/lambda/functions/refusal.ts';
 import { intFromBig } from '../../../tick/lambda/int64.ts';
 import { parseFloat64 } from '../../../tick/text/number.ts';
 import type { SideloadValue } from '../../node-ports.ts';
-
-const trueWords: ReadonlySet<string> = new Set(['1', 't', 'T', 'TRUE', 'true', 'True']);
-const falseWords: ReadonlySet<string> = new Set(['0', 'f', 'F', 'FALSE', 'false', 'False']);
 
 /**
  * Converts a value from a sideload file to the type of the default value given in the script. Error messages match
@@ -44,8 +42,8 @@ function fromText(text: string, type: ValueType): Result<Cell, string> {
     return err(`cannot convert string to float64: strconv.ParseFloat: parsing ${goQuote(text)}: ${value}`);
   }
   if (type === 'bool') {
-    if (trueWords.has(text)) return ok(true);
-    if (falseWords.has(text)) return ok(false);
+    const value = parseGoBool(text);
+    if (value !== undefined) return ok(value);
     return err(`cannot convert string to bool: strconv.ParseBool: parsing ${goQuote(text)}: invalid syntax`);
   }
   return err(`cannot convert value of type string to type ${goTypeOfCell(type)}`);

@@ -1,4 +1,5 @@
 /** `bool()`, `int()`, `float()`, `string()`, `duration()` and `humanBytes()`: Go's conversions and error messages. */
+import { parseGoBool } from '../../../base/go-bool.ts';
 import { formatDuration, parseDuration } from '../../text/duration.ts';
 import { formatFloatShort, parseFloat64 } from '../../text/number.ts';
 import { goQuote } from '../../../base/go-quote.ts';
@@ -6,13 +7,10 @@ import type { Int } from '../column.ts';
 import { intFromBig, intFromFloat } from '../int64.ts';
 import type { KernelContext } from '../kernel.ts';
 
-const trueWords: ReadonlySet<string> = new Set(['1', 't', 'T', 'TRUE', 'true', 'True']);
-const falseWords: ReadonlySet<string> = new Set(['0', 'f', 'F', 'FALSE', 'false', 'False']);
-
 export function boolFromString(text: string, context: KernelContext): boolean {
-  if (trueWords.has(text)) return true;
-  if (!falseWords.has(text)) context.fault = `strconv.ParseBool: parsing ${goQuote(text)}: invalid syntax`;
-  return false;
+  const value = parseGoBool(text);
+  if (value === undefined) context.fault = `strconv.ParseBool: parsing ${goQuote(text)}: invalid syntax`;
+  return value ?? false;
 }
 
 export function boolFromInt(value: Int, context: KernelContext): boolean {
