@@ -184,12 +184,14 @@ test('a writer that does not read its answers is disconnected, and its further w
 
 describe('a body that is too large is refused before it is stored', () => {
   test('when it is compressed', async () => {
+    // Build the body from 200 small parts. A single large buffer would count towards the memory measured below.
+    const megabyte = gzipSync(Buffer.alloc(1_000_000));
     const before = process.memoryUsage().arrayBuffers;
     const port = await start({ patienceMs: 30_000 });
     const answer = await fetch(`http://127.0.0.1:${port}/echo`, {
       method: 'POST',
       headers: { 'Content-Encoding': 'gzip' },
-      body: new Uint8Array(gzipSync(Buffer.alloc(100_000_000))),
+      body: new Uint8Array(Buffer.concat(Array.from({ length: 200 }, () => megabyte))),
     });
     expect([answer.status, await answer.text()]).toEqual([413, expect.stringContaining('larger than 67108864 bytes')]);
     expect(process.memoryUsage().arrayBuffers - before).toBeLessThan(100_000_000);
