@@ -26,10 +26,10 @@ export class Player {
    * all windows for the notes.
    */
   async openNotes(): Promise<Page> {
-    await this.page.getByRole('button', { name: "Open speaker's notes" }).click();
+    await this.page.getByRole('button', { name: 'Open speaker notes' }).click();
     const isOpen = (page: Page): Promise<boolean> =>
       page
-        .getByRole('main', { name: "Speaker's notes" })
+        .getByRole('main', { name: 'Speaker notes' })
         .isVisible()
         .catch(() => false);
     return until(

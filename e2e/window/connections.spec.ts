@@ -75,7 +75,7 @@ test.describe('with an SSH host', () => {
     const members = page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: /, alive$/ });
     await expect(members).toHaveCount(3);
     await page.getByRole('tab', { name: 'All labs and connections' }).click();
-    await expect(page.getByText('Through the SSH host 127.0.0.1.')).toBeVisible();
+    await expect(page.getByText('SSH tunnel via 127.0.0.1.')).toBeVisible();
   });
 });
 
@@ -126,7 +126,7 @@ test('tasks, handlers and alert services run in a new lab, and nobody is paged',
   ).toBeVisible();
   await page.getByRole('link', { name: 'Alerts' }).click();
   await page.getByRole('tab', { name: /Inbox/ }).click();
-  const catches = page.getByRole('switch', { name: 'Send all alerts from this lab here instead' });
+  const catches = page.getByRole('switch', { name: 'Redirect this lab’s alerts to the inbox' });
   await expect(catches).toBeChecked();
   await expect(catches).toBeDisabled();
   await write([member?.api ?? ''], 'door open=1');

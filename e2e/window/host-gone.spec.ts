@@ -55,7 +55,7 @@ test('if the process that runs the lab is killed, the window says so, and shows 
   const window = new LabWindow(app.page, home);
   await expect(window.story).toContainText('All three members agree.');
   process.kill(supervisor, 'SIGKILL');
-  await expect(window.story).toContainText(/^This lab has stopped\. The program that ran it ended \d+ s ago/);
+  await expect(window.story).toContainText(/^This lab has stopped\. Its process exited \d+ s ago/);
   const another = await upDetached();
   await expect(window.story).toContainText('All three members agree.');
   process.kill(another, 'SIGKILL');

@@ -70,7 +70,7 @@ test('S13: one switch decides for all members, and the inbox can be emptied and 
   await page.getByRole('tab', { name: /^Inbox/ }).click();
   const options = page.getByRole('listbox', { name: 'Deliveries' }).getByRole('option');
   await expect(options.first()).toBeVisible();
-  const toggle = page.getByRole('switch', { name: 'Send all alerts from this lab here instead' });
+  const toggle = page.getByRole('switch', { name: 'Redirect this lab’s alerts to the inbox' });
   await expect(toggle).toBeChecked();
   await toggle.click();
   await expect(toggle).not.toBeChecked();

@@ -27,7 +27,7 @@ test('a stream is recorded, replayed at once and in real time, and the command l
   await page.getByRole('button', { name: 'Record the stream' }).click();
   const dialog = page.getByRole('dialog', { name: 'Record data' });
   await dialog.getByRole('textbox', { name: 'Name' }).fill('web-06 runs hot');
-  await dialog.getByRole('combobox', { name: 'Points received by' }).selectOption('cpu_high');
+  await dialog.getByRole('combobox', { name: 'Task to record' }).selectOption('cpu_high');
   await dialog.getByRole('button', { name: 'Record', exact: true }).click();
   const row = page.getByRole('option', { name: /^web-06 runs hot, stream/ });
   await expect(row).toContainText(/\d+ points/);

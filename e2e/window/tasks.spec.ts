@@ -124,7 +124,7 @@ test('defines a task on several members, says who refused, and repeats only that
   await labCommand(lab.home, 'fault', 'stop', 'kapacitor-3');
   await lab.page.getByRole('button', { name: 'Define on 3 members' }).click();
   const dialog = lab.page.getByRole('dialog', { name: `Define ${id} on members` });
-  await expect(dialog).toContainText('Two of three accepted the script.');
+  await expect(dialog).toContainText('Two of three members accepted the script.');
   await expect(dialog.getByRole('checkbox', { name: 'kapacitor-1' })).toBeDisabled();
   await dialog.getByRole('button', { name: 'Start kapacitor-3' }).click();
   await expect(dialog.getByRole('button', { name: 'Start kapacitor-3' })).toBeHidden({ timeout: 30_000 });

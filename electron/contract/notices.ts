@@ -97,9 +97,9 @@ export const streams = {
   log: { parameter: z.string(), notice: z.array(logLine) },
   observations: { parameter: z.null(), notice: z.array(observationNotice) },
   /**
-   * The lab's history for the last hour, then live changes, as text in the format defined in film.ts. On the app-wide
-   * link (`windowLink`), this stream instead carries the saved history file (`.kapfilm`) that the user opened,
-   * terminated by an empty string.
+   * Streams the last hour of the lab's history and then live changes, in the text format defined in film.ts. On the
+   * app-wide connection (`windowLink`), it instead streams the history file (`.kapfilm`) that the user opened. An empty
+   * string marks the end of that file.
    */
   film: { parameter: z.null(), notice: z.string() },
 } as const;

@@ -70,7 +70,7 @@ function PastFacts(): ReactElement {
     <>
       <span className="flex items-center gap-[5px] text-focus">
         <Icon of={History} size={12} />{' '}
-        {replay.isFilm ? `Saved history, ${behind} before it ends` : `History from ${behind} ago`}
+        {replay.isFilm ? `Saved history, ${behind} from the end` : `History from ${behind} ago`}
       </span>
       {!replay.isFilm && (
         <>
@@ -206,7 +206,7 @@ function clusterFact(host: HostState | null, isShort: boolean): readonly [string
   // If every running member is suspect (for example, two members suspect each other), the count would be zero alive.
   // Show how many are responding instead.
   if (members.every((member) => member.process !== 'running' || member.status === 'suspect'))
-    return [`${sides.flat().length} of ${members.length} responding, all suspected`, 'suspect'];
+    return [`${sides.flat().length} of ${members.length} responding, all marked suspect`, 'suspect'];
   const isUnlisted = host.connection?.lacks.includes('members') === true;
   const alive = `${well} of ${members.length} ${isUnlisted ? 'responding' : 'alive'}`;
   return [

@@ -17,7 +17,7 @@ const graceMs = 2_000;
 
 /**
  * Warns that the connection is lost and the data on screen is stale, or that the lab's folder is gone. Used on screens
- * that have no story line (the one-sentence status).
+ * that have no status sentence.
  */
 export function LostBanner(): ReactElement {
   const isLost = useWorld((world) => world.connection === 'lost');

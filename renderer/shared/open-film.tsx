@@ -15,7 +15,7 @@ export function OpenFilm(button: Pick<ButtonProps, 'look' | 'className'>): React
     else noteFilmRefused(file.name, opened.error);
   };
   return (
-    <FileButton {...button} icon={Film} label="Film to open" accept=".kapfilm" onFile={open}>
+    <FileButton {...button} icon={Film} label="History file to open" accept=".kapfilm" onFile={open}>
       Open film
     </FileButton>
   );

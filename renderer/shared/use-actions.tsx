@@ -238,7 +238,7 @@ function labActions({ ask }: Tools): LabActions {
               icon: Inbox,
               durationMs: shortNoteMs,
             }
-          : { title: 'Alerts now go to their real targets.', icon: Send },
+          : { title: 'Alerts now go to their real destinations.', icon: Send },
       );
     },
     emptyInbox: async () => {
@@ -362,8 +362,8 @@ function linkActions({ host, ask, faultNote }: Tools): LinkActions {
     },
     healCuts: async () => {
       const cut = host().links.flatMap(({ from, to, cut: isCut }) => (isCut ? { from, to } : []));
-      if (await setLinks(cut, null, 'Could not heal the cut.'))
-        showNote({ title: 'The cut is healed.', icon: Undo2, durationMs: shortNoteMs });
+      if (await setLinks(cut, null, 'Could not restore the cut links.'))
+        showNote({ title: 'All cut links are restored.', icon: Undo2, durationMs: shortNoteMs });
     },
     healLink: async (a, b) => {
       if (!(await setLinks(bothWays(a, b), null, unchanged(a, b)))) return;

@@ -1,7 +1,7 @@
 import { narrowBelow, useFrame } from './frame-context.tsx';
 import { session, setPane, useSession } from './session.ts';
 
-/** True if the inspector is open: beside the screen when there is room, otherwise as a drawer. */
+/** True if the inspector is open, either as a side panel (if there is room) or as a drawer. */
 export function useInspectorOpen(): boolean {
   const { isNarrow } = useFrame();
   return useSession((state) => (isNarrow ? state.isDrawerOpen : state.panes[state.screen].isInspectorOpen));

@@ -134,9 +134,9 @@ export function alertSentence(host: HostState, history: History, alert: AlertRec
     case 'pending':
       return ['Not delivered yet. ', ...silentOwners(host, history, alert)];
     case 'lost':
-      return ['Not delivered. None of its owners handled it.'];
+      return ['Not delivered. None of the topic’s owners handled it.'];
     case 'unchanged':
-      return ['Not sent again: the topic already had this alert at the same level, or a newer event for it.'];
+      return ['Not sent again: this alert was already at that level, or a newer event had arrived.'];
     case 'unsent': {
       const handlers = host.topics.find((topic) => topic.topic === alert.topic)?.handlers ?? 0;
       return [
@@ -211,10 +211,7 @@ function earlier(ms: number): string {
   return `${seconds <= 12 ? `${inWords(seconds)} ${seconds === 1 ? 'second' : 'seconds'}` : duration(ms)} earlier`;
 }
 
-/**
- * The owners that did not respond, so that an owner ranked after them has taken over the event or is waiting to take it
- * over.
- */
+/** The owners that did not respond. A lower-ranked owner has taken over the event, or is waiting to do so. */
 export function silentOwnersOf(
   host: HostState,
   alert: AlertRecord,

@@ -102,9 +102,9 @@ function isAsked(host: HostState, name: string): boolean {
 }
 
 /**
- * The owners that currently deliver the topic's alerts, at most one per side of a split. While an owner is unresponsive
- * but not yet declared dead, the owners ranked after it must wait (rule D18). They are included only once they have
- * taken over an event.
+ * The owners that currently deliver the topic's alerts, at most one per side of a split. Lower-ranked owners must wait
+ * for an unresponsive owner until it is declared dead (rule D18). Until then, an owner counts as a sender only after it
+ * has taken over an event.
  */
 function sendersOf(host: HostState, owners: readonly MemberFacts[], arrival: Arrival | null): ReadonlySet<string> {
   const senders = clusterSides(host).sides.flatMap((side) => {

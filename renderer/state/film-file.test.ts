@@ -32,7 +32,7 @@ test('a film that would be too large leaves out probes, then log lines, and says
   let saved = await savedFilm(title, text);
   for (; saved.ok; saved = await savedFilm(title, text, saved.value.file.size - 1)) left.push(saved.value.without);
   expect(left).toEqual([null, 'probes', 'probes and log lines']);
-  expect(saved.error).toBe('The lab’s history is too large to save: it is over 0 MB.');
+  expect(saved.error).toBe('The lab’s history is too large to save (over 0 MB).');
 });
 
 test('other files are refused', async () => {

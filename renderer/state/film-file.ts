@@ -47,7 +47,7 @@ export async function savedFilm(
     const file = await new Response(stream).blob();
     if (file.size <= limitBytes) return ok({ file, without });
   }
-  return err(`The lab’s history is too large to save: it is over ${Math.round(limitBytes / 1_000_000)} MB.`);
+  return err(`The lab’s history is too large to save (over ${Math.round(limitBytes / 1_000_000)} MB).`);
 }
 
 export async function openFilm(file: Blob): Promise<Result<OpenedFilm, string>> {

@@ -77,7 +77,9 @@ const tellers: Readonly<Record<string, Teller>> = {
   'cluster-state': ({ text }) => ({ text: `Is ${text('state')}`, isStrong: true }),
   'member-added': ({ about }) => ({ text: `Adds ${about} to the cluster`, isStrong: true }),
   'member-removed': ({ about }) => ({ text: `Removes ${about} from the cluster`, isStrong: true }),
-  'handler-changed': ({ text }) => ({ text: `Handler ${text('handler')} of ${text('topic')} was ${text('change')}` }),
+  'handler-changed': ({ text }) => ({
+    text: `Handler ${text('handler')} on topic ${text('topic')} was ${text('change')}`,
+  }),
   published: ({ event }) => ({ text: `Publishes ${event}` }),
   'publication-received': ({ event, name }) => ({
     text: `Gets ${event} from ${numberOf(name('from'))}`,

@@ -42,7 +42,7 @@ export function remoteStory(host: HostState, now: number): RemoteStory {
   const gossip = isAlive
     ? ` The others still see ${away.length === 1 ? 'it' : 'them'} as alive, so alerts are still delivered.`
     : '';
-  return { text: `The API on ${names} ${verb} not responded since ${since}.${gossip}`, isWrong: true };
+  return { text: `${names} ${verb} not responded to API requests since ${since}.${gossip}`, isWrong: true };
 }
 
 /**

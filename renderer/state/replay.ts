@@ -215,8 +215,8 @@ export class Replay {
     const isRecorded = this.read.isRecordedAt(at);
     if (this.shown?.past === past && isRecorded === (this.shown.world.host?.lab.status === 'running')) return;
     const { host } = past;
-    // The states in the journal omit the list of commands, so it comes from the live state. The scenario is cleared,
-    // because it can't be resumed while the past is shown.
+    // The journal doesn't record the command list, so take it from the live state. Clear the scenario, because it
+    // can't be resumed while the user is viewing history.
     const commands = this.options.live.getState().host?.commands.filter((command) => command.at <= at) ?? [];
     const status = isRecorded ? host.lab.status : 'stopped';
     const world = { ...past, host: { ...host, commands, scenario: null, lab: { ...host.lab, status } } };

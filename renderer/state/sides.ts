@@ -1,5 +1,5 @@
 /**
- * Determines which members are alive. The map, sidebar, status bar, timeline and story line all use this result. When
+ * Determines which members are alive. The map, sidebar, status bar, timeline and status sentence use this result. When
  * the cluster is split into sides, a member's status ring shows what its own side believes, so a member that is cut off
  * but still running stays green. What the other side believes appears in that side's caption.
  */

@@ -49,12 +49,12 @@ test('never says that a lab is well if it does not answer', () => {
   const { world } = takeStateNotice(emptyWorld, { kind: 'snapshot', seq: 1, state: aHost() }, now);
   const lost = takeLoss(world, now);
   expect(storyText(storyLine(lost, now + 12_000))).toBe(
-    'Connection to the lab lost. Showing data from 12 s ago. The window reconnects automatically.',
+    'Connection to the lab lost. Showing data from 12 s ago. The window will reconnect automatically.',
   );
   const planned = aHost({ lab: { ...aHost().lab, status: 'planned' } });
   const ended = takeStateNotice(lost, { kind: 'snapshot', seq: 1, state: planned }, now + 2_000).world;
   expect(storyText(storyLine(ended, now + 12_000))).toBe(
-    'This lab has stopped. The program that ran it ended 12 s ago, and its members stopped with it.',
+    'This lab has stopped. Its process exited 12 s ago, and its members stopped with it.',
   );
 });
 

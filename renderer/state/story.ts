@@ -1,6 +1,6 @@
 /**
- * The story line: one sentence that says what is happening now, worded so that it can be read aloud to an audience. The
- * first rule that applies wins. The caller passes in the current time.
+ * The status sentence ("story line") says what is happening now, worded so that it can be read aloud to an audience.
+ * The first rule that applies wins. The caller passes in the current time.
  */
 import type { AlertRecord, HostState } from '../../electron/contract/state.ts';
 import { linkFaultKind } from '../../electron/contract/link-faults.ts';
@@ -101,17 +101,17 @@ export function storyLine(
   return allWell(scene);
 }
 
-/** The story line for when the host is not responding. The map then shows the last known state. */
+/** The status sentence for when the host is not responding. The map then shows the last known state. */
 function lost(world: World, now: number): Story {
   const ago = age(now - world.connectionSince);
   return hasEnded(world)
     ? wrong('unknown', [
         strong('This lab has stopped.'),
-        ` The program that ran it ended ${ago} ago, and its members stopped with it.`,
+        ` Its process exited ${ago} ago, and its members stopped with it.`,
       ])
     : wrong('unknown', [
         strong('Connection to the lab lost.'),
-        ` Showing data from ${ago} ago. The window reconnects automatically.`,
+        ` Showing data from ${ago} ago. The window will reconnect automatically.`,
       ]);
 }
 
@@ -158,19 +158,14 @@ function labNotUp({ host, members }: Scene): Story | null {
   return null;
 }
 
-/**
- * Describes a cluster in which no member is running. Without this rule, the story line might show a healthy (green)
- * status.
- */
+/** Describes a cluster in which no member is running. Without this rule, such a cluster might be shown as healthy. */
 function nobodyRuns({ host }: Scene): Story | null {
   if (host.members.some((member) => member.process === 'running' || member.process === 'starting')) return null;
   if (host.members.length === 0) return null;
   return wrong('dead', [strong('No member is running.'), ' Alerts are neither raised nor delivered until one starts.']);
 }
 
-/**
- * If the user has jumped to an alert, the story line describes that alert, regardless of what else has just happened.
- */
+/** If the user has jumped to an alert, describes that alert, whatever else has just happened. */
 function shownAlert(scene: Scene): Story | null {
   const { host, alertKey, now } = scene;
   const alert = host.alerts.find(({ key }) => key === alertKey);
@@ -288,7 +283,7 @@ function silence(members: readonly MemberFacts[], wait: Waiting): readonly Story
   return [strong(first.name), hasStopped ? ' has stopped responding. ' : ' has not delivered the alert yet. '];
 }
 
-/** A takeover stays in the story line for ten seconds, even if the owner it replaced is still suspect or dead. */
+/** A takeover stays in the status sentence for ten seconds, even if the owner it replaced is still suspect or dead. */
 function takenOver({ host, now }: Scene): Story | null {
   const since = now - justMs;
   const taken = host.alerts.find(
@@ -350,7 +345,7 @@ function befallen(members: readonly MemberFacts[], badge: Badge): readonly Story
  */
 const namesOnlySome: ReadonlySet<(scene: Scene) => Story | null> = new Set([suspicion, unnoticed, gone]);
 
-/** Extends the story line to mention any members that are down but not yet named in it. */
+/** Extends the status sentence to mention any members that are down but not yet named in it. */
 function withOthersGone(story: Story, { members }: Scene): Story {
   const said = new Set(storyText(story).split(/[ ,.]+/));
   const others = members.filter((member) => member.badge !== null && !said.has(member.name));

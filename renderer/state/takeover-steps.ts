@@ -56,7 +56,7 @@ export function takeoverSteps(
     const before = listed(wait.before.map(numberOf));
     steps.push({
       at: wait.until,
-      text: `${number} delivers the alert, unless ${before} gets there first`,
+      text: `${number} delivers the alert, unless ${before} ${wait.before.length === 1 ? 'gets' : 'get'} there first`,
       look: 'ahead',
     });
   }

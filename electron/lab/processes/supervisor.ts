@@ -127,7 +127,7 @@ export class Supervisor {
     return ok(undefined);
   }
 
-  /** Sends a message to a bundled member. It is dropped if the channel is closed. */
+  /** Sends a message over a member's private channel. Does nothing if there is no open channel. */
   send(name: string, message: ToMember): void {
     const entry = this.table.get(name);
     if (entry?.child) platform.send({ process: entry.child, hasChannel: entry.spec.hasChannel }, message);

@@ -61,7 +61,7 @@ export interface OperationError {
   readonly message: string;
 }
 
-/** Responds with the operation's error, or with what `show` makes of its value (default: 204 No Content). */
+/** On failure, responds with the error. On success, responds with `show(value)` (default: 204 No Content). */
 export function replyOf<T>(
   result: Result<T, OperationError>,
   show: (value: T) => PlainReply = () => noContent,

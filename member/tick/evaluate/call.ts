@@ -69,7 +69,7 @@ function callMember(
     return property && setProperty(caller, object, property, args);
   }
   const dynamic = scope.dynamicMethod(name);
-  // The errors of a dynamic method (`@name()`) don't include the position in the script.
+  // Errors from a dynamic method (`@name()`) don't include a script position.
   return dynamic && caller.settle(dynamic.apply(object, args, { ...caller.call, fail: (failure) => ({ failure }) }));
 }
 
@@ -148,7 +148,7 @@ class Caller {
     return this.refusal(`error calling func ${goQuote(this.node.name)} on obj ${target}: ${message}`);
   }
 
-  /** Returns the arguments if they have passed their type check. Otherwise throws the error as a panic. */
+  /** Returns the arguments if their types are correct. Otherwise throws an error that mimics a Go panic. */
   checked<T>(plain: Result<T, string>): T {
     if (plain.ok) return plain.value;
     throw this.panic(plain.error);

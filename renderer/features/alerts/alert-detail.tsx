@@ -74,7 +74,7 @@ function ShowMoment({ alert }: { readonly alert: AlertRecord }): ReactElement {
       look="ghost"
       icon={History}
       isOff={!isKept}
-      title={isKept ? undefined : 'The timeline goes back one hour.'}
+      title={isKept ? undefined : 'The timeline only covers the last hour.'}
       onClick={show}
     >
       Show this moment

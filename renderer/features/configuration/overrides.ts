@@ -52,7 +52,7 @@ export function useTakeBack(member: string): (override: ShownOverride) => Promis
       showNote({ title: `${title} has been reset to the value in the file.`, icon: Undo2, durationMs: 4_000 });
       return;
     }
-    const text = 'The member still uses the changed value.';
+    const text = 'The member is still using the override.';
     showNote({
       title: `Could not reset ${title}.`,
       original: answer.error.message,

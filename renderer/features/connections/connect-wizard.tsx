@@ -229,7 +229,8 @@ function SecretsNote({ draft }: { readonly draft: Draft }): ReactNode {
   return (
     <span className="flex items-center gap-2 text-xs text-ink-3">
       <Icon of={KeyRound} size={14} />
-      Secrets are saved in this computer’s key store. Without a key store, you must re-enter them after a restart.
+      Secrets are saved in this computer’s key store. If it has none, you’ll need to re-enter them after restarting the
+      app.
     </span>
   );
 }

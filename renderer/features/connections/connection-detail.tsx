@@ -263,7 +263,7 @@ function Behaviour({ settings }: DetailProps): ReactElement {
       </div>
       <p className="flex items-center gap-2 text-xs text-ink-3">
         {logins[login]} {ca !== null && 'Private CA.'}{' '}
-        {tunnel === null ? 'Direct connection.' : `Through the SSH host ${tunnel.host}.`}
+        {tunnel === null ? 'Direct connection.' : `SSH tunnel via ${tunnel.host}.`}
         <span className="ml-auto flex items-center gap-2">
           {isRemoving && <span>Saved secrets will be deleted too.</span>}
           <Button

@@ -34,7 +34,7 @@ export function CopyCards({ from, into, onInto }: CopyCardsProps): ReactElement 
       <Icon of={ArrowRight} size={15} className="text-ink-3" />
       <Card
         title={lab?.name ?? 'A new lab'}
-        text={lab === undefined ? 'It will run on this computer' : `Existing lab, ${counted(lab.members, 'member')}`}
+        text={lab === undefined ? 'Will run on this computer' : `Existing lab, ${counted(lab.members, 'member')}`}
         className="bg-sunken shadow-line-ctl outline-focus has-focus-visible:outline-2"
       >
         <Icon of={ChevronsUpDown} size={14} className="text-ink-2" />

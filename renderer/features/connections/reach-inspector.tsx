@@ -54,7 +54,7 @@ export function ReachInspector({ host, reach, now, onClose }: ReachInspectorProp
         <p className="mono break-all text-ink-3">{url}</p>
       </Section>
       {report !== null && (
-        <Section title="What was tried" note={<CopyButton label="Copy report" text={reportText(report)} />}>
+        <Section title="Connection checks" note={<CopyButton label="Copy report" text={reportText(report)} />}>
           <StepTable report={report} />
           {report.cause !== null && <p className="mt-2 text-ink-2">{report.cause}</p>}
         </Section>

@@ -78,7 +78,7 @@ function ImportDialog({ added, skipped, onClose }: Preview & { readonly onClose:
     <Dialog label="Import connections" isOpen onClose={onClose} foot={foot}>
       <div className="flex flex-col gap-3 overflow-y-auto px-[22px] pb-4 text-ink-2">
         {added.length === 0 ? (
-          <p>The file has no new connections.</p>
+          <p>The file contains no new connections.</p>
         ) : (
           <ul aria-label="New connections" className="flex flex-col gap-2 pt-px">
             {added.map((settings) => (

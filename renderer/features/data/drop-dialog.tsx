@@ -39,7 +39,7 @@ export function DropDialog({
         <>
           <span className="flex items-center gap-1 text-xs text-ink-2">
             <CopyButton label="Copy statements" text={creates} />
-            Copy statements that recreate them
+            Copy statements to recreate them
           </span>
           <span className="ml-auto" />
           <Button onClick={onClose}>Cancel</Button>

@@ -51,10 +51,10 @@ function NoGenerator(): ReactElement {
 }
 
 const sentences: Readonly<Record<Shape, string>> = {
-  steady: 'Normal CPU use, well below all thresholds.',
-  spike: 'High CPU use for a minute. Raises an alert.',
+  steady: 'Normal CPU usage, well below all thresholds.',
+  spike: 'High CPU usage for a minute. Raises an alert.',
   gap: 'No data for 45 seconds, as if the host were down.',
-  flapping: 'Alternates between high and normal CPU use until stopped.',
+  flapping: 'Alternates between high and normal CPU usage until stopped.',
 };
 
 function FirstShape(): ReactElement {
@@ -201,7 +201,7 @@ function TimeAxis({ second }: { readonly second: number }): ReactElement {
       <span role="columnheader">Shape</span>
       <span
         role="columnheader"
-        aria-label="CPU usage, last 5 minutes and the next minute"
+        aria-label="CPU usage for the last 5 minutes and the next minute"
         className="num @container relative h-4"
       >
         {minutes.map((at) => (

@@ -42,7 +42,7 @@ export function HostPlot({ host, writing, second, limit, alerts, onPlan }: HostP
     <div ref={place} className="relative h-full min-w-0 self-stretch">
       <svg
         role="img"
-        aria-label={`CPU usage on ${host.host}, last 5 minutes and the next minute`}
+        aria-label={`CPU usage on ${host.host} for the last 5 minutes and the next minute`}
         width={width}
         height={height}
         className="absolute inset-0"

@@ -175,7 +175,7 @@ function notesOf(lines: readonly CheckedLine[], pace: Pace): ReadonlyMap<number,
     lines.map(({ number, problem, hasTime }, index) => {
       if (problem !== null) return [number, { text: 'not sent', tone: 'bad' }];
       const when = pace === 'all' || index === 0 ? 'now' : `in ${index} s`;
-      return [number, { text: hasTime ? `${when}, with its own timestamp` : when }];
+      return [number, { text: hasTime ? `${when}, using the line’s timestamp` : when }];
     }),
   );
 }

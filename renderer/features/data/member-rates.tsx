@@ -134,7 +134,7 @@ const facts = [
   ['Database', 'telegraf.autogen'],
   ['Measurement', 'cpu'],
   ['Every', '1 s'],
-  ['Series', `${pointsPerSecond}, five per host`],
+  ['Series', `${pointsPerSecond} (5 per host)`],
 ] as const;
 
 export function WrittenAs(): ReactElement {

@@ -38,7 +38,7 @@ export function differenceText({ kind, texts }: ComparedItem, odd: string, like:
   const alike = Object.keys(texts).filter((member) => texts[member] === texts[like]);
   const others = alike.length > 3 ? `${like} and ${alike.length - 1} others` : listed(alike);
   const have = alike.length === 1 ? 'has' : 'have';
-  const effect = kind === 'task' ? ' The same data may raise different alerts.' : '';
+  const effect = kind === 'task' ? ' They may raise different alerts for the same data.' : '';
   return texts[odd] === null
     ? `This ${kind} is missing on ${odd}. ${others} ${have} the version shown below.`
     : `${odd} has the lines marked −, and ${others} ${have} the lines marked +.${effect}`;

@@ -57,7 +57,7 @@ export function useAlign(compareAgain: () => Promise<void>): Align {
         const answer = await bridge.request('align.run', { member, like, only, ...confirmed });
         const error = errorOf(answer);
         if (error === null) continue;
-        showNote({ title: `${member} still has its own version.`, original: error, icon: CircleX, tone: 'bad' });
+        showNote({ title: `Could not sync ${member}.`, original: error, icon: CircleX, tone: 'bad' });
         break;
       }
       readAgain();

@@ -82,7 +82,7 @@ function DeliveryFact({
 function InboxActions({ isEmpty }: { readonly isEmpty: boolean }): ReactElement {
   const actions = useActions();
   const { isBundled, keepsAlerts, catchesAlerts } = useHost((host) => host.lab.plan);
-  const label = 'Send all alerts from this lab here instead';
+  const label = 'Redirect this lab’s alerts to the inbox';
   const why = !isBundled
     ? 'This lab runs a custom kapacitord, which always sends to the real targets.'
     : keepsAlerts

@@ -131,7 +131,7 @@ export function LogsPane(): ReactElement {
   const shown = filtered.of(lines, { ...filter, member });
   if (lines.length === 0) {
     return (
-      <EmptyPanel icon={ScrollText} title={isRead ? 'No lines yet' : 'Reading the logs'}>
+      <EmptyPanel icon={ScrollText} title={isRead ? 'No logs yet' : 'Reading the logs'}>
         {isRead ? 'Log messages from the members appear here.' : null}
       </EmptyPanel>
     );

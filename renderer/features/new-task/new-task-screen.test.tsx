@@ -40,7 +40,7 @@ test('is defined on all members, with a name that is free', async () => {
   const lab = await newTask();
   type('spinbutton', 'warning threshold', '20');
   type('textbox', 'Task name', 'cpu high');
-  expect(screen.getByText('Use letters, digits, -, . and _.')).toBeTruthy();
+  expect(screen.getByText('Use only letters, digits, hyphens, dots and underscores.')).toBeTruthy();
   type('textbox', 'Task name', 'cpu_high');
   expect(screen.getByText('There is already a task named cpu_high.')).toBeTruthy();
   type('textbox', 'Task name', 'idle');

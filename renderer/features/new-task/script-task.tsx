@@ -68,7 +68,7 @@ export function ScriptTask({ task }: { readonly task: NewTask }): ReactElement {
           label={`TICKscript of ${name}`}
           value={script}
           onChange={(own) => changeNewTask({ own })}
-          placeholder="Start with stream or batch. Ctrl Space shows suggestions."
+          placeholder="Start with “stream” or “batch”. Press Ctrl Space for suggestions."
           className="flex-1 bg-sunken"
         />
         <TryPanel script={script} type={null} task={name} dbrps={dbrps} />

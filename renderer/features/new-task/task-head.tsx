@@ -21,7 +21,7 @@ export function useNameProblem({ changes }: NewTask, name: string): string | nul
   const [member = null] = useAnswering();
   const { value } = useLive(member, taskNamesPath, taskNames);
   const isTaken = useMemo(() => value?.tasks.some(({ id }) => id === name) === true, [value, name]);
-  if (!/^[\w.-]+$/.test(name)) return 'Use letters, digits, -, . and _.';
+  if (!/^[\w.-]+$/.test(name)) return 'Use only letters, digits, hyphens, dots and underscores.';
   return isTaken && name !== changes ? `There is already a task named ${name}.` : null;
 }
 

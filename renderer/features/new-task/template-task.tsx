@@ -178,7 +178,7 @@ function missingSentence(rows: readonly TemplateRow[], hasName: boolean): readon
     return [`${others.length + 1} values are missing. The first is `, { strong: first.name }, about];
   }
   if (wrong !== undefined) return ['The value of ', { strong: wrong.name }, ' can’t be used.'];
-  return [hasName ? 'The task is ready to be defined.' : 'The task needs a name.'];
+  return [hasName ? 'You can now define the task.' : 'The task needs a name.'];
 }
 
 interface VariablesProps {

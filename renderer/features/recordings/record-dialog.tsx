@@ -148,10 +148,10 @@ export function RecordDialog(props: RecordDialogProps): ReactElement {
         {kind === 'stream' ? (
           <div className="grid grid-cols-2 gap-3">
             <SelectField
-              label="Points received by"
+              label="Task to record"
               value={task}
               options={streams.map((value) => ({ value, name: value }))}
-              hint={streams.length === 0 ? 'This member has no stream task.' : undefined}
+              hint={streams.length === 0 ? 'This member has no stream tasks.' : undefined}
               onChange={(wanted) => set({ task: wanted })}
             />
             <SelectField

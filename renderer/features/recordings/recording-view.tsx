@@ -98,7 +98,7 @@ export function RecordingView({ recorded }: { readonly recorded: Recorded }): Re
         ) : tasks === null ? (
           <LoadingPanel what={`Reading tasks from ${member}`} />
         ) : tasks.length === 0 ? (
-          <EmptyPanel icon={FileCode2} title={`${member} has no ${type} task`}>
+          <EmptyPanel icon={FileCode2} title={`${member} has no ${type} tasks`}>
             {type === 'batch'
               ? 'This recording contains the results of a query, which only batch tasks read.'
               : 'This recording contains a stream of points, which only stream tasks read.'}

@@ -103,7 +103,7 @@ test('says which tasks a recording needs, if the member has none', async () => {
   const lab = await recordings();
   await lab.user.click(screen.getByRole('option', { name: /^Disk of db-01/ }));
   await lab.pass(600);
-  expect(screen.getByText('kapacitor-3 has no batch task')).toBeTruthy();
+  expect(screen.getByText('kapacitor-3 has no batch tasks')).toBeTruthy();
 });
 
 test('says that nobody is notified if a script fires without a topic or handler', async () => {

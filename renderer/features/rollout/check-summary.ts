@@ -8,7 +8,7 @@ export interface CheckLine {
 
 const passed = {
   script: 'All scripts compile',
-  database: 'The cluster already uses all required databases',
+  database: 'All required databases are already in use on the cluster',
 };
 
 function problemOf(id: string, { of, result }: RolloutCheck): string {

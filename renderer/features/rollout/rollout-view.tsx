@@ -72,7 +72,9 @@ function Compare(): ReactElement {
             ]}
             onChange={(value) => setLab(value === '' ? null : value)}
           />
-          {!canChange && <p className="text-xs text-ink-3">{name} is read-only. You can compare, but not roll out.</p>}
+          {!canChange && (
+            <p className="text-xs text-ink-3">{name} is read-only. You can compare changes but not roll them out.</p>
+          )}
           {canChange && away !== null && (
             <p className="text-xs text-suspect">{away} is not responding, so nothing can be rolled out.</p>
           )}

@@ -24,7 +24,7 @@ export function ScenariosScreen(): ReactElement {
     <>
       <ScreenHeader
         title="Scenarios"
-        facts={<Fact>{counted(scenarios.length, 'scenario')}, run with real processes</Fact>}
+        facts={<Fact>{counted(scenarios.length, 'scenario')} using real processes</Fact>}
       />
       <div data-region="canvas" className="min-h-0 flex-1 overflow-y-auto p-5">
         {scenarios.length === 0 ? (

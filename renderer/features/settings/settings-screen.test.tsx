@@ -11,7 +11,7 @@ test('lists the saved connections, and opens one for editing', async () => {
   expect(screen.getByRole('dialog').textContent).toContain('prod-eu');
 });
 
-test('without "Offer undo instead of confirmation", a lab asks before it disables a task, but not before a reload', async () => {
+test('without "Offer undo instead of asking for confirmation", a lab asks before it disables a task, but not before a reload', async () => {
   const { user, pass, host, tabs, asked } = await renderLab('topology', { screen: 'settings' });
   const [tab] = tabs.store.getState().tabs;
   if (tab === undefined) throw new Error('the window has no tab');
@@ -23,7 +23,7 @@ test('without "Offer undo instead of confirmation", a lab asks before it disable
   };
   const sent = (): number => asked().filter((name) => name === 'api.change').length;
   await change('disabled');
-  await user.click(screen.getByRole('switch', { name: 'Offer undo instead of confirmation' }));
+  await user.click(screen.getByRole('switch', { name: 'Offer undo instead of asking for confirmation' }));
   await change('disabled', 'enabled');
   expect(sent()).toBe(3);
   await change('disabled');

@@ -63,7 +63,7 @@ export function SettingsScreen(): ReactElement {
           <nav aria-label="Settings" className="flex w-42 shrink-0 flex-col gap-0.5 border-r border-line-1 p-2">
             <PartLink icon={Palette} name="Appearance" onClick={() => show('Appearance')} />
             <PartLink icon={Clock} name="Time" onClick={() => show('Time')} />
-            <PartLink icon={Undo2} name="Asking first" onClick={() => show('Asking first')} />
+            <PartLink icon={Undo2} name="Confirmations" onClick={() => show('Confirmations')} />
             <PartLink icon={FlaskConical} name="Labs" onClick={() => show('Labs')} />
             <PartLink icon={Plug} name="Connections" onClick={() => show('Connections')} />
             <PartLink icon={Keyboard} name="Keyboard" onClick={() => show('Keyboard')} />
@@ -229,13 +229,13 @@ function Times(): ReactElement {
 function AskingFirst(): ReactElement {
   const prefersUndo = useSession((state) => state.prefersUndo);
   return (
-    <Part name="Asking first">
+    <Part name="Confirmations">
       <Line
-        title="Offer undo instead of confirmation"
+        title="Offer undo instead of asking for confirmation"
         text="Skips confirmation when you disable or delete a task, template or handler. You have 10 s to undo. Changes in production still need confirmation."
       >
         <SwitchButton
-          label="Offer undo instead of confirmation"
+          label="Offer undo instead of asking for confirmation"
           on={prefersUndo}
           onChange={(on) => session.setState({ prefersUndo: on })}
         />

@@ -119,7 +119,7 @@ test('after a failure, only the member that failed is asked again', async () => 
   click('Define on 3 members');
   await lab.pass(100);
   const dialog = screen.getByRole('dialog', { hidden: true });
-  expect(dialog.textContent).toContain('Two of three accepted the script. The other one was not changed.');
+  expect(dialog.textContent).toContain('Two of three members accepted the script. The other one was not changed.');
   expect(dialog.textContent).toContain('kapacitor-3 has crashed. Start it, then try again.');
   fireEvent.click(within(dialog).getByText('Start kapacitor-3'));
   await lab.pass(100);
@@ -175,7 +175,7 @@ test('explains why a filter drops points', async () => {
 test('a new task can start from a template', async () => {
   await tasks();
   const draft = renderHook(useNewTask).result;
-  fireEvent.keyDown(screen.getByLabelText('Other ways to start'), { key: 'Enter' });
+  fireEvent.keyDown(screen.getByLabelText('Other ways to create a task'), { key: 'Enter' });
   click('From a template');
   expect(draft.current).toMatchObject({ isShown: true, from: 'template' });
   cleanup();

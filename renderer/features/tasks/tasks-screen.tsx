@@ -111,14 +111,14 @@ function NewTaskButton(): ReactElement {
         New task
       </Button>
       <ButtonMenu
-        label="Other ways to start"
+        label="Other ways to create a task"
         groups={[starts.map(([from, name]) => ({ name, run: () => openNewTask({ from }) }))]}
         trigger={
           <Button
             bare
             icon={ChevronDown}
-            aria-label="Other ways to start"
-            title="Other ways to start"
+            aria-label="Other ways to create a task"
+            title="Other ways to create a task"
             className="-ml-px rounded-l-none"
           />
         }

@@ -127,7 +127,7 @@ function TypedField({
 const mistakes: Readonly<Partial<Record<FormField['shape'], string>>> = {
   duration: 'Must be a duration such as 30s or 5m.',
   number: 'Must be a whole number.',
-  json: 'Must be JSON.',
+  json: 'Must be valid JSON.',
   map: 'Enter one name and value per line, such as Accept: text/plain.',
 };
 

@@ -57,7 +57,7 @@ function nextStep(host: HostState, member: HostState['members'][number], topic: 
   const { status } = memberFacts(host, member);
   const stays = 'Your changes have been kept.';
   if (process === 'running' && status === 'alive')
-    return `${name}, which owns ${topic}, is back up. Try again. ${stays}`;
+    return `${name}, an owner of ${topic}, is back up. Try again. ${stays}`;
   if (process === 'running' || process === 'starting')
     return `${name} owns ${topic}, but the others don't see it as alive yet. ${stays}`;
   const since = age(now - processSince);

@@ -123,7 +123,7 @@ function useTest(handler: HandlerSpec): {
   return { outcome, send };
 }
 
-const notOurs = 'This member cannot test a single handler. InfluxData’s Kapacitor does not support this.';
+const notOurs = 'This member runs InfluxData’s Kapacitor, which can’t test individual handlers.';
 
 /**
  * Only Kapacitor Lab's members have the API route for testing a handler. They report a missing handler as `unknown
@@ -163,7 +163,7 @@ function OutcomeLine({ outcome, handler }: { readonly outcome: Outcome; readonly
           </div>
           <div className="flex items-center gap-1.5 text-xs text-ink-2">
             <Icon of={Inbox} size={14} />
-            This lab’s handlers send to its inbox.
+            Handlers in this lab deliver to the lab’s inbox.
             <Button look="ghost" className="ml-auto text-xs" onClick={() => goTo('alerts', 'inbox')}>
               Show in inbox
             </Button>

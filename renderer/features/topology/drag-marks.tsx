@@ -79,7 +79,7 @@ function hintOf(drag: Drag, links: readonly LinkFacts[]): string {
   }
   if (drag.kind === 'along') {
     const link = links.find((each) => each.key === drag.link);
-    if (link === undefined || drag.towards === null) return 'Drag to a member to cut the link in that direction';
+    if (link === undefined || drag.towards === null) return 'Drag toward a member to cut the link in that direction';
     return `Cut towards ${numberOf(drag.towards === 'there' ? link.b : link.a)}`;
   }
   return drag.isFar ? `Isolate ${drag.name} from the other members` : `Pull ${drag.name} outward to isolate it`;

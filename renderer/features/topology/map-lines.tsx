@@ -72,8 +72,8 @@ function SingleFeeds({ model: { members, places, spots, isPast } }: { readonly m
 }
 
 /**
- * Draws one data arrow for all members. It ends just before the leftmost member or, in a split, before the first side's
- * area.
+ * Draws one data arrow for all members. It ends just before the leftmost member. During a network partition, it ends
+ * before the area around the first group of members.
  */
 function SharedFeed({ model: { places, members, isPast } }: { readonly model: MapModel }): ReactElement | null {
   const { data, radius, areas, kind, spots } = places;

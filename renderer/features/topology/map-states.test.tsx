@@ -160,7 +160,7 @@ const timeline = () => within(screen.getByRole('img', { name: /^Timeline/ }));
 
 test('the status bar does not say that nobody is alive while the last two members suspect each other', async () => {
   await renderLab('last-two-suspect');
-  expect(screen.getByRole('contentinfo').textContent).toContain('2 of 3 responding, all suspected');
+  expect(screen.getByRole('contentinfo').textContent).toContain('2 of 3 responding, all marked suspect');
 });
 
 test('the timeline marks both members as alone if neither side is larger', async () => {

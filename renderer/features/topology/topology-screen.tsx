@@ -29,8 +29,8 @@ export function TopologyScreen(): ReactElement {
   const { isNarrow } = useFrame();
   const isInspectorOpen = useInspectorOpen();
   const isLow = size !== null && size.height < lowBelow;
-  // When the app is narrow, the inspector is a drawer on top of the map. A drawer takes no width from the map, so it
-  // may open even if the map is shorter than `lowBelow`.
+  // A short map needs its full width, so the inspector is hidden. In a narrow window, the inspector is a drawer that
+  // overlays the map, so it can always open.
   const isInspectorShown = isInspectorOpen && (isNarrow || !isLow);
   return (
     <>

@@ -23,7 +23,7 @@ export function NotesPage({ lab }: { readonly lab: LabHandle }): ReactElement {
   useLayoutEffect(() => followAppearance(document.documentElement), []);
   return (
     <LabProvider handle={lab}>
-      <main aria-label="Speaker's notes" className="relative flex h-full flex-col bg-canvas">
+      <main aria-label="Speaker notes" className="relative flex h-full flex-col bg-canvas">
         <LostBanner />
         <Content />
         <Notes edge="top" />

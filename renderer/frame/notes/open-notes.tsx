@@ -17,6 +17,6 @@ export function openNotes(links: HostLinks, cluster: string): ReactElement {
   });
   // Set `isPresenting`, so that the buttons of a presentation clicker also work in the notes window.
   session.setState({ cluster, isPresenting: true });
-  document.title = "Speaker's notes";
+  document.title = 'Speaker notes';
   return <NotesPage lab={{ bridge, feed }} />;
 }

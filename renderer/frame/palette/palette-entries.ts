@@ -525,7 +525,7 @@ function playerEntries({ title, paused }: ScenarioRun, actions: Actions): readon
     entry('next', 'Next step', () => void actions.scenarioStep('scenario.next')),
     entry('repeat', 'Repeat step', () => void actions.scenarioStep('scenario.repeat')),
     entry('pause', paused ? 'Resume scenario' : 'Pause scenario', () => void actions.pauseScenario(!paused)),
-    entry('notes', "Open speaker's notes", showNotes),
+    entry('notes', 'Open speaker notes', showNotes),
     entry('leave', 'Heal all faults and leave scenario', () => void actions.leaveScenario(true)),
   ];
 }

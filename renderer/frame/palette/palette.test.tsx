@@ -64,7 +64,7 @@ test('suggests what to try when nothing matches', async () => {
   const { user } = await renderLab('topology');
   await user.keyboard('{Control>}k{/Control}');
   await user.keyboard('zzz');
-  expect(palette().textContent).toContain('Nothing matches');
+  expect(palette().textContent).toContain('No matches');
 });
 
 test('before a lab runs, offers to start one', async () => {

@@ -85,7 +85,7 @@ function PaletteBody(): ReactElement {
       </div>
       <Command.List className="max-h-[min(400px,52vh)] overflow-y-auto pt-1.5 pb-2">
         <Command.Empty className="px-[18px] py-6 text-center text-ink-2">
-          Nothing matches. Try a member, a task, a topic or an action.
+          No matches. Try searching for a member, task, topic or action.
         </Command.Empty>
         {groupOrder.map((group) => {
           const rows = found

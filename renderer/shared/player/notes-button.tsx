@@ -26,8 +26,8 @@ export function NotesButton({
       large={isLarge}
       icon={NotebookText}
       iconSize={isLarge ? 19 : 14}
-      aria-label="Open speaker's notes"
-      title="Open speaker's notes in a separate window"
+      aria-label="Open speaker notes"
+      title="Open speaker notes in a separate window"
       {...(className === undefined ? {} : { className })}
       onClick={showNotes}
     />

@@ -179,7 +179,7 @@ function sentence(outcomes: Outcomes): string {
   if (accepted === 0)
     return `${local} ${outcomes.size === 1 ? 'This member did not accept' : 'None of the selected members accepted'} the script.`;
   const others = failed === 1 ? 'The other one was not changed.' : 'The others were not changed.';
-  return `${local} ${capital(inWords(accepted))} of ${inWords(outcomes.size)} accepted the script. ${others}`;
+  return `${local} ${capital(inWords(accepted))} of ${inWords(outcomes.size)} members accepted the script. ${others}`;
 }
 
 interface MemberRowProps {

@@ -16,7 +16,7 @@ export interface Word {
   /** For a call, its argument types. Otherwise, where the name comes from, such as `field of cpu`. */
   readonly detail: string;
   readonly help: Help | undefined;
-  /** True if the name is a call, so it is followed by parentheses. */
+  /** True if the name is followed by parentheses. */
   readonly isCall: boolean;
 }
 

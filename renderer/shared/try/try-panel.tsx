@@ -245,7 +245,7 @@ function Missing({
   if (choice.kind === 'recording' && choice.recording === null)
     return <Note>Choose a recording. You can create one under Recordings.</Note>;
   if (isUnfit) return <Note>This script queries InfluxDB. Record its queries, then try it on the recording.</Note>;
-  if (isEmpty) return <Note>No data has arrived in the last 5 minutes. Paste lines, or use a recording.</Note>;
+  if (isEmpty) return <Note>No data has arrived in the last 5 minutes. Paste line protocol or use a recording.</Note>;
   if (isRefused) return <Note>The script can't run yet.</Note>;
   return <Note>{read.data === null ? 'Reading the data' : 'Running the script'}</Note>;
 }

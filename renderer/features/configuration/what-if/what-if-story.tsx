@@ -30,7 +30,7 @@ export function WhatIfStory({
     changing === null
       ? 'Measuring. This takes about a minute.'
       : changing.process === 'crashed'
-        ? `The lab crashed ${changing.name} on purpose. Waiting for the others to notice and take over the alert.`
+        ? `${changing.name} was crashed on purpose. Waiting for the others to notice and take over the alert.`
         : `${changing.name} is restarting.`;
   return (
     <div
@@ -64,7 +64,7 @@ function sentence(now: Predicted, then: Predicted): ReactNode {
       <b>
         {losses(then)} crashed {members}
       </b>
-      {now.owners !== then.owners && ` instead of ${losses(now)}`}, but could arrive up to{' '}
+      {now.owners !== then.owners && ` instead of ${now.owners < 2 ? 'none' : losses(now)}`}, but could arrive up to{' '}
       <b>{duration(then.latestDeliveryMs)}</b> late
       {now.latestDeliveryMs !== then.latestDeliveryMs && ` instead of ${late(now.latestDeliveryMs)}`}.
     </>
