@@ -349,6 +349,15 @@ describe('a lab with fake members', () => {
     await new Promise((resolve) => squatter.close(resolve));
   }, 40_000);
 
+  test('a new redundancy also reaches a kapacitor.conf that the user has edited', async () => {
+    await lab.start();
+    const file = () => readFileSync(join(dir, 'kapacitor-2', 'kapacitor.conf'), 'utf8');
+    const edited = `${file()}# mine\n`;
+    await lab.applyConfig('kapacitor-2', edited);
+    expect(await lab.setRedundancy(3)).toEqual({ ok: true, value: undefined });
+    expect(file()).toBe(edited.replace('redundancy = 2', 'redundancy = 3'));
+  }, 40_000);
+
   test('refuses an invalid value, or a change to a setting the lab manages, before writing any file', async () => {
     await lab.start();
     const file = readFileSync(join(dir, 'kapacitor-1', 'kapacitor.conf'), 'utf8');

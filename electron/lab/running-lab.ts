@@ -259,13 +259,8 @@ export class RunningLab {
    */
   async setRedundancy(redundancy: number): Promise<Result<void, LabError>> {
     const plan: Plan = { ...this.context.plan, redundancy };
-    await savePlan(plan);
-    this.context.plan = plan;
-    for (const member of plan.members) {
-      const written = await writeMemberFiles(plan, member);
-      if (!written.ok) return failure('invalid-input', written.error);
-    }
-    updateLab(this.context, { plan: planShown(plan) });
+    const changed = await this.changePlan(plan);
+    if (!changed.ok) return changed;
     for (const member of runningMembers(this.context)) {
       await this.context.supervisor.stop(member.name, false);
       const started = await this.start(member);
@@ -286,14 +281,21 @@ export class RunningLab {
    */
   async redirectAlerts(part: Partial<Pick<Plan, 'keepsAlerts' | 'catchesAlerts'>>): Promise<Result<void, LabError>> {
     const plan: Plan = { ...this.context.plan, ...part };
+    const changed = await this.changePlan(plan);
+    if (!changed.ok) return changed;
+    for (const { name } of plan.members)
+      this.context.supervisor.send(name, { kind: 'redirect-alerts', ...alertRedirect(plan) });
+    return ok(undefined);
+  }
+
+  /** The members' files are written first, because an edited file is updated by comparing with the saved plan. */
+  private async changePlan(plan: Plan): Promise<Result<void, LabError>> {
     for (const member of plan.members) {
       const written = await writeMemberFiles(plan, member);
       if (!written.ok) return failure('invalid-input', written.error);
     }
     await savePlan(plan);
     this.context.plan = plan;
-    for (const { name } of plan.members)
-      this.context.supervisor.send(name, { kind: 'redirect-alerts', ...alertRedirect(plan) });
     updateLab(this.context, { plan: planShown(plan) });
     return ok(undefined);
   }
