@@ -53,6 +53,8 @@ const handlers: readonly (readonly [call: Call, options: readonly Call[]])[] = [
   [() => '.pushover()', [(draw) => `.title(${text(draw)})`, (draw) => `.sound(${text(draw)})`]],
   [(draw) => `.mqtt(${text(draw)})`, [(draw) => `.qos(${value.int(draw)})`, () => '.retained(TRUE)']],
   [() => '.talk()', []],
+  [() => '.teams()', [(draw) => `.channelURL(${text(draw)})`]],
+  [() => '.discord()', [(draw) => `.workspace(${text(draw)})`, (draw) => `.embedTitle(${value.template(draw)})`]],
 ];
 
 export function handlerCalls(draw: Draw): readonly string[] {
