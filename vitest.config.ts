@@ -1,6 +1,6 @@
 import { defineConfig } from 'vitest/config';
 
-// A busy machine should not fail tests. Only a test that hangs should hit this timeout.
+// Tests should not fail just because the machine is busy. Only a test that hangs should hit this timeout.
 const testTimeout = 30_000;
 const shared = { testTimeout, setupFiles: process.env['CI'] === undefined ? [] : ['.tools/property-seed.mjs'] };
 

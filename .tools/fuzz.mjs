@@ -4,8 +4,8 @@
 //   node .tools/fuzz.mjs [--minutes 10] [--seed N] [--case N] [--budget-ms 30000]
 //   node .tools/fuzz.mjs --hostile [--minutes 10] [--seed N] [--case N]
 //
-// --hostile sends harmful scripts, templates, lambdas and API bodies to a real member. It must not
-// crash, block for a second, or use more than 500 MB.
+// --hostile sends harmful scripts, templates, lambdas and API bodies to a real member. The member must not crash,
+// block for a second, or use more than 500 MB.
 //
 // The same seed always generates the same cases. --case runs and prints a single one. The exit status is 1 if any
 // problem is found.

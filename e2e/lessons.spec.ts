@@ -1,6 +1,6 @@
 /**
- * Plays every bundled lesson automatically from start to finish, then replays it in the same lab. The delay between
- * topic owners is reduced to one second, which cuts the run time by a third.
+ * Plays every built-in lesson automatically from start to finish, then replays it in the same lab. `delay-per-member`
+ * is reduced to one second, which cuts the run time by a third.
  */
 import { readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';

@@ -1,4 +1,4 @@
-/** Lists, adds and removes members with kapacitorctl, as described in the guide. */
+/** Lists, adds and removes members with kapacitorctl, as described in the Kapacitor Enterprise 1.5 guide. */
 import { expect, test } from '@playwright/test';
 import { until } from '../member/shell/testing/until.ts';
 import { fault, kapacitorctl, startLab, type LabProcess } from './fixtures/lab-process.ts';

@@ -19,8 +19,8 @@ function say(text: string): void {
 }
 
 /**
- * Opens the page without putting a secret on a command line, where any user could read it. On Linux the page needs no
- * secret, because the kernel identifies the caller. Elsewhere, the browser opens a file, readable only by this user,
+ * Opens the page without putting a secret on a command line, where any user could read it. On Linux the URL needs no
+ * token, because the kernel identifies the caller. Elsewhere, the browser opens a file, readable only by this user,
  * that redirects to the link.
  */
 async function openPage({

@@ -1,4 +1,4 @@
-/** The screen shown before a lab is running. It shows the plan with its start button, and then the startup steps. */
+/** The screen shown before a lab is running. It shows what will run and a start button, then the startup steps. */
 import { expect, type Locator, type Page } from '@playwright/test';
 
 export class FirstStart {

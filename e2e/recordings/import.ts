@@ -11,8 +11,8 @@ import { usualTask } from './play/handler-recording.ts';
 import { groupNames, readGroup, writeGroup, type Group } from './packs.ts';
 
 /**
- * This recording is skipped, because it uses a file that shipped with Kapacitor 1.5.4. We use our own file with the
- * same values instead.
+ * This recording is skipped, because it contains Kapacitor 1.5.4's own configuration file, which we don't copy into
+ * this repository. We use a file of our own with the same values instead.
  */
 const notOurs = 'config/stock-file.json';
 

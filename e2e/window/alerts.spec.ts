@@ -1,6 +1,6 @@
 /**
- * Tests that the app shows what happened to an alert, both as a diagram and as text: its deliveries, which member
- * handled it and which was on standby.
+ * Tests that the app shows what happened to an alert, both as a diagram and as text: how many times it was
+ * delivered, which member handled it, and which member was on standby.
  */
 import { expect, test } from '../fixtures/window-test.ts';
 import { taskRuns } from '../fixtures/member-api.ts';

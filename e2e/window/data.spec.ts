@@ -101,7 +101,7 @@ test('lists the subscriptions of an InfluxDB, marks those that hurt, and drops o
     await expect(row(`kapacitor-${removed.id}`)).toContainText('stale');
     await expect(row('stranger')).toContainText('unreachable');
 
-    // The unknown subscription `stranger` may still be in use, so the app leaves it for the user to select.
+    // The unknown subscription `stranger` may still be in use, so the app doesn't preselect it for deletion.
     await expect(page.getByRole('checkbox', { name: 'Drop stranger' })).not.toBeChecked();
     await page.getByRole('checkbox', { name: 'Drop stranger' }).check();
     await page.getByRole('button', { name: 'Drop 3 subscriptions' }).click();

@@ -86,8 +86,8 @@ function lowerPriority(pid: number): void {
 interface HeapSnapshot {
   readonly snapshot: { readonly meta: { readonly node_fields: string[]; readonly node_types: [string[]] } };
   /**
-   * A flat list with one number per entry of `node_fields` for each heap object. An object's first number is its type,
-   * as an index into `node_types[0]`.
+   * All heap objects in one flat list. Each object takes up `node_fields.length` numbers. The first of these is the
+   * object's type, as an index into `node_types[0]`.
    */
   readonly nodes: number[];
 }

@@ -9,7 +9,8 @@ import { expect, test } from '../fixtures/window-test.ts';
 
 const frameCount = 600;
 /**
- * Scroll speeds in pixels per frame. The scroll bar speed covers the whole log, so no line is visible in two frames.
+ * Scroll speeds in pixels per frame. The `scroll bar` speed simulates dragging through the whole log, and is so fast
+ * that each frame shows entirely new lines.
  */
 const speeds = { wheel: 100, 'scroll bar': 3_300 };
 

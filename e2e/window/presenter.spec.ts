@@ -1,5 +1,5 @@
 /**
- * Tests presenting a lesson: showing notes on another screen, advancing with a single key, and cutting links by hand.
+ * Tests presenting a lesson: showing notes in a second window, advancing with a single key, and cutting links by hand.
  */
 import type { Page } from '@playwright/test';
 import { expect, test } from '../fixtures/window-test.ts';

@@ -47,8 +47,8 @@ interface Entry {
   /** The exact event time. Unknown for a record from an earlier run, until a member mentions the event again. */
   timeNs: bigint | undefined;
   /**
-   * True if a member has reported that the event needs no further action. The event may have been handled before this
-   * lab was started.
+   * True if a member has reported that the event needs no further action. There may be no `handled` step for such an
+   * event, for example if it was handled before this lab was started.
    */
   isSettled: boolean;
 }
@@ -107,9 +107,9 @@ export class AlertLog {
 
   /**
    * Call this regularly. It creates a record for each delivery that matches no event reported by a member. It also
-   * marks an event as lost if no owner has handled it within the number of owners × `delayPerMemberMs`, plus a margin.
-   * That wait starts only once all members are running and connected (`isWhole`), because a member that was away may
-   * still deliver its stored events when it returns.
+   * marks an event as lost if no owner has handled it in time. The limit is `delayPerMemberMs` for each owner, plus a
+   * margin. The clock starts only once all members are running and connected (`isWhole`), because a member that was
+   * down or disconnected may still deliver its stored events when it returns.
    */
   tick(now: number, isWhole: boolean): void {
     this.wholeSince = isWhole ? (this.wholeSince ?? now) : null;

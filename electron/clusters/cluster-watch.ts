@@ -29,8 +29,8 @@ const alertsEveryMs = 200;
  */
 const flood = { alerts: 30, everyMs: 500, youngMs: 400 };
 /**
- * How often `onAlerts` is called during a flood of alerts. Within this time, newer alerts push most of the older ones
- * out of the state's alert list, so `onAlerts` never sees those.
+ * How often `onAlerts` is called during a flood of alerts. Most alerts drop off the end of the state's alert list
+ * between two calls, so they are never passed to `onAlerts`.
  */
 const floodedTellMs = 30_000;
 
@@ -184,8 +184,8 @@ export class ClusterWatch {
    */
   private read(watched: Watched): Promise<void> {
     if (!this.options.canAnswer(watched.name)) return Promise.resolve();
-    // If a request is already in progress, wait for it rather than returning at once, because the member's view may not
-    // be available until it finishes.
+    // If a request is already in progress, return its promise, so that the caller still waits for the member's
+    // response.
     watched.reading ??= this.ask(watched).finally(() => {
       watched.reading = null;
     });
@@ -250,7 +250,7 @@ export class ClusterWatch {
     this.options.store.changeRoutinely(...changed.map((value) => ({ part: 'alert' as const, value })));
   }
 
-  /** Each alert changes several times in quick succession, so listeners are notified only every two seconds. */
+  /** Each alert changes several times in quick succession, so listeners are notified at most every two seconds. */
   private tellAlerts(): void {
     const changed = this.options.store.state.alerts.filter(({ key }) => this.untold.has(key));
     if (changed.length > 0) this.options.onAlerts(changed.toReversed());

@@ -83,7 +83,7 @@ export class MemberClient {
   }
 
   removeMember(id: string): Promise<Result<unknown, string>> {
-    // The member first spends up to 10 s flushing its queued alerts.
+    // The timeout is longer because the member first spends up to 10 s flushing its queued alerts.
     return this.call(`/cluster/members/${id}`, { method: 'DELETE', timeoutMs: 20_000 });
   }
 

@@ -57,9 +57,9 @@ export function withObservation(member: LabMember, observation: StampedObservati
       );
     }
     case 'forgotten':
-      // Gossip forgets a dead member after 30 s, but the cluster still lists it. So a member that the app knows by name
-      // stays in `views` until it disappears from the member list. The filter compares by ID, and therefore removes
-      // only members that have no name in the app.
+      // Gossip forgets a dead member after 30 s, but the cluster still lists it. This filter removes only members that
+      // have no name in the app, because only those are stored in `views` under their ID. A named member stays until it
+      // disappears from the cluster's member list.
       return { ...member, views: member.views.filter((view) => view.member !== observation.member) };
     case 'cluster-state':
       return { ...member, clusterState: observation.state, clusterId: observation.clusterId };

@@ -131,8 +131,8 @@ async function logs(
   if (command.isFollowing) {
     await Promise.race([interrupted, client.closed]);
   } else {
-    // Call `snapshot` only to wait for a round trip to the host. By then, the host has started sending the recent log
-    // lines. Wait a little longer for the remaining lines.
+    // The snapshot itself is not needed, but once it arrives, the host has started sending the recent log lines. Wait a
+    // little longer for the rest of them.
     await snapshot(client.bridge);
     await new Promise((resolve) => setTimeout(resolve, 200));
   }

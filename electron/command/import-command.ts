@@ -36,8 +36,8 @@ export async function runImport(command: ImportCommand, surroundings: ClientSurr
   }
   const targets = to === null ? await labMembers(command, surroundings) : ok<Targets>([{ name: to.shown, api: to }]);
   if (!targets.ok) return refuse(targets.error, output);
-  // Secrets are stripped when importing into a lab. A remote member gets them, because it is meant to take over from
-  // the Kapacitor that they come from.
+  // Secrets are stripped when importing into a lab. They are kept when importing into a remote member, because that
+  // member is meant to replace the source Kapacitor.
   const clean = to === null ? withoutSecrets(read.value) : { definitions: read.value, removed: [] };
 
   const items: CopiedItem[] = [];

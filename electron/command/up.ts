@@ -105,7 +105,7 @@ async function supervise(command: UpCommand, folder: LabFolder, surroundings: Up
   page = command.ui === 'browser' ? await openPage(pages, surroundings) : null;
   tellReady(opened.value, page?.newLink() ?? null, output);
   await Promise.race([interrupted, down, abandoned(opened.value, page)]);
-  // The user may have started other labs from the UI. Closing `pages`, the UI's host, stops those too.
+  // The user may have started other labs from the UI. `pages.close()` stops those too.
   await pages.close();
   await page?.close();
   output.event({ event: 'stopped' });

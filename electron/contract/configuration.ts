@@ -56,7 +56,10 @@ export const comparison = z.object({
   unread: z.array(z.object({ member: memberName, reason: z.string() })),
 });
 
-/** The result of changing one item on a member to match another member. If it still differs, `error` says why. */
+/**
+ * The result of changing one item on a member to match another member. If the item still differs, `error`
+ * says why.
+ */
 export const alignedItem = z.object({ kind: itemKind, id: z.string(), error: z.string().nullable() });
 
 /** A setting as written in TOML. A null value means the default. */

@@ -12,8 +12,8 @@ const isOn: Readonly<Record<LinkFaultKind, (settings: LinkSettings) => boolean>>
 };
 
 /**
- * For each kind of fault, the arguments that follow the two member names in `kapacitor-lab fault`. Each begins with a
- * space.
+ * For each kind of fault, the arguments that follow the two member names in `kapacitor-lab fault`. The text begins with
+ * a space unless it is empty.
  */
 const values: Readonly<Record<LinkFaultKind, (settings: LinkSettings) => string>> = {
   cut: () => '',

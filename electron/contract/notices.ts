@@ -73,8 +73,8 @@ export const logLine = z.object({
 
 /**
  * All members' observations of each other, in a single stream. The page uses it to animate the links and to explain why
- * a member is suspected. The format is plain JSON, as defined in base/observation. Observations of alerts and data are
- * not sent, because there may be thousands a second. Alerts are sent as part of the state instead.
+ * a member is suspected. The format is plain JSON, as defined in base/observation. Observations about alerts and data
+ * are not sent, because there may be thousands a second. Alerts are sent as part of the state instead.
  */
 export const observationNotice = z.object({
   member: z.string(),

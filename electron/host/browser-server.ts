@@ -2,8 +2,9 @@
  * Serves the page to a local browser, and connects it to the lab over a WebSocket. The page's files contain no secrets,
  * so they are served to any caller. The WebSocket requires a secret that only the page holds. The secret is not a
  * cookie, because cookies are sent to every port on this computer. The page gets the secret in exchange for the
- * one-time token in a link. On Linux the kernel can also confirm that the caller is the lab's owner. Every request's
- * Host header must match this host exactly. Requests for the secret and the WebSocket must also come from this origin.
+ * one-time token in a link. On Linux, no token is needed if the kernel confirms that the caller is the user who runs
+ * the lab. Every request's Host header must match this host exactly. Requests for the secret and the WebSocket must
+ * also come from this origin.
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { mkdir, readFile } from 'node:fs/promises';

@@ -17,7 +17,8 @@ const controlFile = z.object({
 export type ControlFile = z.infer<typeof controlFile>;
 
 export async function readControlFile(dir: string): Promise<ControlFile | null> {
-  // Ignore the file if another user owns the folder, because it could point to a process that impersonates the lab.
+  // Ignore the file if another user owns the folder, because that user could make the file point to a process that
+  // impersonates the lab.
   return (await foreignFolder(dir)) === null ? parsed(await textOf(labFiles.control(dir))) : null;
 }
 
@@ -60,8 +61,8 @@ export async function claimControlFile(
 }
 
 /**
- * Replaces the control file with the temporary file (`part`), provided it still has the expected contents (`found`). A
- * hard link named after those contents acts as a lock: only the process that creates it may replace the file.
+ * If the control file still has the expected contents (`found`), replaces it with the temporary file (`part`). A hard
+ * link named after those contents acts as a lock: only the process that creates the link may replace the file.
  */
 async function replace(
   file: string,

@@ -20,7 +20,7 @@ export interface TerminalRequest {
   readonly labFolder: string;
   readonly columns: number;
   readonly rows: number;
-  /** The guard is a watchdog process. If the lab dies, it kills the registered shells too. */
+  /** The guard is a watchdog process that kills the registered shells if the lab dies. */
   readonly guard: Pick<GuardLink, 'add' | 'remove'>;
 }
 
@@ -106,8 +106,8 @@ export class Terminals {
 }
 
 /**
- * Signals the shell to exit, and kills it if it ignores the signal. A shell that is busy or still starting may ignore
- * it.
+ * Signals the shell to exit. A shell that is busy or still starting may ignore the signal, so it is killed after a
+ * timeout.
  */
 function hangUp(terminal: Terminal): void {
   terminal.pty.kill();

@@ -1,7 +1,7 @@
 /**
  * Forms a cluster from the running members by asking one member to add the others. Members that were already in the
- * cluster usually find each other again. If all their ports have changed they can't, so they are added again with their
- * new addresses.
+ * cluster usually find each other again. That is impossible if all their ports have changed, in which case they are
+ * re-added with their new addresses.
  */
 import { execFile } from 'node:child_process';
 import { err, ok, type Result } from '../../member/base/result.ts';

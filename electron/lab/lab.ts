@@ -237,7 +237,7 @@ export class Lab {
     );
   }
 
-  /** Changes the redundancy until the lab is stopped. Members that are down apply it when they next start. */
+  /** Saves the new redundancy and restarts the running members. Members that are down apply it when they next start. */
   setRedundancy(redundancy: number): Promise<Result<void, LabError>> {
     if (this.isUp && this.plan.redundancy === redundancy) return Promise.resolve(ok(undefined));
     return this.act(`kapacitor-lab down && kapacitor-lab up --redundancy ${redundancy}`, (running) =>
@@ -310,7 +310,7 @@ export class Lab {
       : healed;
   }
 
-  /** Heals all links, unfreezes frozen members and starts those that are down. Returns the number of faults healed. */
+  /** Heals all links, thaws frozen members and starts members that are down. Returns the number of faults healed. */
   async heal(): Promise<Result<number, LabError>> {
     return this.act('kapacitor-lab fault heal', async (running) => {
       const healed = this.store.state.faults.length;
@@ -365,8 +365,8 @@ export class Lab {
 
   /**
    * Call this before copying definitions from another Kapacitor into this lab. From then on, the lab sends all its
-   * alerts to its own inbox, so that nobody receives an alert twice. Every member must be running, because each one
-   * receives the tasks. `from` is the source, without credentials.
+   * alerts to its own inbox, so that nobody is alerted by both that Kapacitor and the lab. Every member must be
+   * running, because each one receives the tasks. `from` is the source's URL, without credentials.
    */
   async prepareImport(from: string): Promise<Result<ImportTarget, LabError>> {
     return this.act(`kapacitor-lab import --from ${from}`, async (running) => {

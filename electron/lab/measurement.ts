@@ -160,9 +160,9 @@ async function crashFirstOwner(running: RunningLab): Promise<Result<Measurement[
   const topic = store.state.topics.find(({ handlers, owners }) => handlers > 0 && owners.length > 0);
   const ownerNames = topic?.owners.map((id) => store.state.members.find((member) => member.id === id)?.name);
   const [owner, second] = ownerNames ?? [];
-  // Send the test alert from the second owner, to get realistic timing. That owner also publishes every real alert, so
-  // it notices right away that its calls to the first owner fail. If another member sent the test alert, the takeover
-  // would take longer by a quarter of `delay-per-member`.
+  // Send the test alert from the second owner, to get realistic timing. With a real alert, the second owner generates
+  // the event too and sends it to the first owner, so it notices the crash right away. If another member sent the test
+  // alert, the second owner would notice later, and the takeover would take an extra quarter of `delay-per-member`.
   const others = runningMembers(context).filter(({ name }) => name !== owner);
   const sender = others.find(({ name }) => name === second) ?? others[0];
   if (topic === undefined || owner === undefined || sender === undefined)

@@ -1,7 +1,7 @@
 /**
- * Copies the configuration of alert services into a lab, so that the HTTP endpoints and Slack workspaces that copied
- * scripts refer to exist there. No other sections are copied, because the InfluxDB, scraper and autoscaling settings
- * would connect the lab to production.
+ * Copies the configuration of alert services into a lab, because the copied scripts may refer to HTTP endpoints and
+ * Slack workspaces by name. No other sections are copied, because the InfluxDB, scraper and autoscaling settings would
+ * connect the lab to production.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { secretNames } from '../../member/base/hide-passwords.ts';

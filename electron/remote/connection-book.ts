@@ -79,8 +79,8 @@ export class ConnectionBook {
   }
 
   /**
-   * Exports the named connections as the text of a file that can be shared. It never contains secrets, and
-   * notifications are turned off in it, because they are a per-user preference.
+   * Exports the named connections as the text of a shareable file, without secrets. Notifications are a per-user
+   * preference, so they are turned off in the export.
    */
   export(names: readonly string[]): string {
     const chosen = this.connections.filter(({ name }) => names.includes(name));

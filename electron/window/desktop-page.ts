@@ -9,8 +9,8 @@ import { isOurPage } from './wire-ipc.ts';
 
 export class DesktopPage {
   /**
-   * The page that last sent its menu actions or reported that it is ready. The page can't navigate until it has the
-   * full list of labs. `canOpen` is true from then on.
+   * The page that last sent its menu actions or reported that it is ready. `canOpen` becomes true once the page is
+   * ready, meaning that it has the full list of labs and can navigate.
    */
   private page: WebContents | null = null;
   private canOpen = false;

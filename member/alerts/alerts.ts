@@ -8,14 +8,14 @@
  * - In a cluster, one of the owners handles each event in a shared topic. Without faults, the first owner handles it
  *   exactly once, and does not wait for a disk write. With faults, the event is handled at least once unless all owners
  *   fail, and the cause of every duplicate is recorded.
- * - Whatever it has acknowledged survives a crash: acknowledgements and completions are sent only once the data is on
- *   disk.
+ * - Acknowledged data survives a crash: acknowledgements and completions are sent only once the data is on disk.
  *
- * It calculates ranks from the list of members that it is given. It must not depend on gossip, gRPC, handler options or
- * lambdas.
+ * The core ranks each topic's owners using the member list that it is given. It must not depend on gossip, gRPC,
+ * handler options or lambdas.
  *
- * The caller's loop is the same for every core (`base/core.ts`). A synced `persist` delays only the outputs after it in
- * the same step. So handlers start before the data is on disk, and acknowledgements are sent afterwards.
+ * The caller's loop is the same for every core (`base/core.ts`). A `persist` with durability `sync` delays only the
+ * outputs that follow it in the same step. This lets handlers start before the data is on disk, while acknowledgements
+ * wait for the write.
  *
  * ```js
  * const alerts = createAlerts(options, {});

@@ -82,8 +82,8 @@ export function bringsNoChange(state: AlertsState, pending: Pending): boolean {
 }
 
 /**
- * Why to drop an event from a `stateChangesOnly` node: it is older than the last event with the same ID and group
- * (`late`), or it repeats that event's level (`no-change`). Null if it must be sent (rule D16).
+ * The reason for dropping an event from a `stateChangesOnly` node: the event is older than the last one with the same
+ * ID and group (`late`), or it repeats the last one's level (`no-change`). Null if the event must be sent (rule D16).
  */
 function staleOutcome(state: AlertsState, topic: Topic, pending: Pending): 'late' | 'no-change' | null {
   const { publication, key, told } = pending;
@@ -231,7 +231,7 @@ export function receiveCompletion(
   const pending = state.pending.get(key);
   const known = state.completed.get(key);
   const isNewer = register !== null && mergeRegister(state, out, topic, register.event, fromWireRegister(register));
-  // If this member has begun to handle the event, it has already counted it.
+  // An event that this member has begun to handle is already included in the topic's `collected` count.
   const isNew = pending === undefined ? isNewer && known === undefined : pending.phase !== 'handling';
   const counted = state.topics.get(topic);
   if (isNew && completion.outcome === 'handled' && counted !== undefined) counted.collected++;
@@ -244,8 +244,8 @@ export function receiveCompletion(
   if (pending === undefined && !completion.owners.includes(self) && !currentOwners(state, topic).includes(self)) return;
   const ref = eventRef(key, { ...completion, timeNs: BigInt(completion.timeNs) });
   out.observe({ kind: 'completion-received', ...ref, by: completion.by });
-  // Another member has completed the event. If this member has already begun to send it, it must still finish and
-  // report its own completion. The two completions then show that the event was delivered twice.
+  // Another member has completed the event. If sending has already begun here, this member must still finish and report
+  // its own completion. The two completions then show that the event was delivered twice.
   if (pending?.phase === 'handling' && pending.hasStarted) return;
   if (pending !== undefined) {
     removePending(state, out, pending);

@@ -10,8 +10,8 @@ import type { AlertsState, Register, Topic } from './state.ts';
 import { dropOtherGroups, uncount } from './topics.ts';
 
 /**
- * How often memory use is checked, as a fraction of the limit: a check runs whenever the states have grown by this
- * much. If the limit is exceeded, states are evicted until the same fraction is free.
+ * A fraction of the memory limit. Memory use is checked each time the event states have grown by this much. If they
+ * exceed the limit, states are evicted until this much is free.
  */
 const slack = 0.1;
 

@@ -185,9 +185,9 @@ function forward(
 }
 
 /**
- * If this member has acknowledged an event as an owner, the event is queued even if the queue is full. Such events stay
- * pending until every handler has made an attempt, and are limited by their total size instead (rule D18). Other events
- * are rejected when the queue is full, as in Kapacitor 1.5.4.
+ * An event that this member owns and has acknowledged is queued even if the queue is full. Such events stay pending
+ * until every handler has made an attempt, and are limited by their total size instead (rule D18). Other events are
+ * rejected when the queue is full, as in Kapacitor 1.5.4.
  */
 function enqueue(context: HandlingContext, runtime: HandlerRuntime, item: QueuedEvent): void {
   const isKept = item.work !== null || item.retry !== null;

@@ -2,8 +2,9 @@ import { ownOf } from '../base/own-members.ts';
 
 /**
  * Suppresses a category of alerts for certain tags (`.inhibit`, `.category`). Each member keeps one list of inhibitors
- * for all its tasks, and never stores the list or sends it to peers. A member never publishes an event that it
- * inhibits. So if another member raises the same event uninhibited, that copy is still handled (rule D23).
+ * for all its tasks, and never stores the list or sends it to peers. Inhibiting an event only stops this member from
+ * publishing it. If another member raises the same event and does not inhibit it, the event is still handled (rule
+ * D23).
  */
 export interface Inhibitor {
   readonly category: string;

@@ -32,8 +32,8 @@ export function followMembers(context: HandlingContext, view: MembersView): void
   for (const { id, status } of view.members) {
     if (id === state.options.self) continue;
     const peer = state.peers.get(id) ?? addPeer(state, id);
-    // Record the time at which the peer went away. Skip this right after startup, when its status comes from the store
-    // and may be stale.
+    // Record when the peer went away, except right after startup, when the peer's status comes from the store and may
+    // be stale.
     if (!isGone(status)) peer.goneMs = null;
     else if (before.isInitialized && !wasGone.has(id)) {
       peer.goneMs = state.nowMs;

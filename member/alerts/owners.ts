@@ -34,7 +34,10 @@ export function ownersOf(topic: string, members: readonly MemberId[], redundancy
   return hashed.slice(0, count).map(({ id, hash }, rank) => ({ id, rank, hash }));
 }
 
-/** The topic's owners among the members that may own topics (rule D20). If no member may yet, all are candidates. */
+/**
+ * Chooses the topic's owners from the members that are allowed to own topics (rule D20). If there are no such members
+ * yet, all members are candidates.
+ */
 export function ownersIn({ members, redundancy }: MembersView, topic: string): readonly RankedOwner[] {
   const able = members.filter(({ mayOwn }) => mayOwn);
   const candidates = (able.length > 0 ? able : members).map(({ id }) => id);

@@ -47,8 +47,8 @@ export function receiveCopy(context: HandlingContext, copy: EventCopy, from: Mem
 }
 
 /**
- * Accepts this member's own events for topics that it also owns. Each event waits in the outbox until the member has
- * room for another pending event.
+ * Accepts the events that this member has published to topics it owns. Each event waits in the outbox until the member
+ * has room for another pending event.
  */
 export function receiveOwn(context: HandlingContext): void {
   const { state, out } = context;

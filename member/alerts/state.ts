@@ -58,8 +58,8 @@ export interface AlertsState {
   readonly pendingChanges: Map<string, Set<Pending>>;
   pendingBytes: number;
   /**
-   * Events that another member asked about before this member had received them, each with the time it asked. The
-   * member that asked may have handled the event since.
+   * Events that another member asked about before this member had received them, each with the time of the request. The
+   * other member may have handled the event since then.
    */
   readonly disclaimed: Map<string, Millis>;
   readonly completed: Map<string, Completion>;
@@ -126,7 +126,10 @@ export interface Register extends EventState {
   readonly key: string;
   readonly previousLevel: Level;
   readonly updatedWallMs: number;
-  /** The event's measurement and group, as one string. Null if it was handled locally or by an older version. */
+  /**
+   * The event's measurement and group, as one string. Null if the event was handled without involving the topic's
+   * owners, or by a member running an older version.
+   */
   readonly group: string | null;
   /**
    * The last time that this member handled a fresh event (not a late or reprocessed one) with this level. Null if

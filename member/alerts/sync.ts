@@ -1,9 +1,8 @@
 /**
- * Anti-entropy (rule D23). Each member fetches the data that it lacks from every other member: at every full-sync
- * interval, when a member joins or returns, and when the owners change. Members compare hashes instead of data. For
- * each topic, one hash covers its registers (the state of each event ID). The keys of completed events are grouped by
- * minute, with one hash per group. Responses are limited to 1 MiB. Since every member does this, all end up with the
- * same data.
+ * Anti-entropy (rule D23). Each member fetches the data that it lacks from every other member, so they all end up with
+ * the same data. A sync runs at every full-sync interval, when a member joins or returns, and when the owners change.
+ * Members compare hashes instead of data. For each topic, one hash covers its registers (the state of each event ID).
+ * The keys of completed events are grouped by minute, with one hash per group. Responses are limited to 1 MiB.
  */
 import { ownersOf } from './owners.ts';
 import { joinKey } from './event-key.ts';

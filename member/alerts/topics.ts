@@ -135,8 +135,8 @@ function rowKey(topic: Topic, ...parts: readonly string[]): string {
 }
 
 /**
- * Overwrites the state of an event that this member handles without the topic's owners. It has no key and no group,
- * because only owners compare those.
+ * Overwrites the state of an event that this member handles without involving the topic's owners. The new state has no
+ * key or group, because only owners use those.
  */
 export function setLocalState(
   state: AlertsState,

@@ -14,7 +14,7 @@ export interface Now {
  *
  * 1. When something has happened (a packet, a command, a response), pass it to `step` together with the time.
  * 2. Perform the outputs in order. Outputs after a synced `persist` wait until its data is on disk.
- * 3. Call `nextDeadline`. At the time that it returns, first pass in everything that has arrived, and then
+ * 3. Call `nextDeadline`. When that deadline is reached, pass in any events that are waiting, followed by
  *    `{ kind: 'wake' }`.
  *
  * `member/daemon/compose/core-driver.ts` implements this loop. The main file of each core begins with an example.

@@ -3,7 +3,10 @@ const nsPerSecond = 1_000_000_000n;
 /** Go's zero time, 1 January of the year 1. Go uses it for "no time", and aligns timestamps relative to it. */
 export const zeroTimeNs = -62_135_596_800n * nsPerSecond;
 
-/** Caches the text for the last requested second, because consecutive timestamps often fall in the same second. */
+/**
+ * Caches the most recently formatted date and time (to the second), because consecutive timestamps often fall in the
+ * same second.
+ */
 const lastSecond = { seconds: 0n, text: '1970-01-01T00:00:00' };
 
 /** Formats nanoseconds since 1970 as Go's RFC3339Nano does, in UTC and without trailing zeros in the fraction. */

@@ -14,8 +14,8 @@ const stepSeconds = 900;
 
 /**
  * This machine's time zone. `readNames` is called lazily and returns a map from UTC offset to abbreviation, such as
- * 3600 to `CET`. If the map is empty, the JavaScript runtime's limited set of abbreviations is used instead. Lambdas
- * need the offset for every point, so it is cached for the whole day that contains the requested time.
+ * 3600 to `CET`. If the map is empty, the JavaScript runtime's limited set of abbreviations is used instead. The offset
+ * is cached, normally for a whole day at a time, because lambdas need it for every data point.
  */
 export function localZone(readNames: () => ReadonlyMap<number, string> = () => new Map()): TimeZone {
   let names: ReadonlyMap<number, string> | undefined;

@@ -107,7 +107,8 @@ async function startPeer(kind: 'ours' | 'theirs', name: string, flags: readonly 
 
 /**
  * Starts four peers: `ours-1` and `ours-2` run our gossip code, and `theirs-1` and `theirs-2` run the real memberlist
- * library. The others join through `ours-1` if `number` is even, or through `theirs-1` if it is odd.
+ * library. If `number` is even, `ours-1` starts first and the other three join through it. If `number` is odd,
+ * `theirs-1` has that role.
  */
 async function startMixed(number: number, flags: readonly string[] = []): Promise<readonly Peer[]> {
   const kinds =

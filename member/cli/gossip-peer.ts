@@ -67,7 +67,7 @@ class GossipPeer {
   readonly #gossip: GossipLink;
   readonly #streams = new Map<StreamId, { readonly to: string; sent: string; received: string }>();
   readonly #cuts = new Map<string, 'in' | 'out' | 'both'>();
-  /** The commands on standard input. Each gets the rest of its line. */
+  /** The commands accepted on standard input. Each command receives the rest of the input line as its argument. */
   readonly #commands: Readonly<Record<string, (argument: string) => void>> = {
     members: () => this.#printMembers(),
     stats: () => this.#printStats(),

@@ -91,7 +91,7 @@ async function main(args: readonly string[]): Promise<void> {
     case 'run': {
       const flags = parse('run', rest, runFlags);
       const { runDaemon } = await import('../daemon/main.ts');
-      // Set the flags after the import. Once a flag has changed, V8 rejects cached bytecode, even that of Node itself.
+      // Set the V8 flags after the import. Once a flag has changed, V8 rejects all cached bytecode, even Node's own.
       tuneRuntime();
       await runDaemon({ flags: flags.text, environment: process.env });
       return;

@@ -297,8 +297,8 @@ export class Adder {
       this.#withdraw(adding);
       return this.#differentSecret(adding);
     }
-    // The new member does not know the cluster key. It may have left the cluster since its last response, so start over
-    // with a `hello` call. If this keeps happening, its key is outdated.
+    // The member being added does not know the cluster key. It may have left the cluster since its last response, so
+    // start over with a `hello` call. If the failure keeps recurring, that member has an outdated key.
     if (failure.kind === 'untrusted' && adding.hellos < helloLimit) return this.#hello(adding);
     if (failure.kind === 'untrusted') {
       const claim = `member at ${address} says that it is in this cluster, but does not know its key`;

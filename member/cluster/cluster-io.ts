@@ -30,9 +30,9 @@ export interface ClusterOptions {
   /** A secret that both the adding member and the new member must know (rule D28). Empty means none. */
   readonly joinSecret: string;
   /**
-   * Says why this member needs protection, such as `it has tasks`, or returns null if it holds nothing worth
-   * protecting. Whoever adds the member to another cluster gains access to everything on it. So without a join secret,
-   * outsiders may add it only if this returns null.
+   * Returns the reason why this member needs protection, such as `it has tasks`, or null if it has nothing to protect.
+   * Anyone who adds this member to their own cluster gains access to all of the member's data. Without a join secret,
+   * outsiders may therefore add the member only if this function returns null.
    */
   readonly belongings: () => string | null;
   /** Returns a keyed hash as text. It can't be forged without the key. */
@@ -138,7 +138,7 @@ export type ClusterOutput =
   | { readonly kind: 'members-changed' }
   | { readonly kind: 'handlers-changed' }
   /**
-   * Sent once after `start`, when this member has checked that no other member with the same ID is running at its
+   * Sent once after `start`, when it is certain that no other member with the same ID is running at this member's
    * previous address (see `namesake.ts`).
    */
   | { readonly kind: 'settled' }

@@ -8,8 +8,8 @@ export interface Credentials {
   readonly key: string;
   readonly member: MemberId;
   /**
-   * The epoch of the caller's membership, which increases each time it joins. If a removal is recorded for this epoch
-   * or a later one, its calls are rejected (rule D10).
+   * The caller's epoch, which increases each time the caller joins a cluster. The call is rejected if the caller was
+   * removed in this epoch or a later one (rule D10).
    */
   readonly epoch: number;
 }

@@ -126,7 +126,7 @@ export class HandlerChanger {
     this.#replication.changeHere(this.#entries(changing.change), changing);
   }
 
-  /** Why the probes rule out the change: an owner did not respond, or this member's clock is wrong. */
+  /** Returns an error if an owner did not respond to its probe, or if this member's clock is wrong. */
   #probeProblem({ silent, clocks }: HandlerChanging): ClusterError | null {
     if (silent.length > 0) {
       const statuses = silent.sort().map((member) => `status of ${member} is ${this.#statusOf(member)}`);

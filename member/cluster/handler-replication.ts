@@ -65,10 +65,9 @@ export class HandlerReplication {
     const own = this.#ownMembership();
     const collected = summary
       .filter((item) => item.isDeleted && item.acks.includes(own) && handlers.get(item.key) === undefined)
-      // The peer has a tombstone that this member once acknowledged but no longer stores. Normally this member dropped
-      // it on purpose, but it could also have been lost in a restore from backup. A restore would have lost all newer
-      // tombstones too. So it counts as dropped on purpose only if this member still has enough newer ones, which is
-      // what `droppable` checks.
+      // The peer has a tombstone that this member once acknowledged but no longer stores. Either this member dropped it
+      // on purpose, or it was lost in a restore from backup. A restore would also have lost all newer tombstones, so
+      // `droppable` tells the two cases apart by checking that this member still has enough newer ones.
       .filter(handlers.droppable())
       .map(({ key }) => key);
     for (const item of summary) if (item.isDeleted) this.#acknowledgeSame(item);

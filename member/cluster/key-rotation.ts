@@ -24,9 +24,9 @@ interface Request {
 }
 
 /**
- * How many retired keys are remembered, each as a MAC (its "proof"). The proof shows a member that still uses the key,
- * such as one restored from a backup, that the key is outdated. A member that has missed more rotations than this can't
- * be told.
+ * How many retired keys are remembered, each as a MAC (its "proof"). If a member still uses a retired key, for example
+ * after a restore from backup, the proof tells it that the key is outdated. This does not work for a member that has
+ * missed more rotations than this limit.
  */
 const proofLimit = 64;
 /** If the rotation takes longer than this, the response to the user lists the members that are not done yet. */

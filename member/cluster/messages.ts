@@ -36,8 +36,8 @@ export interface HelloReply {
   readonly departedEpoch: number;
   readonly departedProof: string;
   /**
-   * One MAC for each old key that a key rotation dropped, newest last. The caller computes the same MACs from its own
-   * keys. If all of them are in this list, its keys are outdated.
+   * One MAC for each key that a rotation has retired, newest last. The caller computes a MAC for each of its own keys
+   * in the same way. If all of those MACs are in this list, the caller's keys are outdated.
    */
   readonly replacedKeys: readonly string[];
   /** Set if the caller has been removed from the cluster that it named in its request. */
@@ -67,8 +67,8 @@ export type InviteRefusal =
   | { readonly kind: 'already-member'; readonly record: MemberRecord }
   | { readonly kind: 'other-cluster'; readonly clusterId: ClusterId }
   /**
-   * The two members are inviting each other at the same time. The invited member's cluster ID is lower, so its
-   * invitation wins (rule D8).
+   * The two members are inviting each other at the same time. The refusing member has the lower cluster ID, so the
+   * invitation that it sent takes precedence (rule D8).
    */
   | { readonly kind: 'invites-adder'; readonly clusterId: ClusterId }
   /** The invited member is currently adding another member. */

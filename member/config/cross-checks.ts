@@ -138,7 +138,7 @@ function license({ enterprise }: MemberConfig): string | null {
   return '[enterprise] license-key and license-path are both set: only one of the two is allowed';
 }
 
-/** Only one source of users may be set. Otherwise it would be unclear which one applies. */
+/** Only one authentication method may be configured. Otherwise it would be unclear which one applies. */
 function auth({ auth }: MemberConfig): string | null {
   const sources = [
     auth['accept-any-user'] ? 'accept-any-user' : '',

@@ -1,6 +1,6 @@
 /**
- * Determines where each option's value comes from, and which line of the file a message refers to. Used by editors and
- * comparisons. Options are named by their path, such as `alert.redundancy` or `influxdb.0.urls`.
+ * Determines where each option's value comes from, and which line of the file a message refers to. Options are named by
+ * their path, such as `alert.redundancy` or `influxdb.0.urls`.
  */
 import { isEmpty, type Field } from '../base/config-fields.ts';
 import { tomlEntries, tomlEntry, valueText, type TomlEntry } from '../base/toml-text.ts';

@@ -1,5 +1,6 @@
 /**
- * Tests a member with a 64 MB heap. Its task groups by a tag whose values never repeat, so memory use keeps growing.
+ * Tests a member with a 64 MB heap. The member runs a task that groups points by a tag whose values never repeat, so
+ * memory use keeps growing.
  */
 import { expect, test } from 'vitest';
 import type { MemberApi } from './testing/member-api.ts';

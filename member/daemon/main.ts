@@ -112,7 +112,7 @@ class Life {
     process.on('unhandledRejection', (reason) => this.fail(`unhandled: ${errorStack(reason)}`));
   }
 
-  /** Call this once the member has started. Tells the lab where it is listening. */
+  /** Call this once the member has started. Tells the lab which addresses the member is listening on. */
   lead(daemon: RunningDaemon): void {
     this.daemon = daemon;
     this.channel.obey((order) => this.perform(order, daemon));

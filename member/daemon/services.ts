@@ -191,8 +191,8 @@ export async function startServices(options: ServicesOptions): Promise<Result<Se
   const member = started.value;
   memberId = member.memberId;
   const clusterLog = new ClusterLog(member, log.with(['service', 'cluster']));
-  // This member may have been started from a copy of another member's data folder. Wait until it has confirmed that no
-  // member with the same ID is running, so that it can't take over that member's incoming data or subscription.
+  // This member may have been started from a copy of another member's data folder, in which case both have the same ID.
+  // Wait for the duplicate ID check, or this member could take over the other's incoming data or subscription.
   await member.settled;
   const outward = { sender, clusters, scaling, handlers, udfs: udfs.value };
   const base: Base = { options, live, ...outward, member, enduring, clusterLog };
@@ -353,9 +353,7 @@ function allTopics(member: Member): readonly { readonly id: string; readonly col
   return listed.ok ? listed.value : [];
 }
 
-/**
- * Deletes the state of the task's inline topics (`main:TASK:NODE`). The state is kept if the task is merely stopped.
- */
+/** Deletes the state of the task's inline topics (`main:TASK:NODE`). Not called when a task is merely stopped. */
 function deleteInlineTopics(member: Member, task: Task, language: TaskLanguage): void {
   const definition = defineTask(task.script, task.vars, { language, nowNs: systemClock.wallNs() });
   if (!definition.ok) return;

@@ -1,7 +1,7 @@
 /**
- * Configures V8 before the member does its work. A member's hot paths are a few loops over columns of data, each compiled
- * once. With V8's default inlining limit, the optimizing compiler inlines the same functions into every loop. That
- * costs more CPU in the first few seconds than it ever saves (performance.md).
+ * Configures V8 at startup. A member's hot paths are a few loops over columns of data, each compiled once. With V8's
+ * default inlining limit, the optimizing compiler inlines the same functions into every loop. That costs more CPU in
+ * the first few seconds than it ever saves (performance.md).
  */
 import { setFlagsFromString } from 'node:v8';
 

@@ -1,4 +1,4 @@
-/** Runs the commands that the rest of the member gives to gossip, such as leaving the cluster. */
+/** Runs the commands that the gossip layer receives from the application, such as `leave`. */
 import { assert } from '../base/assert.ts';
 import type { BroadcastToken } from './broadcast-queue.ts';
 import type { GossipCommand } from './input.ts';

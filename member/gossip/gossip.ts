@@ -179,8 +179,8 @@ function isAlone(state: GossipState): boolean {
 }
 
 /**
- * Runs everything that is due. Expired probes are finished before new ones start, so if a probe ends exactly when the
- * next is due, that one can start immediately.
+ * Runs everything that is due. Expired probes are handled first, so that a new probe can start at the same instant that
+ * the previous one ends.
  */
 function wake(state: GossipState): void {
   for (const outcome of expireStreams(state)) handleStreamOutcome(state, outcome);

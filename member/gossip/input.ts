@@ -10,7 +10,7 @@ export interface Endpoint {
  */
 export type StreamId = string;
 
-/** The commands that an application can give to gossip. Each command gets exactly one `reply` output. */
+/** The commands that the gossip layer accepts. Each command gets exactly one `reply` output. */
 export type GossipCommand =
   /**
    * Joins a cluster. Each address is `host`, `host:port`, `[v6]:port` or `name/host:port`. The command succeeds if at

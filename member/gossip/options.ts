@@ -20,7 +20,7 @@ export interface GossipOptions {
   readonly settings: GossipSettings;
   readonly random: Random;
   /**
-   * A prefix on every message that separates clusters on the same network. At most 255 bytes in UTF-8. Empty (the
+   * A prefix added to every message, to keep clusters on the same network apart. At most 255 bytes in UTF-8. Empty (the
    * default) means no label. memberlist 0.2.2 does not support labels.
    */
   readonly label?: string;

@@ -17,8 +17,8 @@ import { writePacketMessage, writeStreamMessage } from './wire/message-codec.ts'
 export interface Probe {
   readonly member: string;
   /**
-   * The probed member's incarnation number when the probe began. If the probe fails, only this incarnation is
-   * suspected, so a newer one overrides the suspicion.
+   * The probed member's incarnation number when the probe began. If the probe fails, the suspicion carries this number,
+   * so it has no effect if the member has announced a higher one in the meantime.
    */
   readonly incarnation: number;
   readonly target: { readonly address: Uint8Array; readonly port: number };

@@ -122,7 +122,8 @@ export function handleStreamBytes(state: GossipState, stream: StreamId, bytes: U
 }
 
 /**
- * Called when the peer has finished sending. Closes the stream. If we were still waiting for a reply, it has failed.
+ * Called when the peer has finished sending. Closes the stream. If we were still waiting for a reply, our request has
+ * failed.
  */
 export function handleStreamEnd(state: GossipState, stream: StreamId): StreamOutcome | null {
   const session = state.streams.get(stream);

@@ -52,7 +52,10 @@ export function suspicionTimeoutMs(mult: number, records: number, intervalMs: nu
   return (mult * Math.trunc(scale * 1000) * intervalMs) / 1000;
 }
 
-/** The timeout of a suspicion that has `confirmations` of the `wanted` confirmations, measured from its start. */
+/**
+ * A suspicion's timeout, measured from its start. It falls from `maxMs` to `minMs` as `confirmations` approaches
+ * `wanted`.
+ */
 export function confirmedTimeoutMs(confirmations: number, wanted: number, minMs: number, maxMs: number): number {
   const fraction = Math.log(confirmations + 1) / Math.log(wanted + 1);
   const timeoutMs = Math.floor(maxMs - fraction * (maxMs - minMs));

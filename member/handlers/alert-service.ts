@@ -47,7 +47,7 @@ interface ServiceDefinition<Name extends string, S extends Section<Fields>, O ex
   readonly testOptions: (service: Service<S>) => TestOptions;
   /** Maps a test option to the handler option or event field that it sets. Needed only if their names differ. */
   readonly testNames?: { readonly [option: string]: (keyof O & string) | keyof AlertEvent };
-  /** Builds the test event's fields that can't be copied from the test options as they are. */
+  /** Builds any fields of the test event that can't be copied directly from the test options. */
   readonly testEvent?: (options: TestOptions) => Partial<AlertEvent>;
   /** The error to report while the service is disabled, if Kapacitor 1.5.4 has a specific message for that case. */
   readonly notEnabled?: string;

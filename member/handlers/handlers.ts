@@ -150,7 +150,7 @@ export class HandlerRunner {
   }
 
   async #deliver({ request, judge, failed, secrets }: Delivery, limitMs: number | null): Promise<string | null> {
-    // The cast is safe, because each request names the port that takes it.
+    // The cast is safe because `request.port` names the function that accepts this type of request.
     const answer = await this.#ports[request.port](request as never, limitMs);
     const problem = answer.ok ? judge(answer.value) : failed(answer.error);
     return problem === null ? null : shown(problem, secrets);

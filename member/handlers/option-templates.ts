@@ -12,7 +12,7 @@ type Rendered<T extends Texts> = { readonly [Name in keyof T]: T[Name] extends s
 
 /**
  * Compiles the templates, and returns a function that builds the request for an event. That function renders all the
- * templates and passes the texts to `build`, followed by its own arguments.
+ * templates and calls `build` with the rendered texts, the event and any further arguments.
  */
 export function withTemplates<const T extends Texts, Rest extends unknown[]>(
   texts: T,

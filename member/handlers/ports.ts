@@ -3,8 +3,8 @@
  * interfaces) that execute them. The real ports are implemented in `member/shell`. Errors are human-readable messages,
  * and nothing here throws.
  *
- * If a server requires a login, the credentials go in the request's `server` field, because its `message` field may be
- * displayed.
+ * If a server requires a login, the credentials go in the request's `server` field. They must not go in `message`,
+ * which may be displayed.
  */
 import type { Result } from '../base/result.ts';
 
@@ -151,7 +151,8 @@ export type Answer = HttpAnswer | TcpAnswer | ExecAnswer | DeliveryAnswer | null
 
 /**
  * The ports (I/O interfaces) that execute handler requests. `limitMs` is the request timeout. If it is null, programs
- * run without a timeout and other requests use their default timeout. Connections are kept open for reuse.
+ * run without a timeout and other requests use their default timeout. HTTP, mail, MQTT and Kafka connections are kept
+ * open for reuse.
  */
 export interface HandlerPorts {
   http(request: HttpRequest, limitMs: number | null): Promise<Result<HttpAnswer, string>>;

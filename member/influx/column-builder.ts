@@ -10,7 +10,7 @@ export class ColumnBuilder<Type extends string = FieldType> {
   private readonly filler: FieldValue;
   /** Holds numeric values, as long as all integers are in the safe range. Undefined for strings and booleans. */
   private numbers: Float64Array | undefined;
-  /** Holds strings or booleans, or integers if any of them is outside the safe range. */
+  /** Holds strings or booleans. Also replaces `numbers` once an integer is outside the safe range. */
   private cells: FieldValue[] | undefined;
   /** While there is no `present` mask, rows 0 to `filled - 1` all have values. */
   private filled = 0;

@@ -16,8 +16,8 @@ export interface LoopbackPort {
 export type SideloadValue = string | number | boolean | null | { readonly kind: 'list' | 'map' };
 
 /**
- * The files that a `sideload` node reads. Maps each file's path, relative to the source's folder, to its keys and
- * values.
+ * The files that a `sideload` node reads. Maps each file's path, relative to the `.source()` folder, to the file's keys
+ * and values.
  */
 export type SideloadFiles = ReadonlyMap<string, ReadonlyMap<string, SideloadValue>>;
 

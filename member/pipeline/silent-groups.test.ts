@@ -16,7 +16,7 @@ function lines(host: string, second: number, count: number): readonly string[] {
   );
 }
 
-/** Sends points in one group, then only in another group for a long time, and then in the first group again. */
+/** Writes a few points for one group, then many for a second group, then a few more for the first group. */
 function keptOf(nodes: string, times: number): unknown {
   const script = new RunningScript(`stream|from().measurement('m').groupBy('host')${nodes}`);
   script.write(...lines('silent', 1, 2));

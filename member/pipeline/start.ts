@@ -362,8 +362,8 @@ class Run implements PipelineRun {
   }
 
   /**
-   * Restores the nodes' state. If the snapshot's nodes differ from the task's, it comes from an earlier version of the
-   * script and is ignored.
+   * Restores the nodes' state. A snapshot that lacks any of the task's nodes is ignored, because it must come from an
+   * earlier version of the script.
    */
   private restore(snapshot: JsonValue | null): void {
     if (snapshot === null || typeof snapshot !== 'object' || Array.isArray(snapshot)) return;

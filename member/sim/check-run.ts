@@ -21,8 +21,8 @@ export function checkExactlyOnce(ledger: Ledger, handlersOf: (topic: string) => 
 }
 
 /**
- * Invariant 2: an event is handled once its publisher or one of its owners has stored it on disk. There are two
- * exceptions: all members that stored it have been removed, or all its owners have.
+ * Invariant 2: if an event's publisher or one of its owners has stored it on disk, the event is eventually handled.
+ * This does not apply if all members that stored the event, or all of its owners, have been removed.
  */
 export function checkNothingLost(ledger: Ledger, handlersOf: (topic: string) => readonly string[]): void {
   const gone = new Set(ledger.departures.flatMap(({ member, id }) => [member, id]));
@@ -77,9 +77,9 @@ function hasMembershipChange(
 }
 
 /**
- * Whether a member delivered the event after being removed. This happens if it was cut off from every member that knew
- * about the removal. Until the removed member finds out, both it and the remaining cluster own topics and publish
- * events.
+ * Whether a member delivered the event after being removed. This happens if the member was cut off from everyone who
+ * knew about the removal. Until it finds out, it continues to act as a topic owner and to publish events, in parallel
+ * with the rest of the cluster.
  */
 function isByDoomedMember({ operations, departures }: Ledger, { deliveries }: LoggedEvent): boolean {
   return deliveries.some(({ member, atMs }) => {

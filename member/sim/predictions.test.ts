@@ -23,7 +23,7 @@ interface Crash {
   readonly deliveredAfterMs: number;
 }
 
-/** Each run has its own seed, so that the crash happens at a different moment between two probes. */
+/** Each run has its own seed, so that the crash happens at a different point in the probe interval. */
 async function crashFirstOwner(seed: number, count: number, settings: ClusterSettings): Promise<Crash> {
   const deaths = new Map<string, number>();
   /** Contains the first owner's ID once that member has crashed. */

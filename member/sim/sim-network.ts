@@ -1,6 +1,6 @@
 /**
  * The network between simulated members: how a link affects packets, streams and calls. Packets can be lost, delayed,
- * duplicated and reordered. Bytes in streams and calls keep their order, wait while the link is cut, and may be
+ * duplicated and reordered. Streams and calls deliver their bytes in order, stall while the link is cut, and may be
  * interrupted.
  */
 import { randomBelow, randomFloat, type Random } from '../base/random.ts';

@@ -110,7 +110,7 @@ export class Workload {
   }
 
   /**
-   * Checks that a member has a new handler on disk by the time it acknowledges it (invariant 5 in
+   * Checks that a member writes a new handler to disk before acknowledging the request (invariant 5 in
    * resources/docs/cluster.md).
    */
   #track(target: SimMember, change: Promise<Result<unknown, OperationError>>, created?: HandlerSpec): void {

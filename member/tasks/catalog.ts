@@ -116,7 +116,10 @@ export function inOrder<T extends { readonly id: string }>(held: ReadonlyMap<str
   return [...held.values()].sort((a, b) => (a.id < b.id ? -1 : a.id > b.id ? 1 : 0));
 }
 
-/** The entries of a change that stores `item`. If it had a different ID before, the old entry is deleted. */
+/**
+ * Builds the `tasks` or `templates` map for a change that stores `item`. If `item` was renamed, the map also deletes
+ * `oldId`.
+ */
 export function replaced<T extends { readonly id: string }>(oldId: string, item: T): ReadonlyMap<string, T | null> {
   return new Map<string, T | null>([[oldId, null]]).set(item.id, item);
 }

@@ -5,7 +5,7 @@
 import { ownOf } from '../base/own-members.ts';
 import { goQuote } from '../base/go-quote.ts';
 
-/** The values of each part of a `Context`, with the names that Go's error messages use for them. */
+/** These tables map the possible values of `Context`'s fields to the names used in Go's error messages. */
 const goStates = {
   text: 'stateText',
   tag: 'stateTag',
@@ -77,7 +77,7 @@ export function describe({ state, delimiter, urlPart, jsSlash, attr, element }: 
 
 /** Thrown if a template can't be escaped safely. `planEscaping` catches it. */
 export class EscapeError extends Error {
-  /** Where the problem is, if Go's error message says so. */
+  /** The position of the problem. Set only for errors where Go's message includes a position. */
   readonly position: string | undefined;
   constructor(message: string, position?: string) {
     super(message);

@@ -148,7 +148,7 @@ class Parser {
     this.#body(name, 'define clause');
   }
 
-  /** Parses the body of a nested template. It can't see the outer template's variables and is outside its loops. */
+  /** Parses the body of a nested template. The outer template's variables and enclosing loops are not in scope. */
   #body(name: string, context: string): void {
     const variables = this.#variables;
     const rangeDepth = this.#rangeDepth;

@@ -1,6 +1,7 @@
 /**
- * Template values with the types that they would have in Go. A JavaScript number is a float64 and a bigint an int64, so
- * fields are printed as in Kapacitor 1.5.4. The classes below represent all other types.
+ * Template values with the types that they would have in Go. A JavaScript number represents a float64, and a bigint
+ * represents an int64. This makes a point's fields print as they do in Kapacitor 1.5.4. The classes below represent
+ * the other Go types.
  */
 import { utc, type TimeZone } from '../base/time-zone.ts';
 

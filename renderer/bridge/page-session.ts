@@ -1,8 +1,8 @@
 /**
  * The local storage key for the session secret, which the page needs to open a WebSocket to the host. The page gets the
  * secret by sending either the token from the URL that the lab printed, or the secret from its last visit. It needs
- * neither if the operating system confirms that the request comes from the lab's owner. Local storage is used because
- * only this origin can read it. A cookie would be sent to every port on this computer.
+ * neither if the operating system confirms that the request comes from the user who runs the lab. Local storage is used
+ * because only this origin can read it. A cookie would be sent to every port on this computer.
  */
 const key = 'kapacitor-lab-session';
 

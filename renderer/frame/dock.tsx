@@ -32,7 +32,7 @@ export function Dock(): ReactElement {
   const dockTabs = dockTabsFor(useIsLab());
   const pane = dockTabs.find((each) => each.id === active) ?? dockTabs[0];
   const isPast = useIsPast();
-  // The terminals are hidden while the user is viewing the past.
+  // The terminals are hidden in history view.
   const isHidden = isPast && active === 'terminals';
   const style = !isOpen
     ? { height: dockLimits.closed }

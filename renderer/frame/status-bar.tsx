@@ -203,7 +203,7 @@ function clusterFact(host: HostState | null, isShort: boolean): readonly [string
     members.find((member) => member.status !== 'alive');
   const state = host.members.find((member) => member.clusterState !== null)?.clusterState;
   const well = members.filter((member) => carriesOn(member) && member.badge === null).length;
-  // If every running member is suspect (for example, two members suspect each other), the count would be zero alive.
+  // If every running member is suspect (for example, two members suspect each other), none would count as alive.
   // Show how many are responding instead.
   if (members.every((member) => member.process !== 'running' || member.status === 'suspect'))
     return [`${sides.flat().length} of ${members.length} responding, all marked suspect`, 'suspect'];

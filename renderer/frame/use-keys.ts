@@ -74,7 +74,7 @@ function hasOverlay(): boolean {
   return document.querySelector('[role="dialog"],[role="alertdialog"],[role="menu"]') !== null;
 }
 
-/** Pressing the shortcut of the screen that is already open switches to that screen's next view. */
+/** Pressing the shortcut for the current screen switches to that screen's next view. */
 function nextView(place: ScreenPlace): string | undefined {
   const ids = viewsOf(place).map(({ id }) => id);
   const shown = session.getState().views[place.id] ?? ids[0];

@@ -3,7 +3,7 @@ import type { ComparedItem } from '../../electron/contract/configuration.ts';
 import { yamlLanguage } from '../ui/editor/yaml-language.ts';
 import { tickLanguage } from './tickscript/tick-language.ts';
 
-/** The syntax colours for each kind of compared text. An option is a single value, so it has none. */
+/** The highlighting language for each kind of item in a comparison. Options are plain values and aren't highlighted. */
 export const languageOf: Readonly<Record<ComparedItem['kind'], Language | null>> = {
   task: tickLanguage,
   template: tickLanguage,

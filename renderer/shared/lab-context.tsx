@@ -99,7 +99,7 @@ export function useCanBreak(): boolean {
   return useIsLab() && !isPast;
 }
 
-/** True while the connection to the host is lost, so that no action can reach it. */
+/** True while the app is disconnected from the host and can't send requests. */
 export function useIsLost(): boolean {
   return useWorld((world) => world.connection === 'lost');
 }

@@ -16,8 +16,8 @@ import { useActions } from './use-actions.tsx';
 const graceMs = 2_000;
 
 /**
- * Warns that the connection is lost and the data on screen is stale, or that the lab's folder is gone. Used on screens
- * that have no status sentence.
+ * Warns that the connection is lost and the data on screen is stale, or that the lab's folder is gone. The topology
+ * screen does not use this banner.
  */
 export function LostBanner(): ReactElement {
   const isLost = useWorld((world) => world.connection === 'lost');

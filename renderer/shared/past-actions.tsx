@@ -1,6 +1,6 @@
 /**
- * The header's actions while the app shows a past time: share this point in time, or return to the live view. They
- * replace each screen's editing actions.
+ * The header's actions in history view: share the selected moment, or return to the live view. They replace each
+ * screen's editing actions.
  */
 import { Link2, Radio } from 'lucide-react';
 import type { ReactElement } from 'react';

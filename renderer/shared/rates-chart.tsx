@@ -7,7 +7,7 @@ import { longestMs, useSamples } from './api/use-samples.ts';
 
 const shortestMs = 60_000;
 
-/** The lines of the members in `marked` are highlighted and labelled. */
+/** `marked` lists the members whose lines are highlighted and labelled. */
 export function RatesChart({ marked = [] }: { readonly marked?: readonly string[] }): ReactElement {
   const samples = useSamples();
   const now = useNow(1000);

@@ -10,15 +10,15 @@ export interface AlertCounts {
   readonly events: number;
   readonly once: number;
   readonly inline: number;
-  /** The number of events that were delivered exactly once, but by an owner that took over from an earlier owner. */
+  /** The number of events that were delivered exactly once, but only after a lower-ranked owner took over. */
   readonly takenOver: number;
   readonly duplicates: number;
   readonly lost: number;
   /** The number of events that an owner handled but that no handler sent. */
   readonly unsent: number;
   /**
-   * The number of events that an owner dropped, because the topic already had the same level or a newer event for that
-   * event ID.
+   * The number of events that an owner dropped, either because the level was unchanged or because the topic already had
+   * a newer event with the same ID.
    */
   readonly unchanged: number;
   readonly pending: number;
@@ -253,7 +253,7 @@ export function alertRows(host: HostState, history: History, alert: AlertRecord)
     row: stepRow(host, alert, step, waits, index),
   }));
   // Several members publish the same event within a few milliseconds. Put an unresponsive owner's row after the last of
-  // those `published` steps, because it failed to reply to any of them.
+  // those `published` steps, because the owner replied to none of the publishers.
   const first = alert.steps.find((step) => step.did === 'published')?.at ?? alert.at;
   const askedAt = alert.steps
     .filter((step) => step.did === 'published' && step.at - first < 500)

@@ -11,7 +11,7 @@ import { allWaits, isActive, isTakeover, ranksOf, shortEvent, type Waiting } fro
 
 /** A delivery stays on the map for this long, or until the next one. */
 export const justMs = 10_000;
-/** It is normal for an owner to wait briefly for an earlier owner, so waits shorter than this are not shown. */
+/** It is normal for an owner to wait briefly for a higher-ranked one, so waits shorter than this are not shown. */
 const quietWaitMs = 400;
 
 /**
@@ -39,7 +39,7 @@ export interface Arrival {
    * The owners that delivered the alert, earliest first. If there are two or more, the alert arrived more than once.
    */
   readonly from: readonly string[];
-  /** Owners that took over because an earlier owner did not deliver in time. */
+  /** Owners that took over because a higher-ranked owner did not deliver in time. */
   readonly takenOverBy: readonly string[];
 }
 
@@ -53,7 +53,7 @@ export interface TopicScene {
   readonly doubled: Arrival | null;
 }
 
-/** Lists the owners that are waiting for an earlier owner to deliver. Waits shorter than `quietWaitMs` are omitted. */
+/** Lists the owners that have been waiting at least `quietWaitMs` for a higher-ranked owner to deliver. */
 export function notableWaits(host: HostState, now: number): readonly Waiting[] {
   return allWaits(host)
     .filter((wait) => now - wait.from >= quietWaitMs && wait.before.length > 0)

@@ -93,8 +93,8 @@ test('nothing is drawn outside the picture', () => {
 
 describe('labels cover neither each other nor a line', () => {
   /**
-   * Recorded from a real lab. Only the second owner published the event, and it then waited for the first owner to
-   * handle it.
+   * Recorded from a real lab. The second owner was the only member to publish the event, and then waited for the first
+   * owner to handle it.
    */
   const alone = anAlert({
     at: event,

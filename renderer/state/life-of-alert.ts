@@ -379,7 +379,7 @@ function stepMarks(layout: Layout): readonly LifeMark[] {
       case 'handled':
         return tookOver.has(step.member) ? [] : [{ kind: 'handled', x, y }];
       case 'told': {
-        // The time axis has a break, after which very late steps are drawn. Label this step only if it is one of those.
+        // Label this step only if it came so late that it is drawn beyond the break in the time axis.
         if (scale.late === null || step.at < scale.late.from) return [];
         const text = `was notified, ${offset(step.at - startOf(alert))}`;
         const isEnd = x - 8 + text.length * 6 > scale.late.right;

@@ -33,7 +33,7 @@ export interface LinkFacts {
   readonly b: string;
   readonly there: Lane;
   readonly back: Lane;
-  /** The fault icon. It replaces the label in the middle of the link when both directions have the same fault. */
+  /** The fault icon shown in the middle of the link, in place of the label. A one-way cut has no icon. */
   readonly sign: LinkFaultKind | null;
   readonly label: string | null;
   /** The link's state for screen readers, such as `healthy`, `slow 200 ms` or `cut towards kapacitor-3`. */
@@ -121,7 +121,7 @@ function wordsOf(there: Lane, back: Lane): string {
   return kinds.includes('not-yet') ? 'not yet' : 'unanswered';
 }
 
-/** Counts the links by state, such as `20 of 21 healthy, 0.3 ms to 1.4 ms. 1 slow 200 ms.` */
+/** Summarises how many links are in each state. Example: `20 of 21 healthy, 0.3 ms to 1.4 ms. 1 slow 200 ms.` */
 export function linksSummary(links: readonly LinkFacts[]): string {
   const healthy = links.filter((link) => link.words === 'healthy');
   const times = healthy.flatMap(({ there, back }) => [there.roundTripMs, back.roundTripMs]).filter((ms) => ms !== null);

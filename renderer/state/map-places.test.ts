@@ -295,7 +295,7 @@ describe('presenter mode', () => {
   ])('%i × %i: nothing overlaps', (_width, _height, isSmall, width, height) => {
     for (const count of counts) {
       const places = placeStage(names(count), { width, height }, isSmall);
-      // Presenter mode has no data card, so move it off the map where it can't overlap anything.
+      // `overlaps` always checks the data card, but presenter mode doesn't show one. Move its position off the map.
       const found = overlaps({ ...places, data: { x: -500, y: 0 } });
       expect([count, found]).toEqual([count, []]);
     }

@@ -97,8 +97,8 @@ function placeStageTriangle(names: readonly string[], { right, height }: Frame, 
 }
 
 /**
- * How far the map shifts right to make room for the scenario card, which covers its lower left corner (`leftInset`). It
- * shifts only if there is enough space.
+ * How far the map shifts right to make room for the scenario card, which covers the lower left corner (`leftInset`).
+ * Returns 0 if shifting would leave the map too narrow.
  */
 function insetShift(count: number, { width, leftInset = 0 }: MapRoom): number {
   const shift = Math.max(0, leftInset - edge.left - mapCard.width);
@@ -162,8 +162,8 @@ function placeCircle(names: readonly string[], { left, right, height }: Frame): 
     const angle = (Math.PI / count) * (2 * (index - first) + 1);
     const [ux, uy] = [Math.cos(angle), Math.sin(angle)];
     const out = { x: ux, y: uy };
-    // Each member's name normally sits on the outer side of its ring. For the leftmost member, that spot is taken by
-    // the arrow for incoming data. So its name goes below the ring, or above the arrow if the next ring is too close.
+    // A name normally sits beside its ring, on the outside of the circle. The arrow for incoming data is in the way of
+    // the leftmost member's name, so that name goes below the ring, or above the arrow if the next ring is too close.
     const text = ux > -0.99 ? out : hasRoomBelow ? below : { x: -1, y: -0.4 };
     return { x: center.x + around * ux, y: center.y + around * uy, out, text };
   });

@@ -122,7 +122,7 @@ function sinceOf(member: LabMember, status: MapStatus, believers: readonly ViewO
   return status === 'alive' ? Math.max(...times) : Math.min(...times);
 }
 
-/** Whether a remote member does not respond and no other member reports its status. It may still be running. */
+/** True for an unreachable remote member whose status no other member reports. The member may still be running. */
 export function isOutOfReach({ status, process }: MemberFacts): boolean {
   return status === 'unknown' && process === 'unreachable';
 }

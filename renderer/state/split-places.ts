@@ -126,8 +126,8 @@ function fitsFor(isLow: boolean): readonly Fit[] {
 }
 
 /**
- * The space needed for one member: its ring, the outer ring that marks a sender, and its name if names are shown. If
- * the radius is below 32, an owner's rank doesn't fit inside the ring and takes another line below the name.
+ * The space needed for one member: its ring, the outer ring shown if it delivers alerts, and its name if names are
+ * shown. If the radius is below 32, an owner's rank doesn't fit inside the ring and takes another line below the name.
  */
 function cellOf({ radius, hasNames }: Fit): { readonly width: number; readonly height: number } {
   if (hasNames) return { width: Math.max(78, 2 * radius + 34), height: 2 * radius + (radius < 32 ? 58 : 42) };

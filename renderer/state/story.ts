@@ -165,7 +165,7 @@ function nobodyRuns({ host }: Scene): Story | null {
   return wrong('dead', [strong('No member is running.'), ' Alerts are neither raised nor delivered until one starts.']);
 }
 
-/** If the user has jumped to an alert, describes that alert, whatever else has just happened. */
+/** Describes the alert that the user has jumped to. If there has just been a takeover, describes that instead. */
 function shownAlert(scene: Scene): Story | null {
   const { host, alertKey, now } = scene;
   const alert = host.alerts.find(({ key }) => key === alertKey);
@@ -474,8 +474,8 @@ function justJoined({ host, now }: Scene): Story | null {
     return null;
   if (now - newest.processSince > joinedMs || newest.clusterState !== 'initialized') return null;
   const equal = matrix.since - newest.processSince;
-  // If the member lists already matched, the other members never noticed that this one was gone, as after a short
-  // freeze.
+  // If the member lists matched before this member came back, the others never noticed that it was gone. This can
+  // happen after a short freeze.
   if (equal < 0) return null;
   return {
     tone: 'calm',

@@ -162,8 +162,8 @@ function membersWithNews(host: HostState, history: History, topic: string | null
   const shown = names
     .filter((name) => ranks[name] !== undefined || hasNews(name))
     .toSorted((a, b) => (ranks[a] ?? names.length) - (ranks[b] ?? names.length));
-  // Members that are not shown share one lane. If there is only one such member, give it its own lane instead of a lane
-  // labelled "one other".
+  // The remaining members share one lane. If only one member remains, give it its own lane instead of a lane labelled
+  // "one other".
   return shown.length === names.length - 1 ? [...shown, ...names.filter((name) => !shown.includes(name))] : shown;
 }
 

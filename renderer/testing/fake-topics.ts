@@ -1,6 +1,6 @@
 /**
- * Fake topics and handlers for tests and demo scenes (`scenes.ts`). Like real members, the fake stores changes, but
- * rejects them while an owner is down.
+ * Fake topics and handlers for tests and demo scenes (`scenes.ts`). Like a real member, the fake API saves any changes,
+ * but rejects them while an owner is down.
  */
 import type { AlertRecord, HostState, TopicOwners } from '../../electron/contract/state.ts';
 import { aHandledAlert, aTopic, idOf } from '../../electron/contract/testing/states.ts';

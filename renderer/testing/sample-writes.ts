@@ -1,6 +1,6 @@
 import type { RecentWrite } from '../../electron/contract/requests.ts';
 
-/** CPU data from three hosts. All are quiet, except that web-03 ran hot from 100 to 60 seconds ago. */
+/** CPU data from three hosts. The load is low, except for a spike on web-03 between 100 and 60 seconds ago. */
 export function sampleWrites(now: number, seconds: number): RecentWrite[] {
   const last = Math.floor(now / 1_000);
   return Array.from({ length: seconds }, (_, index) => {

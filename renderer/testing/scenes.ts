@@ -35,7 +35,7 @@ import { healthyLink } from '../../member/api/link-settings.ts';
 
 interface Scene {
   readonly title: string;
-  /** Builds the fake host's options. Its clock starts at `now` and keeps running. */
+  /** Builds the options for the fake host, whose clock starts at `now` and keeps running. */
   readonly make: (now: number) => FakeHostOptions;
 }
 

@@ -37,7 +37,7 @@ interface LoadingPanelProps {
   readonly note?: string;
   /**
    * Whether to show the elapsed time. Set this to false if the work began before the panel appeared, because the timer
-   * starts with the panel and would show too little.
+   * starts with the panel and would understate the time.
    */
   readonly isTimed?: boolean;
 }

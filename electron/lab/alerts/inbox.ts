@@ -35,8 +35,8 @@ export interface InboxOptions {
   /** Stores each request as it arrived. If null, requests are not stored. */
   readonly store: DeliveryStore | null;
   /**
-   * The lab's secret. A client that reads the inbox needs it as its password, unless the operating system confirms that
-   * the client runs as the same user.
+   * The lab's secret. To read the inbox, a client must send this secret as its password, unless the operating system
+   * confirms that the client runs as the lab's owner.
    */
   readonly secret: string;
 }

@@ -1,6 +1,6 @@
 /**
- * Reads the points that an InfluxDB 1.x server has recently sent to its subscribers, as line protocol. The query size
- * is limited, because the database may belong to the user rather than the lab.
+ * Reads the points that an InfluxDB 1.x server has recently sent to its subscribers, as line protocol. The number of
+ * results is limited, because the user's own database may be very large.
  */
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { parseRfc3339 } from '../../../member/base/rfc3339.ts';

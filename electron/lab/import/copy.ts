@@ -23,8 +23,8 @@ export interface CopyOptions {
   readonly replaces: boolean;
   /**
    * Whether the targets belong to a lab. A lab sends all alerts to its own inbox, so a task that is enabled at the
-   * source is enabled in the lab too. Other targets must not send duplicate alerts, so their tasks start disabled and
-   * no handlers are added to topics that are in use.
+   * source is enabled in the lab too. Any other target would send real alerts, duplicating those from the source. On
+   * such a target, tasks start disabled and no handlers are added to topics that are in use.
    */
   readonly isLab: boolean;
   readonly signal: AbortSignal;

@@ -1,6 +1,6 @@
 /**
  * Generates kapacitor.conf for one lab member. All listeners bind to 127.0.0.1 (rule D2: members are never reachable
- * from outside by accident). The vendor's services are never contacted. The user's settings are validated with the
+ * from outside by accident). Usage reporting to InfluxData is turned off. The user's settings are validated with the
  * member's own code before the file is written.
  */
 import { createHash } from 'node:crypto';

@@ -2,9 +2,9 @@
  * Records the ports used by all of this user's running labs. While a member is crashed or stopped, its ports look free.
  * If another lab took them, the member could not restart.
  *
- * There is one file per running lab, always in the user's home, regardless of where the lab is. The temporary folder
- * would be unsafe, because another user could create the files first. A file whose process has exited is ignored and
- * removed.
+ * There is one file per running lab, always under the user's home directory, regardless of where the lab is. The
+ * temporary folder would be unsafe, because another user could create the files first. A file is ignored and removed if
+ * the process that wrote it has exited.
  */
 import { createHash } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

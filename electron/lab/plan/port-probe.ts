@@ -1,7 +1,4 @@
-/**
- * Detects which ports are in use by trying to bind them, and creates lab plans (members and their ports) that avoid
- * them.
- */
+/** Detects which ports are in use by trying to bind them, and creates lab plans that use only free ports. */
 import { createServer } from 'node:net';
 import { createSocket } from 'node:dgram';
 import { type Result } from '../../../member/base/result.ts';

@@ -1,6 +1,6 @@
 /**
- * Starts the guard, a separate process that kills the lab's processes if the lab dies, and sends it their pids. If the
- * guard itself dies, it is restarted and sent all current pids.
+ * Starts the guard and sends it the pids of the lab's processes. The guard is a separate process that kills them if the
+ * lab dies. If the guard itself dies, it is restarted and sent all current pids.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { childEnvironment } from './child-environment.ts';

@@ -48,8 +48,9 @@ async function copyFolder(from: string, to: string): Promise<void> {
 }
 
 /**
- * Writes a member's files. Call this before the new plan is saved, because it needs the old one. If the user has edited
- * the configuration file, that file is not regenerated: only the differences between the two plans are applied to it.
+ * Writes a member's files. This function reads the old plan from disk, so call it before saving the new plan. If the
+ * user has edited the configuration file, that file is not regenerated: only the differences between the two plans are
+ * applied to it.
  */
 export async function writeMemberFiles(plan: Plan, member: PlannedMember): Promise<Result<void, string>> {
   const text = await nextConfig(plan, member);

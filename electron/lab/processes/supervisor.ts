@@ -1,7 +1,7 @@
 /**
  * Manages a lab's process table. It starts and controls child processes, and distinguishes requested exits from
- * crashes. Every change to a process is reported as an event. Nothing else in the lab starts processes or sends
- * signals.
+ * crashes. Every change to a process is reported as an event. The lab starts and signals its members and influxd only
+ * through this module.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import type { FromMember, ToMember } from '../../../member/api/private-channel.ts';

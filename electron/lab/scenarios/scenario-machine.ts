@@ -35,7 +35,7 @@ export interface ScenarioMachine {
    */
   readonly tasks: Tasks;
   readonly error: string | null;
-  /** The first failed step that the user skipped instead of retrying it successfully. */
+  /** The first step that failed and was then skipped by the user. */
   readonly skipped: { readonly step: number; readonly error: string } | null;
   readonly names: Names;
   /**

@@ -1,8 +1,8 @@
 /**
  * A fake kapacitord for lab tests. It implements the private IPC channel, the routes that the lab calls, and simple
- * membership based on HTTP probes. It also raises alerts on the `usage_idle` field, and the next owner takes over if
- * the first one fails. It persists its ID and keeps everything else in memory. Run it as `fake-member.cjs -config
- * FILE`.
+ * membership based on HTTP probes. It persists its ID and keeps everything else in memory. It also raises alerts on the
+ * `usage_idle` field, and if a topic's first owner fails, the next one takes over.
+ * Usage: `fake-member.cjs -config FILE`.
  */
 import { randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';

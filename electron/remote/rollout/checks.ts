@@ -16,8 +16,8 @@ interface ScriptToCheck {
 }
 
 /**
- * Returns the changed script so that it can be checked by compiling it, or null if the change has no script. Secrets in
- * the script are masked, because a compile error may quote the script.
+ * Returns the changed script to compile as a check, or null if the change has no script. Secrets are masked, because a
+ * compile error may quote the script.
  */
 export function scriptOf({ kind, wanted }: Pick<Change & Step, 'kind' | 'wanted'>): ScriptToCheck | null {
   if (wanted === null || !('script' in wanted)) return null;

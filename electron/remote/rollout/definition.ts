@@ -65,8 +65,8 @@ export function textOf(definition: Definition | null): string {
 }
 
 /**
- * Returns the contents of a file from which the `kapacitor` command can recreate the definition, without secrets. A
- * template is a TICKscript. A handler is JSON, and so is a task, for `kapacitor define ID -file FILE`.
+ * Returns the contents of a file from which the `kapacitor` command can recreate the definition, without secrets. The
+ * format is TICKscript for a template, and JSON for a handler or a task (see `kapacitor define ID -file FILE`).
  */
 export function fileOf(definition: Definition): string {
   const one = cleaned(definition);

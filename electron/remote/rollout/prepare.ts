@@ -74,9 +74,9 @@ async function labDefinitions(
 }
 
 /**
- * Leaves out the lab's own definitions, which must not be rolled out. There are two kinds. Samples are always left out,
- * unless they were copied from the cluster. A definition that only happens to share its name with one in the cluster is
- * left out unless the user has edited it since the copy was made.
+ * Leaves out two kinds of definitions that belong to the lab and must not be rolled out. The first is samples that were
+ * not copied from the cluster. The second is definitions that merely share a name with one in the cluster, unless the
+ * user has edited them since the last copy.
  */
 export function withoutLabsOwn(lab: Definitions, { copied, unrelated }: CopyRecord, samples: Samples): Definitions {
   const kept = listOf(lab).flatMap((one) => {

@@ -177,8 +177,8 @@ export class Rollout {
   }
 
   /**
-   * Restores the old definitions of every changed member. If that fails for a member, the others are still restored.
-   * The rollout then ends as `stuck` and names the members that are still changed.
+   * Restores the old definitions on every changed member. If that fails for one member, the others are still restored.
+   * The rollout then ends as `stuck` and lists the members that could not be restored.
    */
   private async restore(done: readonly RolloutMember[], hasHandlers: boolean, reason: string): Promise<void> {
     this.show({ status: 'rolling-back', reason });

@@ -21,8 +21,8 @@ export function merged(copied: Definition, lab: Definition, there: Definition): 
   const wanted = { ...there, ...result.value };
   if (!('script' in copied && 'script' in lab && 'script' in there && 'script' in clean)) return ok(wanted);
   if (isTask(wanted) && wanted['template-id'] !== '') {
-    // The merged task uses a template, which replaces its own script. An edit to that script on either side would be
-    // lost, so it counts as a conflict.
+    // The merged task gets its script from a template. An edit to the task's own script, whether in the lab or on the
+    // member, would be lost, so it counts as a conflict.
     const isEdited = (one: Definition) => isTask(one) && one['template-id'] === '' && one.script !== copied.script;
     return isEdited(lab) || isEdited(clean) ? err('edit') : ok({ ...wanted, script: there.script });
   }

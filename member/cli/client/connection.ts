@@ -10,7 +10,8 @@ import { objectOf, objectsOf, type JsonObject } from './shape.ts';
 
 export interface ConnectionOptions {
   /**
-   * Accepts every form of `KAPACITOR_URL`. The credentials may come before the host, or in the `u` and `p` parameters.
+   * The member's URL, in any form allowed in `KAPACITOR_URL`. Credentials may come before the host, or in the `u` and
+   * `p` parameters.
    */
   readonly url: string;
   readonly skipVerify: boolean;

@@ -43,7 +43,7 @@ export function localDate(rfc3339: string): string {
   return `${day} ${two(date.getHours())}:${two(date.getMinutes())} ${zone?.value ?? ''}`;
 }
 
-/** Formats a date like `23 Nov 26 06:41 UTC`, in the time zone that the server sent. */
+/** Formats a date like `23 Nov 26 06:41 UTC`, keeping the time zone of the server's timestamp. */
 export function sentDate(rfc3339: string): string {
   const match = /^(\d{4})-(\d{2})-(\d{2})T(\d{2}):(\d{2}):\d{2}(?:\.\d+)?(Z|[+-]\d{2}:\d{2})$/.exec(rfc3339);
   if (match === null) return rfc3339;

@@ -12,7 +12,7 @@ const finders: Readonly<Record<string, Finder>> = {
   recordings: (context, patterns) => allOf(context, 'recordings', patterns),
   replays: (context, patterns) => allOf(context, 'replays', patterns),
   topics: topicsOf,
-  // A topic without any pattern deletes nothing.
+  // If a topic is given without any handler patterns, nothing is deleted.
   'topic-handlers': async (context, [topic = '', ...patterns]) =>
     patterns.length === 0 ? [] : handlersOf(context, topic, patterns),
 };

@@ -10,7 +10,10 @@ type Lister = (context: CommandContext, patterns: readonly string[]) => Promise<
 const idOf = (object: JsonObject): string => textOf(object, 'id');
 const byId = (a: JsonObject, b: JsonObject): number => (idOf(a) < idOf(b) ? -1 : 1);
 
-/** Recordings, replays and service tests keep the server's order. The rest are sorted by ID across all patterns. */
+/**
+ * Recordings, replays and service tests are listed in the order returned by the server. For all other kinds, the
+ * matches for all patterns are combined and sorted by ID.
+ */
 const kinds: Readonly<Record<string, Lister>> = {
   async tasks(context, patterns) {
     const tasks = await allOf(context, 'tasks', patterns, ['type', 'status', 'executing', 'dbrps']);

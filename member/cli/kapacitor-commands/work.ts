@@ -7,8 +7,8 @@ import { selfOf, textOf, type JsonObject } from '../client/shape.ts';
 const pollMs = 500;
 
 /**
- * Starts a recording or replay and waits for it to finish, unless `-no-wait` is set. Prints only the ID, followed by
- * the error if it failed.
+ * Starts a recording or replay and waits for it to finish, unless `-no-wait` is set. Prints only its ID, followed by an
+ * error message if the recording or replay failed.
  */
 export async function startWork(
   { connection, out, interrupted }: CommandContext,

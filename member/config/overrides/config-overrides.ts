@@ -315,8 +315,8 @@ function addedElement(base: MemberConfig, overrides: Overrides, section: Section
 }
 
 /**
- * The section's elements as the API shows them, by name, with every option. For secrets, the API shows only whether
- * they are set.
+ * The section's elements as the API shows them: sorted by name, with all their options. For secrets, the API shows only
+ * whether they are set.
  */
 export function sectionView(config: MemberConfig, section: SectionName): readonly ElementView[] {
   const elements = elementsOf(config, section).toSorted((a, b) =>

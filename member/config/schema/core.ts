@@ -184,8 +184,8 @@ export const alert = {
       price: 'Some of them arrive very late.',
     },
   }),
-  // Our own options, for a lab's inbox. If `redirect-to` is not empty, handlers and `httpPost` nodes send their
-  // requests to that URL instead of to their targets.
+  // Our own options, which a lab uses to capture alerts. If `redirect-to` is not empty, handlers and `httpPost` nodes
+  // send their requests to that URL instead of to their targets.
   'redirect-to': text('Sends every alert to this URL instead of to its target. Labs use it for their inbox.'),
   'redirect-only-outside': bool('Applies `redirect-to` only to targets outside this computer.'),
 } as const;

@@ -118,7 +118,7 @@ export interface ObservationsApi {
 export interface Member {
   readonly memberId: MemberId;
   /**
-   * Resolves once this member has confirmed that no other process is running with the same member ID at its former
+   * Resolves once it is certain that no other process with the same member ID is running at this member's previous
    * address. Until then this member must not receive data. If there is such a process, `onStayOut` is called instead.
    */
   readonly settled: Promise<void>;
@@ -134,7 +134,7 @@ export interface Member {
   /** `rpcAddress` is the `host:port` of the new member's RPC service. */
   addMember(rpcAddress: string): Promise<Result<AddedMember, OperationError>>;
   removeMember(id: string): Promise<Result<RemovedMember, OperationError>>;
-  /** Replaces the cluster's keys (rule D28). Returns the members that do not have the new keys yet. */
+  /** Replaces the cluster's key (rule D28). Returns the members that the rotation is still waiting for. */
   rotateKeys(): Promise<Result<readonly MemberId[], OperationError>>;
 
   /**
@@ -154,8 +154,8 @@ export interface Member {
   readonly observations: ObservationsApi;
 
   /**
-   * Stops cleanly: announces its departure through gossip (so the others list it as `left`), aborts calls and flushes
-   * pending data. Closes the ports, but not the store, which belongs to the caller.
+   * Stops the member cleanly. The member announces its departure through gossip (so the others list it as `left`),
+   * aborts calls and flushes pending data. It closes the ports, but not the store, which belongs to the caller.
    */
   stop(): Promise<void>;
 }

@@ -301,7 +301,7 @@ export class RunningMember implements Member {
     const refusal = this.#cluster.core.admit(credentials, null);
     if (refusal !== null) return answer(err(refusal));
     if (credentials === null) return;
-    // Refuse the call while stopping. After a normal response, the caller would count on this member to handle its
+    // Refuse the call while stopping. A normal response would make the caller assume that this member is still handling
     // events.
     if (this.#isLeaving) return answer(err({ kind: 'failed', reason: 'this member is stopping' }));
     this.#alerts.request(credentials.member, request.message, (message) => answer(ok({ service: 'alerts', message })));

@@ -19,8 +19,8 @@ export function startMember(options: MemberOptions, ports: MemberPorts): Result<
     ...options,
     versions: options.versions ?? ownVersionRanges,
     mac: (key, text) => ports.cipher.mac(key, text),
-    // This refers to `member` before it exists. That is safe, because the cluster core calls it only once the member is
-    // running.
+    // This callback refers to `member`, which does not exist yet. That is safe, because the cluster core uses the
+    // callback only once the member is running.
     backlog: () => member.topics.backlog(),
     random: ports.random,
     rows: (table) => ports.store.rows(table),

@@ -87,7 +87,10 @@ export class VirtualNetwork {
     return member;
   }
 
-  /** Starts members `m1` … `mN` at short intervals, then tells them to join through `m1`. Does not wait for that. */
+  /**
+   * Starts members `m1` … `mN` at short intervals, then tells them to join through `m1`. Does not wait for the joins to
+   * finish.
+   */
   startCluster(size: number, changes: Partial<GossipOptions> = {}): readonly VirtualMember[] {
     const started = Array.from({ length: size }, (_, index) => {
       this.runFor(randomBelow(this.#random, 50));

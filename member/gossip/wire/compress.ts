@@ -1,4 +1,4 @@
-/** The `compress` message type. It wraps another message of the same kind (packet or stream), compressed with LZW. */
+/** The `compress` message type, which wraps another message in LZW-compressed form. Used in packets and streams. */
 import { err, type Result } from '../../base/result.ts';
 import { ByteSink } from './bytes.ts';
 import { lzwCompress, lzwDecompress, type PlainBudget } from './lzw.ts';
@@ -18,7 +18,9 @@ export function writeCompressed(message: Uint8Array): Uint8Array {
   return body.write(new MsgpackWriter(sink), { algorithm: lzwAlgorithm, packed }).done();
 }
 
-/** Returns the inner message. `message` starts at its type byte. The error is `truncated` if it is incomplete. */
+/**
+ * Returns the inner message, or the error `truncated` if `message` is incomplete. `message` must include its type byte.
+ */
 export function readCompressed(message: Uint8Array, budget: PlainBudget): Result<Uint8Array, RejectReason> {
   const reader = new MsgpackReader(message, 1);
   const { algorithm, packed } = body.read(reader);

@@ -3,7 +3,7 @@ import type { RejectReason } from './reject-reason.ts';
 
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
-/** A number of bytes for each type byte. */
+/** Maps a MessagePack type byte to a width in bytes. */
 type Widths = Readonly<Record<number, number>>;
 
 const floatWidths: Widths = { 0xca: 4, 0xcb: 8 };

@@ -34,8 +34,8 @@ export class StreamReader {
   #next: 'label' | 'frame' | 'compression' | 'message';
   #received = new ByteSink();
   /**
-   * True once the message has been decrypted or decompressed. It is then complete and can't grow, even if more bytes
-   * arrive.
+   * True once the message has been decrypted or decompressed. The message is then complete and can't grow, even if more
+   * bytes arrive.
    */
   #isWhole = false;
   #body: SyncBody | null = null;

@@ -94,8 +94,8 @@ export class LineProtocolParser {
   }
 
   /**
-   * Returns all points in a body. If any line is invalid, returns no points, only one error per invalid line: `unable
-   * to parse 'LINE': REASON`.
+   * Returns all points in a body. If any line is invalid, no points are returned, and the error has one message for
+   * each invalid line: `unable to parse 'LINE': REASON`.
    */
   parse(body: Uint8Array, request: ParseRequest): Result<WriteBody, string> {
     this.begin(body, request);
@@ -147,8 +147,8 @@ export class LineProtocolParser {
     this.view = noView;
     this.blocks = [];
     // Create a new `Map` instead of clearing the old one. When a `Map` is cleared, V8 links its old internal table to
-    // the new table. Once any table in that chain reaches the old generation, all later tables and their rows survive
-    // minor garbage collections.
+    // the new table. Once any table in that chain reaches the old generation, all later tables and their contents
+    // survive minor garbage collections.
     this.builders = new Map();
     this.current = undefined;
     if (errors.length > 0) return err(errors.join('\n'));
@@ -216,8 +216,8 @@ export class LineProtocolParser {
   }
 
   /**
-   * Adds a new series key to the series table and returns its entry. Returns -1 unless the key has no escapes and its
-   * tags are sorted and non-empty.
+   * Adds a new series key to the series table and returns its entry. Returns -1 if the key needs the slow path, for
+   * example because it contains escapes, unsorted tags or an empty tag.
    */
   private addPlainKey(start: number, end: number, keyHash: number): number {
     const { buffer, texts, tagKeys, tagValues } = this;

@@ -43,8 +43,8 @@ export class SeriesTable {
   }
 
   /**
-   * Guesses that this line has the series that followed `previous` (the previous line's series) last time. Returns that
-   * series' entry if the buffer contains its key at `position`, followed by a space. Otherwise returns -1.
+   * Guesses this line's series from the previous line's (`previous`), assuming the same order as last time. Returns the
+   * guessed entry if its key is in the buffer at `position`, followed by a space. Otherwise returns -1.
    */
   guess(previous: number, buffer: Uint8Array, view: DataView, position: number): number {
     if (previous < 0) return -1;
@@ -101,8 +101,8 @@ export class SeriesTable {
     this.hashes[entry] = hash;
     const owner = this.measurement(measurement);
     this.measurementOf.push(owner);
-    // The table keeps this array, so `slice` also saves memory: it allocates the exact length, whereas V8 reserves at
-    // least 17 elements for an array grown with `push`.
+    // Copy the values, because the tag table keeps the array. The copy is also smaller: `slice` allocates the exact
+    // length, whereas V8 reserves at least 17 elements for an array grown with `push`.
     this.tagIdOf[entry] = owner.tagTable.number(tagKeys, tagValues.slice());
     this.followers[entry] = entry;
     this.place(entry);

@@ -4,8 +4,8 @@ import type { KeptPoint } from './kept-points.ts';
 import type { Rows } from './rows.ts';
 
 /**
- * `FieldValues` reuses its `blocks` array for the next batch if it has at most this many entries, which avoids growing
- * it again. A longer array is discarded to free its memory.
+ * A `blocks` array with at most this many entries is reused for the next batch, so that it doesn't have to grow again.
+ * A longer array is discarded to free its memory.
  */
 const keptBlocks = 64;
 
@@ -17,7 +17,7 @@ export class FieldValues {
   type: ValueType = 'missing';
   /** Number of values. */
   count = 0;
-  /** The number of points that lack the field: those before the first point that has it, and those after. */
+  /** Points that lack the field are counted separately before and after the first point that has it. */
   missingBefore = 0;
   missingAfter = 0;
   /**

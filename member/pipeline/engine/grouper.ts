@@ -31,7 +31,8 @@ export function groupingOf(dimensions: readonly ScriptValue[], excluded: readonl
 const longestKey = 65_535;
 
 /**
- * Validates the dimensions. Error messages match Kapacitor 1.5.4, except that we also reject names that are too long.
+ * Validates the dimensions with the same checks and error messages as Kapacitor 1.5.4. Also limits the total length of
+ * the names.
  */
 export function checkDimensions(dimensions: readonly ScriptValue[], excluded: readonly string[]): string | undefined {
   let hasStar = false;

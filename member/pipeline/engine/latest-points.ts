@@ -148,8 +148,8 @@ class LatestColumn {
   readonly type: ValueType;
   private present = new Uint8Array(initialCapacity);
   /**
-   * Holds the values for as long as every column copied from has been a `Float64Array`. Once another kind of column is
-   * copied, the values move to `cells`.
+   * Holds the values as long as they all come from `Float64Array` columns. Once a value comes from another kind of
+   * column, all values move to `cells`.
    */
   private numbers: Float64Array | undefined = new Float64Array(initialCapacity);
   private cells: Cell[] = [];

@@ -28,7 +28,7 @@ export interface Barrier {
   readonly nanos: number;
 }
 
-/** What a machine (a running node) can use from the task run that it belongs to. */
+/** The state and services that a task run provides to each of its machines (running nodes). */
 export interface MachineContext {
   readonly environment: PipelineEnvironment;
   readonly groups: GroupTable;

@@ -69,7 +69,7 @@ export abstract class PointwiseMachine<Node, State> extends Machine<Node> {
     return state;
   }
 
-  /** Visits the selected rows and lists those that pass in `kept`. A batch has one state for all of its rows. */
+  /** Visits the selected rows and fills `kept` with the ones to pass on. All rows of a batch share one state. */
   private visitAll(
     rows: Rows,
     selected: Int32Array,

@@ -69,8 +69,8 @@ export class RowsBuilder {
   }
 
   /**
-   * Appends a copy of a row and assigns it to `group`. Returns false and adds no row if its measurement, tag table or
-   * field types differ from this builder's.
+   * Appends a copy of a row and assigns it to `group`. If the row's measurement, tag table or field types differ from
+   * this builder's, adds nothing and returns false.
    */
   copyRow(rows: Rows, row: number, group: number): boolean {
     if (rows.name !== this.name || rows.tagTable !== this.tagTable) return false;

@@ -13,7 +13,7 @@ const gatheredLimit = 4096;
 
 export class Segment {
   rows: Rows;
-  /** A reference count: how many of the block's points are still in use, plus one while it is being read or filled. */
+  /** A reference count: one for each point still in use, plus one while the block is being read or filled. */
   held = 1;
   private lastName = '';
   private lastColumn: Column | undefined;
@@ -76,7 +76,7 @@ export class WindowSegments {
   }
 
   /**
-   * Appends a row to a block that `gather` returned, and returns its position. Readers see the row only after
+   * Appends a row to a block obtained from `gather`, and returns the row's position. Readers see the row only after
    * `publish`.
    */
   append({ builder }: Gathering, rows: Rows, row: number): number {

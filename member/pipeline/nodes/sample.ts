@@ -39,7 +39,7 @@ interface Counted {
 
 class SampleMachine extends PointwiseMachine<SampleNode, Counted> {
   /**
-   * When sampling by time, the timestamps to keep: the multiples of the duration. Undefined if the node keeps every Nth
+   * The timestamps to keep, which are the multiples of the sampling duration. Undefined if the node keeps every Nth
    * point instead.
    */
   private readonly grid = this.node.durationNs === 0n ? undefined : new TimeGrid(this.node.durationNs);

@@ -51,8 +51,8 @@ function timeWindows(points: readonly SeriesPoint[], { period, every, isAligned,
       continue;
     }
     if (time >= next) {
-      // The window ends at `next`. It includes points that fall exactly on its start time, but not the current point,
-      // which caused it to be emitted.
+      // The window ends at `next` and includes points that fall exactly on its start time. The current point triggers
+      // the window but is not part of it.
       emit(host, seen, next, (at) => at >= next - period);
       group.next = isAligned ? truncate(time + every, every) : time + every;
     }

@@ -40,7 +40,7 @@ export interface PreviewInput {
 }
 
 export interface PreviewWrite {
-  /** The database and retention policy to write to. Default: the first pair that the task reads. */
+  /** The database and retention policy to write to. Defaults to the first of the task's dbrps. */
   readonly place?: Dbrp;
   /** Line protocol, with timestamps in nanoseconds. */
   readonly points: string;

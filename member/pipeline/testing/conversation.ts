@@ -1,6 +1,6 @@
 /**
- * Test scripts for pipelines: text files with commands, `----`, and the complete results. A blank line separates two
- * examples. Some examples begin with a comment after `#`.
+ * Pipeline tests written as text files. A file contains examples separated by blank lines. Each example consists of
+ * optional `#` comment lines, a command, a `----` line, and the command's complete output. The commands are:
  *
  *     run                closes the previous script and starts the one that follows, in the same environment
  *     write              writes the lines that follow to `db.rp`, or to the given `DB.RP`; their times are in seconds

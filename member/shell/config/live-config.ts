@@ -1,6 +1,6 @@
 /**
- * The current configuration: the file, with the overrides set through the API. Changes are stored durably before they
- * take effect.
+ * The current configuration: the settings from the file, plus any overrides set through the API. Changes are stored
+ * durably before they take effect.
  */
 import type { AlertRedirect } from '../../api/private-channel.ts';
 import { err, ok, type Result } from '../../base/result.ts';

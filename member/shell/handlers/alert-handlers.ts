@@ -43,8 +43,9 @@ export function createAlertHandlers(options: AlertHandlersOptions): AlertHandler
   const logger = options.logger.with(['service', 'alert']);
   const open = new Set<Promise<void>>();
   /**
-   * HTTP posts contain the member's ID, which is not known here until the member has been created. But after a restart,
-   * a stored event may be handled before then. So the first delivery attempts are deferred by one microtask.
+   * HTTP posts contain the member's ID, which is not known here until the member has been created. After a restart,
+   * delivery of stored events can begin during that creation. Creation is synchronous, so deferring the first attempts
+   * by one microtask is enough for the ID to be known.
    */
   let starting: Promise<void> | null = null;
   let hasStarted = false;

@@ -215,7 +215,7 @@ function closeServer(server: Server, streams: ReadonlySet<ServerResponse>, limit
   });
 }
 
-/** What all requests to one server share. */
+/** State shared by all requests to one server. */
 interface Serving {
   /** Streaming responses, which must be ended when the server closes. */
   readonly streams: Set<ServerResponse>;

@@ -62,7 +62,7 @@ interface Scene {
   readonly onWrite?: () => void;
   readonly patienceMs?: number;
   /**
-   * The `/quiet` route streams a first message, then stays silent until this promise resolves with its last message.
+   * The final message for the `/quiet` route. The route sends a first message, then waits for this promise.
    */
   readonly lastWord?: Promise<string>;
 }

@@ -72,7 +72,7 @@ class Reader {
     return value;
   }
 
-  /** Skips blanks, and then `character` if it comes next. Returns whether it did. */
+  /** Skips whitespace. If `character` comes next, skips it too and returns true. */
   private skip(character: string): boolean {
     this.blanks();
     if (this.text[this.at] !== character) return false;

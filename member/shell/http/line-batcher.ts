@@ -1,7 +1,7 @@
 /**
  * Joins the lines of a streamed response into chunks, because each chunk costs both sides a system call and a wake-up.
- * Normally a chunk holds the lines from one turn of the event loop, so that a crash loses almost nothing. Only a flood
- * of lines makes it wait.
+ * Normally a chunk holds the lines from one turn of the event loop, so that a crash loses almost nothing. During a
+ * flood, lines are collected for `floodPauseMs` instead.
  */
 
 /** More than this many lines in one second count as a flood. */

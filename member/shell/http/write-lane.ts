@@ -84,9 +84,8 @@ export class WriteLane {
   };
 
   /**
-   * Processes all fully received requests. It responds only after the alerts that they trigger have been sent, so that
-   * the client's next request does not delay those alerts. If one chunk contains several writes, their responses are
-   * sent together.
+   * Processes all fully received requests. Any alerts they trigger are sent before the responses, so that the client's
+   * next request does not delay those alerts. If one chunk contains several writes, their responses are sent together.
    */
   private advance(): void {
     this.takeWhole();
@@ -143,10 +142,7 @@ export class WriteLane {
     if (this.socket.listeners('data').includes(this.onData)) this.socket.resume();
   };
 
-  /**
-   * Delays the response in order to slow the writer down. Until it is sent, further data from the writer stays in the
-   * socket.
-   */
+  /** Delays the response to slow the writer down. In the meantime, no more data is read from the socket. */
   private wait(pending: Promise<void>): void {
     this.isBusy = true;
     this.socket.pause();

@@ -73,7 +73,7 @@ export function createInfluxKeepers(options: KeepersOptions): InfluxKeepers {
         const { name } = wantedOf(element, options, ports);
         const own = existing.filter((subscription) => subscription.name === name);
         const udp = { ...options.udp, logger, readBufferBytes: element['udp-read-buffer'] };
-        // Each database needs its own port, because datagrams carry no database name.
+        // Each database and retention policy pair needs its own port, because datagrams do not name their destination.
         for (const { db, rp } of databases) {
           const key = `${element.name}\u0000${placeKey(db, rp)}`;
           const [destination = ''] = own.find((one) => one.db === db && one.rp === rp)?.destinations ?? [];

@@ -45,8 +45,8 @@ interface Waiting {
   readonly body: WriteBody;
   readonly targets: readonly string[];
   /**
-   * How many tasks in a row wrote data back to produce this body. For example, it is 2 if task A wrote points back, and
-   * task B read those points and wrote this body back.
+   * The length of the chain of tasks that produced this body. For example, it is 2 if task A wrote points back, and
+   * task B read those points and produced this body.
    */
   readonly hops: number;
   next: number;

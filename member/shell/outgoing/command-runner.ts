@@ -46,8 +46,8 @@ export function runCommand(command: {
         child.kill('SIGKILL');
       }, limitMs);
     }
-    // Ignore write errors. A program may close the pipe without reading its input, and its exit status shows whether it
-    // failed.
+    // Ignore write errors, because a program may close the pipe without reading its input. The exit status shows
+    // whether the program failed.
     child.stdin.on('error', () => undefined);
     child.stdin.end(command.input);
   });

@@ -4,7 +4,7 @@ import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { AppendRequest } from '../../handlers/ports.ts';
 
-/** `mode` and the process's umask determine the mode of a new file. Writes to the same path happen in order. */
+/** `mode` and the process's umask determine a new file's permissions. Writes to the same path happen in order. */
 export function createFileAppender(): (request: Omit<AppendRequest, 'port'>) => Promise<Result<null, string>> {
   const latest = new Map<string, Promise<unknown>>();
   return async ({ path, body, mode }) => {

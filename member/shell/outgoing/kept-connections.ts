@@ -1,6 +1,6 @@
 /**
- * Persistent connections to servers that accept multiple messages per connection. Each is reused for the next message
- * to the same server with the same settings. It is closed after an idle timeout, or when a message fails.
+ * Persistent connections to servers that accept multiple messages per connection. Messages with the same server and
+ * settings share a connection, which is closed after an idle timeout or when a message fails.
  */
 import type { DeliveryAnswer } from '../../handlers/ports.ts';
 

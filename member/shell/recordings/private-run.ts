@@ -14,8 +14,8 @@ export interface PrivateRunOptions {
   readonly task: Task;
   readonly definition: PipelineDefinition;
   /**
-   * Creates the run's environment. When a response that a node is waiting for arrives, the environment must pass it to
-   * the node from inside an `act` callback, so that the runner notices any failure or new deadline.
+   * Creates the run's environment. The environment must deliver responses to nodes from inside an `act` callback, so
+   * that the runner notices any failure or new deadline.
    */
   readonly environment: (act: (work: () => void) => void) => PipelineEnvironment;
   readonly nowMs: () => number;

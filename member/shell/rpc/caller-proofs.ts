@@ -28,7 +28,7 @@ export class CallerProofs {
   }
 
   /**
-   * The TLS identity to present to a caller that requests this server name. The name tells which secret the caller
+   * The TLS identity to present to a caller that requests this server name. The name indicates which secret the caller
    * wants to use. Undefined if this member doesn't know that secret.
    */
   identityOf(serverName: string): TlsIdentity | undefined {

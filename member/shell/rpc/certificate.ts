@@ -19,8 +19,8 @@ export interface CertificateIssuer {
 }
 
 /**
- * Returns PEM. The certificate is valid from 2000 to 9999, so that an incorrect clock does not disconnect a member
- * (rule D28). Tests create certificates that expire earlier.
+ * Returns a certificate in PEM format. It is valid from the year 2000 to 9999, so that an incorrect clock does not
+ * disconnect a member (rule D28). Tests create certificates that expire earlier.
  */
 export function writeCertificate(subject: CertificateSubject, issuer: CertificateIssuer, lastYear = 9_999): string {
   const signed = sequence(

@@ -10,8 +10,8 @@ const names = {
   member: 'kapacitor-member',
   epoch: 'kapacitor-epoch',
   /**
-   * The caller's own address. If the lab has injected a fault on the link to that address, the receiver applies it to
-   * the response as well.
+   * The caller's own address. If the lab has injected a fault on the link to that address, the receiver applies the
+   * fault to its response as well.
    */
   from: 'kapacitor-from',
   /** Used with user-supplied certificates. Proves that the caller knows a cluster key or the join secret. */

@@ -1,7 +1,7 @@
 /**
- * Converts the messages that members exchange to protocol buffers (proto3) and back. The cluster and alerts cores
- * declare each message's fields and their formats (`base/shape.ts`), and must check the decoded values. A missing field
- * gets its default value, or null. Unknown fields are skipped, because a member running a newer version may send more.
+ * Encodes and decodes messages between members as protocol buffers (proto3). The cluster and alerts cores declare each
+ * message's fields and their formats (`base/shape.ts`), and must check the decoded values. A missing field gets its
+ * default value, or null. Unknown fields are skipped, because a newer version may have added fields.
  */
 import { BinaryReader, BinaryWriter, WireType } from '@bufbuild/protobuf/wire';
 import { assert } from '../../base/assert.ts';

@@ -1,6 +1,6 @@
 /**
- * Makes RPC calls to other members. There is one gRPC channel for each address and the secret used to authenticate to
- * it. The channel is kept open, and replaced when it breaks.
+ * Makes RPC calls to other members. There is one gRPC channel for each combination of address and TLS identity.
+ * Channels are kept open, and replaced when they break.
  */
 import { Client, ChannelCredentials, connectivityState, status, type ServiceError } from '@grpc/grpc-js';
 import { errorText } from '../../base/error-text.ts';

@@ -9,7 +9,7 @@ const maxMessageBytes = 16 * 1024 * 1024;
 export const serverOptions: ChannelOptions = {
   'grpc.max_receive_message_length': maxMessageBytes,
   'grpc.max_send_message_length': maxMessageBytes,
-  // Keepalive pings on idle connections detect members that have disappeared without closing them.
+  // Keepalive pings on idle connections detect members that have disappeared without disconnecting.
   'grpc.keepalive_time_ms': 10_000,
   'grpc.keepalive_timeout_ms': 5_000,
 };

@@ -87,7 +87,7 @@ class LmdbStore implements DurableStore {
   private queue: Queued[] = [];
   private isWriting = false;
   private hasFailed = false;
-  /** The callers that wait for the writes in `waiting`. */
+  /** The callbacks to call once the writes in `waiting` have been committed or have failed. */
   private waiters: Queued['settle'][] = [];
 
   constructor(database: RootDatabase<JsonValue, string>, file: StoreFile, lock: StoreLock) {

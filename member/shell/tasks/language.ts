@@ -29,7 +29,7 @@ export function createLanguage(
       if ((options.vars?.size ?? 0) > 0 || script.includes('now')) return define();
       return definitions(`${options.isTemplate === true ? 'template' : 'task'}\n${script}`, define);
     },
-    // Monitoring tools poll tasks, and each response contains the formatted script.
+    // Cached because monitoring tools poll the task API, and each response contains the formatted script.
     format: (script) =>
       formatted(script, () => {
         const program = parseScript(script);
@@ -39,7 +39,7 @@ export function createLanguage(
   };
 }
 
-/** Returns a lookup that calls `make` only for unknown keys. A full cache is emptied. */
+/** Returns a lookup function that calls `make` only on a cache miss. The cache is cleared when it fills up. */
 function createCache<T>(limit: number): (key: string, make: () => T) => T {
   const kept = new Map<string, T>();
   return (key, make) => {

@@ -1,6 +1,6 @@
 /**
- * Finds ports for programs that tests start and often restart on the same port. Port 0 would not work for that: once a
- * program exits, anything can take its port, even an outgoing connection.
+ * Finds ports for programs started by tests. Tests often restart a program on the same port, so binding to port 0 would
+ * not work: once the program exits, anything can take the port it was assigned, even an outgoing connection.
  */
 import { createSocket } from 'node:dgram';
 import { createServer } from 'node:net';

@@ -78,7 +78,7 @@ export abstract class OpenUdf implements UdfConnection {
   };
 }
 
-/** Describes why a program could not be started or a socket could not be opened, in Go's words. */
+/** Describes why a program could not be started or a socket could not be opened, using Go's error messages. */
 export function goReason({ code = '', message }: NodeJS.ErrnoException): string {
   return reasons[code] ?? message;
 }

@@ -14,7 +14,7 @@ export interface MetaSettings {
   readonly address: string;
   readonly usesTls: boolean;
   readonly tls: TlsOptions;
-  /** The name of an administrator in the meta service. Empty if it requires no credentials. */
+  /** The name of an administrator in the meta service. Empty if the service requires no credentials. */
   readonly username: string;
   readonly password: string;
 }

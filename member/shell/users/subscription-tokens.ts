@@ -1,7 +1,7 @@
 /**
- * How InfluxDB authenticates when it writes to this member: each subscription's address contains a token, with the user
- * name `~subscriber`. A token only allows writes to one database. It is derived from a key in the store, so a
- * subscription's address stays the same after a restart.
+ * How InfluxDB authenticates when it writes to this member: each subscription's address contains the user name
+ * `~subscriber` and a token. A token only allows writes to one database. Tokens are derived from a key in the store, so
+ * a subscription's address stays the same after a restart.
  */
 import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
 import type { Result } from '../../base/result.ts';

@@ -61,7 +61,7 @@ export function writeUserFile(path: string, users: readonly KnownUser[]): Result
   try {
     makeFolder(dirname(path));
     writeFileSync(next, `${JSON.stringify({ users }, null, 2)}\n`, { mode: 0o600 });
-    // Root often runs this command for a member that runs as another user, so the new file must belong to that user.
+    // This often runs as root, while the member runs under another account. That account must own the new file.
     const { uid, gid } = statSync(path, { throwIfNoEntry: false }) ?? statSync(dirname(path));
     if (process.getuid?.() === 0) chownSync(next, uid, gid);
     renameSync(next, path);

@@ -122,7 +122,7 @@ export function readReplayQuery(
 type TimeName = 'start' | 'stop';
 
 interface TimedBody<Name extends string> extends RequestBody<Name> {
-  /** The request's timestamps. One that was omitted, or is Go's zero time, is missing here. */
+  /** The request's timestamps. A timestamp is undefined if the request omits it or sets it to Go's zero time. */
   readonly times: { readonly [Time in TimeName]?: bigint };
 }
 

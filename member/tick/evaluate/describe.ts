@@ -14,7 +14,7 @@
  *       },
  *     });
  *
- * The file also exports the chain method that creates the node:
+ * The node's file also exports the chain method that creates the node:
  *
  *     export const windowModule = chainMethod('window', adding(WindowNode), ['Collects points …', '|window() …']);
  */

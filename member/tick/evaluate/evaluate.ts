@@ -64,7 +64,7 @@ export interface Evaluation {
 }
 
 /**
- * Runs a program statement by statement. The statements change the objects in its scope. After an error these objects
+ * Runs a program statement by statement. The statements change the objects in `scope`. After an error these objects
  * are incomplete and must be discarded. Error messages match those of Kapacitor 1.5.4, without the prefix "invalid
  * TICKscript: ".
  */
@@ -104,7 +104,7 @@ class Evaluator {
     if (statement.kind === 'declaration') this.declare(statement);
     else if (statement.kind === 'type-declaration') this.declareType(statement);
     else if (statement.kind === 'identifier') {
-      // A name on its own does nothing, so it is no error if the name is undefined.
+      // A name on its own does nothing, so an undefined name is not an error here.
       const value = this.scope.get(statement.name);
       if (value.ok) this.keepLast(value.value);
     } else if (statement.kind === 'call') this.argument(statement);
@@ -187,7 +187,7 @@ class Evaluator {
     }
   }
 
-  /** Evaluates an argument or a list item: replaces a name with its value, and runs a call. */
+  /** Evaluates an argument or a list item. A name is replaced with its value, and a call is executed. */
   private argument(node: Node): ScriptValue {
     const operand = this.operand(node);
     return operand.kind === 'call'

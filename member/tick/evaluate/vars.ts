@@ -22,7 +22,7 @@ export function varTypeName(type: VarType): string {
   return type === 'bool' ? 'boolean' : type;
 }
 
-/** The placeholder value for a required variable. It is used to validate a template, which has no real value for it. */
+/** A placeholder value for a required variable, so that a template can be validated without real values. */
 export function zeroValue(type: VarType, position: Position): ScriptValue {
   switch (type) {
     case 'bool':

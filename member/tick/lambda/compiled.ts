@@ -1,8 +1,8 @@
 /**
- * The interface of a compiled lambda. A lambda is compiled once per task (`LambdaProgram.compile`) and
- * specialized once per signature: the types of its references in `references` order (`'missing'` if a block has
- * no such field or tag). One specialization works for blocks of any size. Rows in which a reference has no value
- * take a slower path, which gives the same result as Kapacitor 1.5.4.
+ * The interface of a compiled lambda. A lambda is compiled once per task (`LambdaProgram.compile`). It is then
+ * specialized once for each combination of types of the fields and tags that it reads (its `references`). If a block
+ * lacks a field or tag, the type is `'missing'`. One specialization works for blocks of any size. Rows in which a
+ * reference has no value take a slower path, which gives the same result as Kapacitor 1.5.4.
  *
  *     const program = LambdaProgram.compile(lambda.expression);  // a Result, with Kapacitor 1.5.4's error text
  *     const columns = program.value.references.map((name) => block.columnOf(name));
@@ -29,7 +29,8 @@ export interface CompiledLambda {
   readonly resultType: ValueType;
   /**
    * Checks the first `count` rows in `selection`. Writes the rows that satisfy the lambda to the `into` array (which
-   * may be `selection` itself), in order, and returns how many there are. Rows that fail are dropped and reported.
+   * may be `selection` itself), in order, and returns how many there are. Rows that cause an error are dropped and
+   * reported.
    */
   filter(columns: readonly Column[], selection: Int32Array, count: number, into: Int32Array, run: LambdaRun): number;
   /**

@@ -1,7 +1,7 @@
 /**
- * A simple, slow lambda evaluator that tests compare the real evaluators against. It shares only the syntax tree and
- * number formatting with them. For each row, it walks the tree using that row's types. If a row fails, it reports the
- * failure but no error message.
+ * A simple, slow lambda evaluator that tests compare the real evaluators against. It shares only the syntax tree, UTF-8
+ * decoding, and number and duration formatting with them. For each row, it walks the tree using that row's types. If
+ * evaluation fails, it throws a `RowFailure`. It does not reproduce the real error messages.
  */
 import type { Node } from '../syntax/node.ts';
 import { callReference, referenceSignature, truncated } from './reference-functions.contract.ts';

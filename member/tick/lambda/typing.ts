@@ -202,7 +202,7 @@ class Typing {
           }
         : apply(kernel, sides, prefix);
     if (typed.type === wanted) return typed;
-    // 1.5.4 names only these three types here.
+    // As in 1.5.4, this error message names only these three types. Any other type appears as `<nil>`.
     const name = ['bool', 'int', 'float'].includes(typed.type) ? goTypes[typed.type] : '<nil>';
     return fail(wanted, `${prefix}expression returned unexpected type ${name}`, [typed]);
   }

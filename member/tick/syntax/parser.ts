@@ -286,8 +286,7 @@ class Parser {
       case '!': {
         this.tokens.next();
         const operand = this.nested(() => this.primary());
-        // If the comment before the most recently read token has not been attached to a node in the operand, attach it
-        // to the unary node.
+        // A comment before the operand's last token may still be unattached. If so, attach it to the unary node.
         const comment = this.tokens.takeComment();
         return this.sized({ kind: 'unary', position: token.position, comment, operator: token.type, operand }, [
           operand,

@@ -55,7 +55,7 @@ export function MemberChoice({
 
 /**
  * One member's tab. Unsaved edits are kept when the user switches to another member, so each tab validates its own
- * member's draft and shows an icon if it has an error.
+ * member's draft and shows an icon if the draft has an error.
  */
 function MemberTab({ name, file }: { readonly name: string; readonly file: string }): ReactElement {
   const { isNarrow } = useFrame();

@@ -59,8 +59,8 @@ export function shownValue(path: string, { text }: Pick<ConfigValue, 'text'>): s
 }
 
 /**
- * Returns the end-of-line notes, keyed by line number. Each says where the value comes from, or that it is edited or
- * invalid.
+ * Returns the end-of-line notes, keyed by line number. A note shows the source of the line's value, or marks the value
+ * as edited or invalid.
  */
 export function sourceNotes(
   text: string,

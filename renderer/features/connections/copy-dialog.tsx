@@ -31,7 +31,7 @@ export function CopyDialog({ from, onClose }: { readonly from: string; readonly 
   const { contents, chosen, done, error, isBusy } = copy;
   if (done !== null) return <DoneDialog from={from} lab={done.lab} result={done.result} onClose={onClose} />;
   const target = copy.into === '' ? 'a new lab' : copy.into;
-  // The command always copies everything, so it is only shown while everything is ticked.
+  // The `kapacitor-lab copy` command always copies everything, so it is only shown while every item is ticked.
   const isAll = contents?.items.every((item) => item.problem !== null || chosen.has(keyOf(item))) === true;
   const words = copy.into === '' ? [from] : [from, copy.into];
   return (

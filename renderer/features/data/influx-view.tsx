@@ -129,8 +129,8 @@ export default function InfluxView(): ReactElement {
 }
 
 /**
- * Describes any problems with the subscriptions. Its height is fixed, so the layout doesn't shift when the
- * subscriptions have loaded.
+ * A status bar that describes any problems with the subscriptions. Its height is fixed, so the layout doesn't shift
+ * when the subscriptions finish loading.
  */
 function Story({ subscriptions }: { readonly subscriptions: readonly ShownSubscription[] | null }): ReactElement {
   const problem = influxStory(subscriptions ?? []);

@@ -92,8 +92,8 @@ export function GhostMap(): ReactElement {
 }
 
 /**
- * Decides where a member's name goes. The members' rings are arranged in a circle. A name goes above its ring in the
- * circle's upper half, and below it in the lower half.
+ * Decides where a member's name goes. The members are arranged in a circle. Those in the upper half have their names
+ * above them, and the rest have their names below.
  */
 function withText(at: Point): Spot {
   const out = { x: 0, y: at.y < center.y - 8 ? -1 : 1 };

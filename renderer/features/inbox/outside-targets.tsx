@@ -26,7 +26,7 @@ const localKinds = new Set(['publish', 'aggregate', 'log', 'exec']);
 export function leavesComputer({ kind, options }: Pick<HandlerSpec, 'kind' | 'options'>): boolean {
   if (localKinds.has(kind)) return false;
   const target = kind === 'post' ? options?.['url'] : kind === 'tcp' ? options?.['address'] : undefined;
-  // Only `post` and `tcp` handlers can have a local target. The remaining kinds (no `target`) always count as external.
+  // A `post` or `tcp` handler may point to this computer, so check its target. Any other kind counts as external here.
   return (
     target === undefined ||
     !/^(?:\w+:\/\/)?(?:[^/@]*@)?(?:localhost|127\.[\d.]+|\[::1\])(?::|\/|$)/.test(textOf(target))

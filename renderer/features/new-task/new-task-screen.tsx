@@ -1,6 +1,6 @@
 /**
  * Creates a task in one of three ways: by filling in a rule form, from a template, or from an empty script. This screen
- * replaces the Tasks screen while it is shown.
+ * temporarily replaces the Tasks screen.
  */
 import type { ReactElement } from 'react';
 import { present } from '../../../member/base/assert.ts';

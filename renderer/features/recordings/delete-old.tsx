@@ -70,7 +70,7 @@ export function DeleteDialog({ recordings, onClose }: DeleteDialogProps): ReactE
             look="primary"
             icon={Trash2}
             onClick={() => {
-              // For a production cluster, another dialog then asks for the cluster's name.
+              // Close this dialog first: on a production cluster, `remove` opens its own confirmation dialog.
               onClose();
               void remove(recordings);
             }}

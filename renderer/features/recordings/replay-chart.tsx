@@ -141,7 +141,7 @@ function Mark({ alert, lane, scale, change }: MarkProps): ReactElement {
 const wordWidth = 44;
 
 /**
- * Labels the alerts that only one script version raises as *lost* or *gained*. Alerts that are close together share one
+ * Labels an alert *lost* or *gained* if only one script version raises it. Alerts that are close together share one
  * label.
  */
 function ChangeWords({

@@ -63,8 +63,8 @@ function isSilent({ nodes, edges }: Pipeline): boolean {
 const secondsBack = 120;
 
 /**
- * Explains why a task has no output. It runs the script on the latest data, because that is the only way to see what
- * reaches each node.
+ * Explains why a task has no output by running its script on the latest data. That is the only way to see what reaches
+ * each node.
  */
 function WhySilent({ row, onNode }: Pick<PipelineNotesProps, 'row' | 'onNode'>): ReactElement | null {
   const { script, vars, dbrps } = row.model;

@@ -25,8 +25,8 @@ const growthParts = 3;
 const shortestGrowthMs = 30_000;
 
 /**
- * How many series a node gains per minute. Null unless the growth is sustained, because every node's count rises
- * briefly while it sees each host for the first time.
+ * How many series a node gains per minute. Null unless the growth is sustained, because the count always rises
+ * briefly at first, as data arrives from each new host.
  */
 export function growthOf(readings: readonly SeriesReading[], node: string): number | null {
   const counts = readings.map(({ atMs, series }) => ({ atMs, count: series[node] ?? 0 }));

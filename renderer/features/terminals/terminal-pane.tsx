@@ -27,8 +27,8 @@ export function TerminalPane({ member }: { readonly member: string }): ReactElem
     <div
       role="group"
       aria-label={`Terminal ${member}`}
-      // Tab can't move the focus out of a terminal, because the shell captures it. Making each terminal a region lets
-      // F6 move to the next one.
+      // The shell captures the Tab key, so Tab can't move the focus out of a terminal. Making each terminal a region
+      // lets F6 move to the next one.
       data-region="terminal"
       onFocus={() => {
         setFocus(true);

@@ -36,8 +36,8 @@ export interface Editing {
   readonly savedText: string;
   readonly read: Result<HandlerSpec, TextProblem>;
   /**
-   * The last definition that could be parsed and has a valid `match`. The table of events uses it to mark each event
-   * that the handler would receive with a dot.
+   * The last definition that could be parsed and has a valid `match`. The event table uses it to show which
+   * events the handler would receive.
    */
   readonly valid: HandlerSpec | null;
   readonly isEdited: boolean;

@@ -180,7 +180,7 @@ function CountsSection(): ReactElement {
   const now = useNow(1000);
   const counts = countAlerts(alerts.filter((alert) => startOf(alert) >= now - windowMs));
   // The host keeps only the newest alerts. If they all fall within the last 15 minutes, others from that period may
-  // have been dropped, so the title gives a count instead.
+  // have been dropped, so the title gives the number of events instead of the period.
   const title = counts.events < keptAlerts ? 'Last 15 minutes' : `Last ${figure(keptAlerts)} events`;
   return (
     <Section title={title}>

@@ -114,8 +114,8 @@ function useShownLinks({ members, links, places }: MapModel, hovered: string | n
     `link:${key}` === hovered || ((a === lit || b === lit) && (there.state !== 'down' || back.state !== 'down'));
   const isShown = (link: LinkFacts): boolean =>
     link.hasFault || link.there.isUnanswered || link.back.isUnanswered || isMeant(link) || isSelected(link);
-  // Only some layouts have room to draw the links. In a split cluster, links would overlap the areas that mark the
-  // sides. With the members in a row, they would pass behind other members.
+  // Only some layouts have room to draw the links. In a split cluster, links would overlap the areas drawn around the
+  // groups of members. In the row layout, a link would pass behind the members between its two ends.
   const hasRoom = places.kind === 'triangle' || places.kind === 'column' || places.kind === 'circle';
   if (!hasRoom) return { links: links.filter(isSelected), lit, isSelected };
   return { links: members.length <= 3 ? links : links.filter(isShown), lit, isSelected };
@@ -128,8 +128,8 @@ interface PulsesProps {
 }
 
 /**
- * Animates probes and acks along the links. They are hidden where they would cross a fault icon, a link's label or the
- * topic label in the centre of the map.
+ * Shows probes and acks as pulses that travel along the links. A pulse is hidden where it would cross a fault icon, a
+ * link's label or the topic label in the centre of the map.
  */
 function Pulses({ model: { places, spots, middleOf }, links, size }: PulsesProps): ReactElement {
   const signed = links.filter((link) => link.sign !== null || (link.label !== null && places.kind === 'triangle'));

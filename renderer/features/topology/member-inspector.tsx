@@ -93,8 +93,8 @@ function ProcessNote({ member }: { readonly member: LabMember }): ReactElement |
 }
 
 /**
- * Explains why a member is suspected (feature S3 in acceptance.md). Lists each failed probe with its time and the
- * members that relayed it, who confirmed the suspicion, and the verdict.
+ * Explains why a member is suspected (feature S3 in acceptance.md). Lists the failed probes (with their times and
+ * the members that relayed them), the members that confirmed the suspicion, and the verdict.
  */
 function WhySection({ facts }: { readonly facts: MemberFacts }): ReactElement | null {
   const lines = useWorld((world) => world.facts.why[facts.name]);

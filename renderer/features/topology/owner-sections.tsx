@@ -1,6 +1,6 @@
 /**
- * Inspector sections for an owner that is waiting to take over an event, or has just taken one over. They show each
- * step that it takes.
+ * Inspector sections for an owner that is waiting to take over an event, or has just taken one over. They show the
+ * takeover step by step.
  */
 import type { ReactElement } from 'react';
 import { useWorld } from '../../shared/lab-context.tsx';

@@ -30,7 +30,7 @@ export function Presenter(): ReactElement {
   const box = useRef<HTMLDivElement>(null);
   const run = useHost((host) => host.scenario);
   const size = useSize(box);
-  // The text size depends on the display size, not on the settings. Small displays use a smaller set of font sizes.
+  // The text size depends on the display size, not on the settings. Small displays use smaller fonts.
   const zoom = size === null ? 1 : Math.max(1, Math.min(size.width / 1440, size.height / 900));
   const isSmall = size !== null && size.width < smallStageBelow;
   const isLow = size !== null && size.height < lowStageBelow;

@@ -10,7 +10,7 @@ export interface Sample {
   readonly total: number | null;
 }
 
-/** Points per second for each member. A failed request, a restart or a long pause leaves a gap in its line. */
+/** Points per second for each member. A failed request, a restart or a long pause leaves a gap in the series. */
 export function ratesOf(samples: readonly Sample[]): readonly ChartSeries[] {
   return [...new Set(samples.map(({ member }) => member))].map((name) => ({
     name,

@@ -10,7 +10,7 @@ const kept = 1_000;
 interface InboxRead {
   /** Newest first. Null until the first response, and for a remote cluster, which has no inbox. */
   readonly deliveries: readonly InboxDelivery[] | null;
-  /** Why the last attempt failed. The inbox is polled every second. */
+  /** Why the last poll failed. Null if it succeeded. */
   readonly error: string | null;
 }
 

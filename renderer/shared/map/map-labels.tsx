@@ -60,7 +60,7 @@ interface MapLabelProps {
   readonly hasArc?: boolean;
   /** How long ago this member last reported what it knows about the other members. Null if that was recent. */
   readonly staleMs?: number | null;
-  /** True if the lab is not responding, so that the label shows the last known state. */
+  /** True if the lab is not responding. The label then shows the last known state. */
   readonly isPast?: boolean;
   readonly scale?: LabelScale;
   /**

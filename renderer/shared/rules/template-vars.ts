@@ -39,7 +39,7 @@ export function templateRows(
 
 /**
  * The variables that differ from their defaults. If there are none and the task already exists, one default value is
- * sent anyway. Otherwise the API would ignore the empty list, and the task would keep its old values.
+ * sent anyway, because the API would ignore an empty list and the task would keep its old values.
  */
 export function varsToSend(rows: readonly TemplateRow[], isExisting: boolean): Record<string, ScriptVar> {
   const changed = rows.flatMap(({ name, value }) => (value === null ? [] : [[name, value] as const]));

@@ -9,7 +9,7 @@ export interface OpenCall {
 
 export interface ScriptPlace {
   readonly kind: 'code' | 'comment' | 'string' | 'reference' | 'regex';
-  /** Where the string, comment or field reference (such as `"value"`) that contains the cursor begins. */
+  /** The start offset of the string, comment or field reference (such as `"value"`) that contains the cursor. */
   readonly start: number;
   /** The calls that enclose the cursor, outermost first. */
   readonly calls: readonly OpenCall[];

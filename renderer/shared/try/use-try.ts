@@ -1,4 +1,4 @@
-/** Tries out a script while the user types, shortly after the last change. */
+/** Tries out a script whenever the user pauses while typing it. */
 import { useEffect, useState } from 'react';
 import { wallNow } from '../../ui/clock.ts';
 import type { Tried, TryInput } from './run-try.ts';

@@ -25,7 +25,8 @@ export function taskOf(script: string, type: 'stream' | 'batch' = 'stream'): Hos
 }
 
 /**
- * Builds a write request with only a few groups and timestamps, so that nodes that combine points find many matches.
+ * Builds a write request with only a few groups and timestamps. This gives nodes such as `join` and `combine` many
+ * matching points.
  */
 export function pointsOf(count: number): HostileRequest {
   const lines = Array.from(

@@ -36,8 +36,8 @@ export function delegated<Self extends ScriptObject>(
       return definition.help ?? {};
     },
     embeds: (definition.embeds ?? []).map((embedded) => delegated(embedded, target, after)),
-    // These are getters, because the files that define nodes add to `properties` and `chainMethods` as they load. The
-    // two tables may be incomplete until then, so they must not be read before a script is evaluated.
+    // Getters delay reading `properties` and `chainMethods` until a script is evaluated. Before that, the tables may be
+    // incomplete, because each file that defines a node adds its entries when it loads.
     get properties() {
       return mapped(definition.properties, property);
     },

@@ -1,6 +1,6 @@
 /**
- * Finds the field that an alert node checks and the thresholds for that field, for use in charts. Conditions that
- * combine several fields or contain calculations yield a field but no thresholds.
+ * Finds the field that an alert node checks and the thresholds for that field, for use in charts. Only a direct
+ * comparison between the field and a number yields a threshold.
  */
 import type { Level } from '../../../alerts/publication.ts';
 import type { Node } from '../../../tick/syntax/node.ts';

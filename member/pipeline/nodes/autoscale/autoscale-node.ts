@@ -16,8 +16,7 @@ export abstract class AutoscaleNode extends PipelineNode {
   resourceName = '';
   resourceNameTag = '';
   /**
-   * The tag that holds the resource's name on the point that the node emits after scaling. If this is empty,
-   * `resourceNameTag` is used.
+   * After scaling, the node emits a point with the resource's name in this tag. If empty, `resourceNameTag` is used.
    */
   outputNameTag = '';
   currentField = '';
@@ -33,7 +32,7 @@ export abstract class AutoscaleNode extends PipelineNode {
   }
 
   abstract readonly system: ScalingSystem;
-  /** Names the client in the error for a task that can't start: `cannot use the <purpose> client`. */
+  /** The client's name in the startup error `cannot use the <purpose> client`. */
   protected abstract readonly purpose: string;
   /** The TICKscript property name for `resourceName`, as it appears in Kapacitor 1.5.4's error messages. */
   protected abstract readonly nameProperty: string;
@@ -47,7 +46,7 @@ export abstract class AutoscaleNode extends PipelineNode {
     return name;
   }
 
-  /** The tags that identify the scaled resource on the point that reports a change. Empty tag names are skipped. */
+  /** Returns the tags that identify the resource in an emitted point. The caller skips tags with an empty name. */
   resourceTags({ name }: ScaledResource): [tag: string, value: string][] {
     return [[this.outputNameTag === '' ? this.resourceNameTag : this.outputNameTag, name]];
   }

@@ -22,7 +22,7 @@ function worldOf(replicas: Readonly<Record<string, number>>): FakeWorld {
   return world;
 }
 
-/** The cause in each log line with the message "error handling point". */
+/** Extracts the error text from each "error handling point" log line. */
 const errorsOf = ({ world }: RunningScript): readonly unknown[] =>
   world.logs.flatMap(({ message, fields }) => (message === 'error handling point' ? [fields[0]?.[1]] : []));
 

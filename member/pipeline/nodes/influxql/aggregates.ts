@@ -239,7 +239,7 @@ function total(values: FieldValues): Cell {
   return intFromBig(sum);
 }
 
-/** Adds two floats or two integers, as `type` says. Integers wrap around at 64 bits. */
+/** Adds two floats or two integers, depending on `type`. Integers wrap around at 64 bits. */
 export function plus(type: ValueType, a: Cell, b: Cell): Cell {
   return type === 'float' ? Number(a) + Number(b) : addInt(a as Int, b as Int);
 }

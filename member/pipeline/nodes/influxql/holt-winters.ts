@@ -66,7 +66,7 @@ function slotOf(time: bigint, intervalNs: bigint): bigint {
   return time % intervalNs > intervalNs / 2n ? whole + 1n : whole;
 }
 
-/** Returns one value per interval, or NaN if the interval has no point. */
+/** Returns one value per interval, using NaN for intervals that have no point. */
 function regular(values: FieldValues, slots: readonly bigint[]): number[] {
   const series = [Number(values.cell(0))];
   let reached = slots[0] ?? 0n;

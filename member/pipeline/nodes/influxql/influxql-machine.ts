@@ -4,8 +4,8 @@ import { GroupMachine } from '../../engine/group-machine.ts';
 import type { InfluxqlNode } from './influxql.ts';
 
 /**
- * The base class of aggregates and transformations. It words their errors about skipped points as 1.5.4 does. In both
- * methods, `type` is the type of the point's field, or undefined if the point lacks the field.
+ * The base class of aggregates and transformations. It reports skipped points with the same error messages as Kapacitor
+ * 1.5.4. In both methods, `type` is the type of the point's field, or undefined if the point lacks the field.
  */
 export abstract class InfluxqlMachine extends GroupMachine<InfluxqlNode> {
   /** Reports a point that was skipped before the function had accepted any value. */

@@ -63,8 +63,8 @@ export class TransformationMachine extends InfluxqlMachine {
   }
 
   /**
-   * Adds a point and returns the new state. The state is undefined until a point arrives that has the field, with a
-   * type that the function accepts.
+   * Adds a point and returns the new state. The state is undefined until a point arrives whose field has a supported
+   * type.
    */
   private advance(state: Running | undefined, rows: Rows, row: number, what: string): Running | undefined {
     const column = fieldOf(rows, this.node.field);

@@ -92,9 +92,8 @@ export class JoinGroup {
 
   /**
    * Returns the index of the first set with timestamp `time` that has no value from parent `source` yet, or `end` if
-   * there is none. `end` is the index where later timestamps begin. Binary search works because each parent fills the
-   * sets of one timestamp in order. It is needed because a large tolerance can give thousands of sets the same
-   * timestamp.
+   * there is none. `end` is the index where later timestamps begin. With a large tolerance, thousands of sets can share
+   * a timestamp. Each parent fills them in order, so we can use binary search.
    */
   private placeFree(source: number, time: Time, end: number): number {
     const { sets } = this;

@@ -204,8 +204,8 @@ export class JoinMachine extends Machine<JoinNode> {
       fields.points[source] = point;
       if (point === undefined) continue;
       taken++;
-      // If a source has no point at some timestamp, `fill` needs field names to create one. As in Kapacitor 1.5.4, they
-      // come from the first point found in the batches being joined.
+      // If a source has no point at some timestamp, `fill` creates one. As in Kapacitor 1.5.4, its field names come
+      // from the first point found in the batches being joined.
       fields.like ??= point;
     }
     return taken;

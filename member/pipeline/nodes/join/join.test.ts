@@ -1,6 +1,6 @@
 /**
  * Checks the `join` node against a naive implementation, using random series. For each timestamp, the naive version
- * joins the first points of all sides, then the second points, and so on.
+ * joins the first point from each input (a "side" of the join), then the second point from each, and so on.
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';

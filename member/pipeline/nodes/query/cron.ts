@@ -1,5 +1,6 @@
 /**
- * Cron expressions, parsed as 1.5.4 does. Times are in the given time zone, which defaults to the member's time zone.
+ * Cron expressions, parsed as in Kapacitor 1.5.4. Times are in the given time zone, which defaults to the member's time
+ * zone.
  */
 import { err, ok } from '../../../base/result.ts';
 import type { Result } from '../../../base/result.ts';

@@ -20,8 +20,8 @@ export class FrameReader {
   private filled = 0;
 
   /**
-   * Calls `take` for each complete message. The bytes are valid until `take` returns. If it returns false, reading
-   * stops.
+   * Calls `take` for each complete message. The message's bytes are valid only during that call. Reading stops if
+   * `take` returns false.
    */
   feed(chunk: Uint8Array<ArrayBuffer>, take: (frame: Uint8Array<ArrayBuffer>) => boolean): Result<void, string> {
     let at = 0;

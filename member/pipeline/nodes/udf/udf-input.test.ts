@@ -36,9 +36,7 @@ class Pipe implements UdfConnection {
 
 const groups = new GroupTable();
 
-/**
- * Creates rows with a sequence number in one field. The rows are long enough that only a few hundred fit into a chunk.
- */
+/** Creates rows that each have a long tag and a sequence number in the field `v`. */
 function block(first: number, length: number): Rows {
   const builder = new RowsBuilder({ name: 'm', database: '', retentionPolicy: '', tagTable: groups.tags });
   const tags = groups.tags.intern(['long'], ['x'.repeat(200)]);

@@ -121,8 +121,8 @@ export class UdfMachine extends Machine<UdfNode> {
   }
 
   /**
-   * Whether to accept new data. False if the task has stopped or is stopping. If too many points are queued, it stops
-   * the task with an error and returns false.
+   * Returns whether to accept new data: false if the task has stopped or is stopping. If too many points are queued,
+   * this method stops the task with an error and returns false.
    */
   private takes(): boolean {
     if (this.connection === undefined || this.isFinished) return false;

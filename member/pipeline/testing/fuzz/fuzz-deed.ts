@@ -1,6 +1,6 @@
 /**
- * The ways in which a fake UDF can misbehave. Each one violates the protocol. Where a message is well-formed, it is
- * sent at the wrong moment. These actions can be serialized as JSON.
+ * The ways in which a fake UDF can misbehave. For example, it can send malformed data, or send a valid message at the
+ * wrong moment. These actions can be serialized as JSON.
  */
 import { messageField } from '../../nodes/udf/messages.ts';
 import type { Draw } from './draw.ts';

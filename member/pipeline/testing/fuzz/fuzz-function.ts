@@ -79,7 +79,7 @@ const names = ['average', 'detect', 'forward', 'mirror'];
 const oddNames = ['window', 'toString', 'größe'];
 const optionNames = ['field', 'size', 'period', 'as', 'Model', 'quiet'];
 const oddOptionNames = ['__proto__', 'constructor', 'größe', '', 'not a name', 'stats'];
-/** In the order of their numbers in the protocol. */
+/** A type's index in this list is its number in the UDF protocol. */
 export const optionTypes: readonly UdfOptionType[] = ['BOOL', 'INT', 'DOUBLE', 'STRING', 'DURATION'];
 
 /** Generates the UDFs for a fuzzing case. Most cases have none. */

@@ -108,8 +108,8 @@ function composed(draw: Draw, kind: Kind, depth: number): string {
 }
 
 /**
- * One time in ten, generates a call that is probably invalid (too many arguments, an unknown function or a wrong type)
- * and must then fail cleanly. Otherwise generates a plain comparison.
+ * One time in ten, generates a call that is probably invalid (too many arguments, an unknown function or a wrong type),
+ * to check that such calls fail cleanly. Otherwise generates a plain comparison.
  */
 function oddCall(draw: Draw, sub: (kind: Kind) => string): string {
   if (!draw.chance(0.1)) return `(${sub('float')} > ${sub('float')})`;

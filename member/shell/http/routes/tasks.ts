@@ -47,7 +47,7 @@ export type RunningReplay = (id: string) => { readonly task: string; readonly ru
 
 export function taskRoutes(api: TaskApi, runningReplay: RunningReplay): readonly Route[] {
   const [tasks, templates] = [`${basePath}/tasks`, `${basePath}/templates`];
-  // A change returns the ID to show in the response, because it may have renamed the task or template.
+  // `work` returns the ID to show in the response, because the change may have renamed the task or template.
   const changeTask = (exchange: Exchange, work: Work<string>): Promise<PlainReply> =>
     workOn(exchange, work, (id) => showTask(id, api), 'invalid JSON: ');
   const changeTemplate = (exchange: Exchange, work: Work<string>): Promise<PlainReply> =>
