@@ -57,9 +57,9 @@ export function handle(context: HandlingContext, pending: Pending, cause: Handli
   const isFresh = pending.askFirst === null || pending.askFirst === 'same-level';
   const confirmedMs = isFresh ? state.nowMs : null;
   const facts = { member: state.options.self, key, previousLevel, updatedWallMs: state.wallMs, group, confirmedMs };
-  // Record the event in the register (the stored state of its event ID) even if it repeats the level, so that an older
-  // event arriving afterwards counts as late. The exception is an alert node with `stateChangesOnly(interval)`, which
-  // resends an unchanged level after that interval. Its register must keep the time when the level was last sent.
+  // Update the stored state of this event ID even if the level is unchanged, so that an older event arriving later
+  // counts as late. The exception is `stateChangesOnly(interval)`, which resends an unchanged level after that
+  // interval. In that case, the stored state must keep the time of the last send.
   if (staleness === null || publication.stateChangesIntervalNs === 0n)
     mergeRegister(state, out, topic.id, publication.event, registerOf(publication, facts));
   if (staleness !== null) return complete(context, pending, staleness);

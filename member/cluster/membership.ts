@@ -130,8 +130,8 @@ export class Membership {
   }
 
   /**
-   * Resets the membership to just this member, for example when it joins a cluster or is removed from one. Known
-   * removals are kept.
+   * Resets the membership to just this member, for example when it joins a cluster or is removed from one. The list
+   * of removed members is kept.
    */
   reset(self: MemberRecord): void {
     this.#members.clear();

@@ -4,8 +4,8 @@ import type { SimWorld } from './sim-world.ts';
 import { stableHandlers } from './workload.ts';
 
 /**
- * Has the first member add the others to its cluster, then defines the handlers that never change during a run. No
- * faults are injected at this stage, because the cluster core's own tests cover faults during joining.
+ * Tells the first member to add the others to its cluster, then defines the handlers that never change during a run.
+ * No faults are injected at this stage, because the cluster core's own tests cover faults during joining.
  */
 export async function foundCluster(
   world: SimWorld,

@@ -47,7 +47,7 @@ export interface CatalogChange {
   /** The changed tasks, by ID. A null value deletes the task. */
   readonly tasks: ReadonlyMap<string, Task | null>;
   readonly templates: ReadonlyMap<string, Template | null>;
-  /** The tasks to stop or start once the change is stored durably, listed in the order in which to do so. */
+  /** The tasks to stop or start, in order, once the change is on disk. */
   readonly runs: readonly RunOrder[];
   /**
    * An error to return for the request even though the change is stored. For example, a template was saved but its

@@ -93,7 +93,7 @@ describe('nobody runs', () => {
     const { world } = takeStateNotice(emptyWorld, { kind: 'snapshot', seq: 1, state: aHost({ members }) }, now);
     const story = storyLine(world, now);
     expect([storyText(story), story.tone, story.glyph]).toEqual([
-      'No member is running. Alerts are neither raised nor delivered until one starts.',
+      'No member is running. No alerts are raised or delivered until a member starts.',
       'wrong',
       'dead',
     ]);
@@ -114,14 +114,14 @@ function apart(...groups: readonly (readonly number[])[]): LabMember[] {
 describe('a split', () => {
   test('with an owner on both sides, alerts may arrive twice', () => {
     expect(told({ members: apart([1, 3], [2]) })).toBe(
-      'The cluster has split: members 1 and 3 on one side, member 2 on the other. Both carry on, so alerts may arrive twice.',
+      'The cluster has split: members 1 and 3 on one side, member 2 on the other. Both sides keep running, so alerts may arrive twice.',
     );
   });
 
   test('with all owners on one side', () => {
     expect(told({ members: apart([2, 3], [1]) })).toBe(
       'The cluster has split: members 2 and 3 on one side, member 1 on the other. ' +
-        'Both carry on. Only members 2 and 3 can deliver alerts from cpu-alerts; member 1 holds its alerts until the cut is healed.',
+        'Both sides keep running. Only members 2 and 3 can deliver alerts from cpu-alerts; member 1 holds its alerts until the cut is healed.',
     );
   });
 
@@ -129,12 +129,14 @@ describe('a split', () => {
     const members = apart([1, 4], [5], [2], [3]).map((member) =>
       member.name === two || member.name === three ? { ...member, ...crashed } : member,
     );
-    expect(told({ members })).toContain('Both carry on. No owner of cpu-alerts is running, so its alerts are on hold.');
+    expect(told({ members })).toContain(
+      'Both sides keep running. No owner of cpu-alerts is running, so its alerts are on hold.',
+    );
   });
 
   test('into three sides', () => {
     expect(told({ members: apart([1], [2], [3]) })).toBe(
-      'The cluster has split into three: member 1, member 2 and member 3. All sides carry on, so alerts may arrive twice.',
+      'The cluster has split into three: member 1, member 2 and member 3. All sides keep running, so alerts may arrive twice.',
     );
   });
 });

@@ -162,7 +162,7 @@ function labNotUp({ host, members }: Scene): Story | null {
 function nobodyRuns({ host }: Scene): Story | null {
   if (host.members.some((member) => member.process === 'running' || member.process === 'starting')) return null;
   if (host.members.length === 0) return null;
-  return wrong('dead', [strong('No member is running.'), ' Alerts are neither raised nor delivered until one starts.']);
+  return wrong('dead', [strong('No member is running.'), ' No alerts are raised or delivered until a member starts.']);
 }
 
 /** Describes the alert that the user has jumped to. If there has just been a takeover, describes that instead. */
@@ -185,7 +185,7 @@ function split({ host, topic, isShort }: Scene): Story | null {
   const all = sides.length === 2 ? 'both sides' : `all ${inWords(sides.length)} sides`;
   const consequence = splitConsequence(host, topic);
   if (isShort)
-    return wrong('split', [`The cluster has split, and ${all} carry on. `, strong(capital(consequence.short))]);
+    return wrong('split', [`The cluster has split, and ${all} keep running. `, strong(capital(consequence.short))]);
   const where: readonly StoryPart[] =
     sides.length === 2
       ? [
@@ -196,7 +196,7 @@ function split({ host, topic, isShort }: Scene): Story | null {
           ' on the other. ',
         ]
       : [`The cluster has split into ${inWords(sides.length)}: `, ...sidesInWords(sides), '. '];
-  const carryOn = sides.length === 2 ? 'Both carry on' : 'All sides carry on';
+  const carryOn = sides.length === 2 ? 'Both sides keep running' : 'All sides keep running';
   return wrong('split', [
     ...where,
     ...(consequence.follows ? [`${carryOn}, so `] : [`${carryOn}. `]),
@@ -215,7 +215,7 @@ function sidesInWords(sides: readonly (readonly string[])[]): readonly StoryPart
 
 interface Consequence {
   /**
-   * True if `parts` complete the sentence "Both carry on, so …", which describes a network split. False if they form a
+   * True if `parts` complete the sentence "Both sides keep running, so …" (a network split). False if they form a
    * separate sentence.
    */
   readonly follows: boolean;

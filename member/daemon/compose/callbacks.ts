@@ -1,4 +1,4 @@
-/** Stores callbacks that are waiting for a core's results. The number returned by `add` identifies the callback. */
+/** Stores callbacks until a state machine (a core) returns their results. `add` returns the callback's ID. */
 export class Callbacks<Result> {
   readonly #waiting = new Map<number, (result: Result) => void>();
   #last = 0;

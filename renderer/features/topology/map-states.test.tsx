@@ -16,7 +16,7 @@ const members = () =>
 describe('when all members have crashed', () => {
   test('does not claim that members agree: sentence, sidebar, status bar and inspector say that none runs', async () => {
     await renderLab('down');
-    expect(story()).toBe('No member is running. Alerts are neither raised nor delivered until one starts.');
+    expect(story()).toBe('No member is running. No alerts are raised or delivered until a member starts.');
     expect(screen.getByRole('link', { name: 'kapacitor-1, not running, crashed' })).toBeTruthy();
     expect(within(map()).getByRole('button', { name: 'kapacitor-1, not running' })).toBeTruthy();
     expect(screen.getByText('0 of 3 running')).toBeTruthy();
