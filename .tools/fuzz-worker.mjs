@@ -1,5 +1,5 @@
 // Runs the cases for fuzz.mjs in a separate process, so that a case that never finishes can be stopped.
-import { Session } from 'node:inspector';
+import { Session } from 'node:inspector/promises';
 import { caseSeed } from '../member/pipeline/testing/fuzz/draw.ts';
 import { randomCase } from '../member/pipeline/testing/fuzz/fuzz-case.ts';
 import { nodesOf } from '../member/pipeline/testing/fuzz/fuzz-script.ts';
@@ -29,10 +29,10 @@ session.connect();
  * code. Every lambda's code would stay there, and the heap would appear to grow.
  */
 function collect() {
-  session.post('HeapProfiler.collectGarbage');
+  return session.post('HeapProfiler.collectGarbage');
 }
 
-function runCases({ seed, from, count, checkEvery }) {
+async function runCases({ seed, from, count, checkEvery }) {
   const nodes = {};
   const totals = { cases: 0, points: 0, refused: 0, 'not started': 0, ended: 0, ran: 0 };
   const failures = [];
@@ -52,13 +52,13 @@ function runCases({ seed, from, count, checkEvery }) {
         failures.push({ index, signature: 'not deterministic', stack: 'played twice, the case ends differently' });
     }
   }
-  collect();
+  await collect();
   const { rss, heapUsed } = process.memoryUsage();
   process.send({ kind: 'done', totals, nodes, failures, memory: { rss, heapUsed } });
 }
 
 process.on('message', (message) => {
-  if (message.kind === 'run') runCases(message);
+  if (message.kind === 'run') void runCases(message);
   else process.send({ kind: 'played', ...play(message.fuzzCase) });
 });
 process.on('disconnect', () => process.exit(0));
