@@ -81,7 +81,9 @@ export function DeleteDialog({ recordings, onClose }: DeleteDialogProps): ReactE
       }
     >
       <div className="min-h-0 overflow-y-auto px-[22px] pb-4">
-        <p className="mb-3 text-ink-2">This frees {bytes(sizeOf(recordings))} and can&apos;t be undone.</p>
+        <p className="mb-3 text-ink-2">
+          Everything below is over a week old. Deleting it frees {bytes(sizeOf(recordings))} and can&apos;t be undone.
+        </p>
         <ul className="grid gap-1.5 rounded-sm bg-sunken p-3 text-xs shadow-line">
           {recordings.map((one) => (
             <li key={`${one.member} ${one.id}`} className="flex gap-3">
