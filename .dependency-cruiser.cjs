@@ -31,7 +31,7 @@ const packages = {
   api: ['zod'],
 };
 
-const tests = '\\.(test|contract|bench)\\.tsx?$|/testing/';
+const tests = '\\.(test|contract)\\.tsx?$|/testing/';
 const noTests = { pathNot: tests };
 const alternatives = (names) => (names.length === 0 ? '(?!)' : `(${names.join('|').replaceAll('/', '\\/')})`);
 

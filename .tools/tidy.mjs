@@ -17,7 +17,7 @@ const limits = { columns: 160, fileLines: 600, functionLines: 70, componentLines
 const pure =
   /^member\/(base|gossip|cluster|alerts|tick|template|pipeline|tasks|influx|config|api|handlers)\/|^electron\/contract\/|^member\/daemon\/compose/;
 const generated = /\.d\.ts$/;
-const test = /\.(test|contract|bench)\.tsx?$|\/(testing|testdata)\//;
+const test = /\.(test|contract)\.tsx?$|\/(testing|testdata)\//;
 
 /** [pattern, where it is banned, what to write instead] */
 const banned = [

@@ -137,7 +137,7 @@ test('a member is crashed and restarted, the past is shown, and a lesson begins'
   await expect(player.card).toBeVisible();
   await keys.activate(player.card.getByRole('button', { name: 'Leave scenario' }));
   const dialog = page.getByRole('dialog', { name: 'Leave the scenario' });
-  await keys.activate(dialog.getByRole('button', { name: /^Leave( and heal all)?$/ }));
+  await keys.activate(dialog.getByRole('button', { name: /^(Heal all and leave|Leave)$/ }));
   await expect(dialog).toBeHidden();
   await expect(player.card).toBeHidden();
 });
