@@ -33,6 +33,7 @@ export function unmet(condition: Condition, world: World): string | null {
     case 'split-off':
       return lossOf(named(condition.member), state);
     case 'owners': {
+      if (condition.count === undefined) return names.first === undefined ? 'no member has listed this topic' : null;
       const count = state.topics.find(({ topic }) => topic === world.topic)?.owners.length ?? 0;
       return count === condition.count ? null : `${world.topic} has ${count}`;
     }
@@ -53,20 +54,20 @@ type AlertCondition = Extract<Condition, { event: string }>;
 
 function alertUnmet(condition: AlertCondition, world: World): string | null {
   if (condition.is === 'level') return otherLevel(condition, world.state);
-  const alert = alertOf(condition, world);
-  if (alert === undefined) return `no alert ${condition.event} ${condition.level} so far`;
+  const records = recordsOf(condition, world);
+  if (records.length === 0) return `no alert ${condition.event} ${condition.level} so far`;
   switch (condition.is) {
     case 'published':
       return null;
     case 'step': {
       const name = fillNames(condition.member, world.names);
-      const done = alert.steps.filter(({ member }) => member === name).map(({ did }) => did);
+      const done = records.flatMap(({ steps }) => steps.filter(({ member }) => member === name).map(({ did }) => did));
       return done.includes(condition.did) ? null : `${name} did ${done.join(', ') || 'nothing'}`;
     }
     case 'delivered':
-      return otherwiseDelivered(condition, alert, world);
+      return otherwiseDelivered(condition, records, world);
     case 'settled':
-      return unsettled(alert, world.state.members);
+      return records.map((record) => unsettled(record, world.state.members)).find((reason) => reason !== null) ?? null;
   }
 }
 
@@ -124,32 +125,36 @@ export function lossOf(name: string, state: HostState): string | null {
   return seenOtherwise(name, 'dead', state);
 }
 
-type Wanted = { readonly event: string; readonly level: string };
-
-function alertOf(wanted: Wanted, world: World): AlertRecord | undefined {
-  return alertsOf(wanted, world)[0];
-}
-
-function alertsOf(wanted: Wanted, world: World): readonly AlertRecord[] {
-  const begunAt = (alert: AlertRecord): number =>
-    Math.min(...alert.steps.map(({ at }) => at), ...alert.deliveries.map(({ at }) => at));
-  return world.state.alerts.filter(
-    (alert) => alert.event === wanted.event && alert.level === wanted.level && begunAt(alert) >= world.mark,
-  );
+/**
+ * Returns the records of the newest alert since the last incident, newest first. There can be several, because members
+ * may raise the same alert with different timestamps (rule D16). For example, a member that has just restarted has
+ * fewer points in its window.
+ */
+function recordsOf({ event, level }: { event: string; level: string }, { state, mark }: World): AlertRecord[] {
+  const begunAt = ({ steps, deliveries }: AlertRecord): number =>
+    Math.min(...[...steps, ...deliveries].map(({ at }) => at));
+  const all = state.alerts.filter((alert) => alert.event === event && alert.level === level && begunAt(alert) >= mark);
+  const kept = all.filter(({ outcome }) => outcome !== 'unchanged');
+  const raisers = new Set<string>();
+  const records: AlertRecord[] = [];
+  for (const record of kept.length === 0 ? all : kept) {
+    const raisedBy = record.steps.filter(({ did }) => did === 'published' || did === 'inline');
+    // If the same member raised both, the task repeats its alerts, and this record belongs to an earlier one.
+    if (raisedBy.some(({ member }) => raisers.has(member))) break;
+    for (const { member } of raisedBy) raisers.add(member);
+    records.push(record);
+  }
+  return records;
 }
 
 function otherwiseDelivered(
-  condition: Extract<Condition, { is: 'delivered' }>,
-  { deliveries, latencyMs }: AlertRecord,
-  world: World,
+  { by, notBefore, notAfter }: Extract<Condition, { is: 'delivered' }>,
+  records: readonly AlertRecord[],
+  { state, names }: World,
 ): string | null {
-  const { by, notBefore, notAfter } = condition;
-  const { state, names } = world;
   const running = state.members.filter(({ process }) => process === 'running').map(({ name }) => name);
   const wanted = by === 'everyone' ? running : by.map((name) => fillNames(name, names));
-  // Points may reach the members at different times, so each member's own alert may have a different timestamp. Count
-  // deliveries across all these alerts.
-  const counted = by === 'everyone' ? alertsOf(condition, world).flatMap((each) => each.deliveries) : deliveries;
+  const counted = records.flatMap(({ deliveries }) => deliveries);
   // A topic may have several handlers, each posting to its own URL path. Each must deliver the expected number of
   // times.
   const seenBy = [...new Set(counted.map(({ path }) => path))].map((path) =>
@@ -162,6 +167,7 @@ function otherwiseDelivered(
     if (seen.length === 0) return 'nothing was delivered so far';
     return `it was delivered ${seen.length === 1 ? 'once' : `${seen.length} times`}, by ${seen.join(' and ')}`;
   }
+  const latencyMs = records.find(({ deliveries }) => deliveries.length > 0)?.latencyMs ?? null;
   if (latencyMs === null) return null;
   if (notBefore !== undefined && latencyMs < notBefore) return `it came after only ${spanText(latencyMs)}`;
   if (notAfter !== undefined && latencyMs > notAfter) return `it took ${spanText(latencyMs)} to arrive`;

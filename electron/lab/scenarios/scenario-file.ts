@@ -35,8 +35,8 @@ export const condition = z.discriminatedUnion('is', [
   z.strictObject({ is: z.literal('seen'), member: text, as: z.enum(['alive', 'suspect', 'dead', 'left']) }),
   /** The member and the other running members consider each other dead. */
   z.strictObject({ is: z.literal('split-off'), member: text }),
-  /** The scenario's topic has exactly `count` owners. */
-  z.strictObject({ is: z.literal('owners'), count: z.number().int().min(1) }),
+  /** The scenario's topic has exactly `count` owners. Without `count`, it is enough that they are known. */
+  z.strictObject({ is: z.literal('owners'), count: z.number().int().min(1).optional() }),
   /**
    * The newest alert for this event ID has this level and was delivered. If there is no alert yet, the level counts as
    * `OK`. With `by: everyone`, this must hold separately for each running member, because each member runs its own

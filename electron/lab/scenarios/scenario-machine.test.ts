@@ -151,6 +151,18 @@ describe('scenario machine', () => {
     ]);
   });
 
+  test('an action on an owner waits until the owners are known', () => {
+    const justStarted = hostState({ topics: [] });
+    const start = beginScenario(twoSteps, { now: 0, state: justStarted });
+    expect(scenarioRun(start.machine).waitingFor).toBe('the owners of cpu-alerts to be known');
+    const { actions } = play(start, [{ kind: 'look' }, 100, justStarted], [{ kind: 'look' }, 200, calm]);
+    expect(actions).toEqual([null, null, { crash: 'kapacitor-2' }]);
+    const { played } = play(start, [{ kind: 'look' }, 30_000, justStarted]);
+    expect(played.machine.error).toBe(
+      'waited 30 s for the owners of cpu-alerts to be known, but no member has listed this topic',
+    );
+  });
+
   test('a failed action fails the step', () => {
     const { played } = play(beginScenario(twoSteps, { now: 0, state: calm }), [
       { kind: 'acted', error: 'kapacitor-2 is stopped, not running' },
@@ -346,4 +358,39 @@ test('an alert is settled once every running owner has handled it or knows that 
   const handled = aStep('handled', 'kapacitor-2', 5);
   expect(seen(state(handled))).toBe('kapacitor-3 has not heard that the alert was handled');
   expect(seen(state(handled, aStep('told', 'kapacitor-3', 6)))).toBeNull();
+});
+
+describe('an alert that members raised at different times', () => {
+  const raised = (at: number, publishers: readonly string[], deliveredBy: string | null): AlertRecord =>
+    alert({
+      key: `key-${at}`,
+      at,
+      steps: publishers.map((member) => aStep('published', member, at)),
+      deliveries: deliveredBy === null ? [] : [{ member: deliveredBy, at, path: '' }],
+      outcome: deliveredBy === null ? 'unchanged' : 'once',
+    });
+  const deliveredBy = (by: string[], ...alerts: AlertRecord[]): string | null => {
+    const state = hostState({ alerts });
+    const world = { state, now: 10_000, mark: 0, topic: 'cpu-alerts', names: namesOf('cpu-alerts', state) };
+    return unmet({ is: 'delivered', event: 'e', level: 'CRITICAL', by }, world);
+  };
+
+  test('counts as delivered if the owner sent the earlier one and dropped the later one', () => {
+    const alerts = [raised(9_000, ['kapacitor-1'], null), raised(8_000, ['kapacitor-3'], 'kapacitor-2')];
+    expect(deliveredBy(['{first}'], ...alerts)).toBeNull();
+  });
+
+  test('counts as delivered twice if both were sent', () => {
+    const alerts = [raised(9_000, ['kapacitor-3'], 'kapacitor-3'), raised(8_000, ['kapacitor-2'], 'kapacitor-2')];
+    expect(deliveredBy(['{first}', '{second}'], ...alerts)).toBeNull();
+    expect(deliveredBy(['{second}'], ...alerts)).toBe('it was delivered 2 times, by kapacitor-3 and kapacitor-2');
+  });
+
+  test('is not confused with an alert that a task repeats', () => {
+    const alerts = [
+      raised(9_000, ['kapacitor-1', 'kapacitor-3'], 'kapacitor-3'),
+      raised(8_000, ['kapacitor-1', 'kapacitor-2', 'kapacitor-3'], 'kapacitor-2'),
+    ];
+    expect(deliveredBy(['{second}'], ...alerts)).toBeNull();
+  });
 });

@@ -67,6 +67,9 @@ export interface Played {
   readonly action: Deed | null;
 }
 
+/** A topic's owners are unknown for the first few seconds after a lab starts. */
+const ownersLimitMs = 30_000;
+
 /** Why the scenario can't be played on this lab, or null. */
 export function refusal(scenario: Scenario, state: HostState): string | null {
   const { members, redundancy } = scenario.needs;
@@ -228,6 +231,11 @@ function enter(machine: ScenarioMachine, index: number, moment: Moment): Played 
     const end = { scene: sceneOf(moment.state, machine.tasks), names: namesOf(machine.scenario.topic, moment.state) };
     return still({ ...entered, phase: 'fulfilled', end });
   }
+  if (!('wait' in item) && machine.names.first === undefined && namesAnOwner(item)) {
+    const says = `the owners of ${machine.scenario.topic} to be known`;
+    const items = machine.items.toSpliced(index, 0, { wait: { is: 'owners' }, limit: ownersLimitMs, says });
+    return enter({ ...machine, items }, index, moment);
+  }
   if ('wait' in item || 'expect' in item) return look({ ...entered, phase: 'waiting' }, moment);
   // An `incident` action changes a host's sample data. Remember when it began, because later conditions ignore alerts
   // from before that time.
@@ -239,6 +247,10 @@ function enter(machine: ScenarioMachine, index: number, moment: Moment): Played 
         ? { ...machine.tasks, [item.disable]: false }
         : machine.tasks;
   return { machine: { ...entered, phase: 'acting', mark, tasks }, action: withNames(item, machine.names) };
+}
+
+function namesAnOwner(item: Item): boolean {
+  return /\{(first|second|third)\}/.test(JSON.stringify(item));
 }
 
 function look(machine: ScenarioMachine, moment: Moment): Played {
