@@ -154,6 +154,13 @@ module.exports = {
       to: { path: '^renderer/', pathNot: `^renderer/${alternatives([folder].concat(below))}/` },
     })),
     {
+      name: 'layout-comes-last',
+      comment: 'layouts are computed from the state and its selectors, never the other way round',
+      severity: 'error',
+      from: { path: '^renderer/state/(?!layout/)', ...noTests },
+      to: { path: '^renderer/state/layout/' },
+    },
+    {
       name: 'no-feature-to-feature',
       severity: 'error',
       from: { path: '^renderer/features/([^/]+)/' },

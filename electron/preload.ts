@@ -5,7 +5,7 @@
 import { contextBridge, ipcRenderer } from 'electron';
 import type { Place } from './contract/app-link.ts';
 import type { Desktop } from './contract/desktop.ts';
-import { type SocketLike, socketBridge } from './contract/socket-bridge.ts';
+import { type SocketLike, socketBridge } from './contract/client/socket-bridge.ts';
 
 const channel = 'lab:wire';
 let socket: SocketLike | null = null;

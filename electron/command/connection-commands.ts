@@ -8,7 +8,7 @@ import { err, ok, type Result } from '../../member/base/result.ts';
 import type { LabBridge } from '../contract/bridge.ts';
 import { canRollOut, oldFileName, type ConnectionSettings, type RolloutState } from '../contract/connections.ts';
 import type { RequestInput, RequestName, RequestOutput } from '../contract/requests.ts';
-import { wireBridge } from '../contract/wire-bridge.ts';
+import { wireBridge } from '../contract/client/wire-bridge.ts';
 import { connectionCalls, type StartedLab } from '../host/connection-calls.ts';
 import { ConnectionDoor } from '../host/connection-door.ts';
 import { supervisorOf } from '../host/control-client.ts';

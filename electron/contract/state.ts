@@ -28,8 +28,8 @@ export const memberView = z.object({
 
 export const labMember = z.object({
   /**
-   * Unique in the lab, such as `kapacitor-1`. The topology map places members in the order of the state's `members`
-   * list.
+   * A name such as `kapacitor-1`, unique in the lab. The topology map places members in the order of the state's
+   * `members` list.
    */
   name: z.string(),
   /** The member ID. Null until the member first starts. */

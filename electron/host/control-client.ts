@@ -5,7 +5,7 @@
 import { createConnection, type Socket } from 'node:net';
 import type { Answer, LabBridge } from '../contract/bridge.ts';
 import type { RequestName } from '../contract/requests.ts';
-import { wireBridge } from '../contract/wire-bridge.ts';
+import { wireBridge } from '../contract/client/wire-bridge.ts';
 import { type ControlFile, readControlFile } from './control-file.ts';
 import { readLines } from './socket-lines.ts';
 import type { WireConnection } from './wire-server.ts';

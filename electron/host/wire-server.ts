@@ -4,7 +4,7 @@
  */
 import { z } from 'zod';
 import { decode, encode } from '../contract/codec.ts';
-import type { HostMessage } from '../contract/wire-bridge.ts';
+import type { HostMessage } from '../contract/wire-messages.ts';
 import type { Host } from './host.ts';
 
 const clientMessage = z.discriminatedUnion('kind', [

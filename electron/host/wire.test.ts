@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { decode, encode } from '../contract/codec.ts';
 import type { StateNotice } from '../contract/notices.ts';
-import { wireBridge, type WireBridge } from '../contract/wire-bridge.ts';
+import { wireBridge, type WireBridge } from '../contract/client/wire-bridge.ts';
 import { Lab } from '../lab/lab.ts';
 import { ScenarioPlayer } from '../lab/scenarios/scenario-player.ts';
 import { until } from '../../member/shell/testing/until.ts';

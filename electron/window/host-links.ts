@@ -1,5 +1,5 @@
 /** Lets Electron's main process make calls to the lab host in the same way as a page does, over the same protocol. */
-import { socketBridge, type SocketBridge, type SocketLike } from '../contract/socket-bridge.ts';
+import { socketBridge, type SocketBridge, type SocketLike } from '../contract/client/socket-bridge.ts';
 import type { WireServer } from '../host/wire-server.ts';
 
 export function hostLinks(wire: WireServer): SocketBridge {

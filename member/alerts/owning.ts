@@ -60,8 +60,8 @@ export function receiveOwn(context: HandlingContext): void {
 }
 
 /**
- * Returns the reason why a newly arrived copy of an event may already have been handled, in which case this member must
- * ask the other owners first (rule D19). Returns null if the copy is fresh.
+ * Checks whether a newly arrived copy of an event may already have been handled. If so, returns the reason, and this
+ * member must ask the other owners first (rule D19). Returns null if the copy is fresh.
  */
 function doubt(
   state: AlertsState,

@@ -1,6 +1,6 @@
 /** Connects the page to its host: through `window.lab` if the preload defined it, otherwise through a WebSocket. */
 import type { HostLinks } from '../../electron/contract/bridge.ts';
-import { socketBridge, type SocketLike } from '../../electron/contract/socket-bridge.ts';
+import { socketBridge, type SocketLike } from '../../electron/contract/client/socket-bridge.ts';
 import { openSession, takeToken, type OpenedSession } from './page-session.ts';
 
 export function openBridge(): HostLinks {

@@ -1,7 +1,7 @@
 import { useState, type FormEvent, type ReactElement } from 'react';
 import { useStore } from 'zustand';
 import { answerChanges, askedChanges } from '../shared/api/confirm-change.ts';
-import { counted, listed } from '../state/words.ts';
+import { counted, listed } from '../state/selectors/words.ts';
 import { Button } from '../ui/button.tsx';
 import { Chip } from '../ui/chip.tsx';
 import { CommandLine } from '../ui/copy-button.tsx';

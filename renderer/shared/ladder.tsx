@@ -5,7 +5,7 @@
 import { Check, Minus, X } from 'lucide-react';
 import type { ReactElement } from 'react';
 import type { ProbeReport, ProbeStep } from '../../electron/contract/connections.ts';
-import { clock, duration } from '../state/words.ts';
+import { clock, duration } from '../state/selectors/words.ts';
 import { classes } from '../ui/class-names.ts';
 import { StatusGlyph } from '../ui/glyphs.tsx';
 import { Icon } from '../ui/icon.tsx';

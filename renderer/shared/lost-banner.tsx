@@ -1,6 +1,6 @@
 import { FolderX, Play, Unplug, type LucideIcon } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
-import { storyLine } from '../state/story.ts';
+import { storyLine } from '../state/selectors/story.ts';
 import { hasEnded } from '../state/world.ts';
 import { Button } from '../ui/button.tsx';
 import { Icon } from '../ui/icon.tsx';

@@ -14,9 +14,9 @@ import {
   type RefObject,
 } from 'react';
 import type { ActiveFault } from '../../electron/contract/state.ts';
-import { shortLink } from '../state/links.ts';
-import { nameOf } from '../state/names.ts';
-import { age, counted, figure } from '../state/words.ts';
+import { shortLink } from '../state/selectors/links.ts';
+import { nameOf } from '../state/selectors/names.ts';
+import { age, counted, figure } from '../state/selectors/words.ts';
 import { Button } from '../ui/button.tsx';
 import { Icon } from '../ui/icon.tsx';
 import { ButtonMenu } from '../ui/menu.tsx';
@@ -28,7 +28,7 @@ import { useHost, useIsPast } from './lab-context.tsx';
 import { PastActions } from './past-actions.tsx';
 import { goTo, select, useSession } from './session.ts';
 import { faultIcons } from './fault-icons.ts';
-import { faultWord } from '../state/link-faults.ts';
+import { faultWord } from '../state/selectors/link-faults.ts';
 import { useActions } from './use-actions.tsx';
 import { classes } from '../ui/class-names.ts';
 

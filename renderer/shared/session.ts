@@ -5,7 +5,7 @@
 import { createStore } from 'zustand/vanilla';
 import type { ConnectionSettings } from '../../electron/contract/connections.ts';
 import { useStore } from 'zustand';
-import { chooseUtc, clockParts } from '../state/words.ts';
+import { chooseUtc, clockParts } from '../state/selectors/words.ts';
 import { setClockFace } from '../ui/clock.ts';
 
 export type Screen =

@@ -4,8 +4,8 @@
  */
 import { History, Timer, Unlink, type LucideIcon } from 'lucide-react';
 import { useMemo, type ReactElement } from 'react';
-import { storyLine, type Story } from '../state/story.ts';
-import { clock, span } from '../state/words.ts';
+import { storyLine, type Story } from '../state/selectors/story.ts';
+import { clock, span } from '../state/selectors/words.ts';
 import type { World } from '../state/world.ts';
 import { classes } from '../ui/class-names.ts';
 import { StatusGlyph, TakeoverGlyph } from '../ui/glyphs.tsx';

@@ -1,5 +1,5 @@
 import type { ReactElement } from 'react';
-import { clock, relativeTime, zone } from '../state/words.ts';
+import { clock, relativeTime, zone } from '../state/selectors/words.ts';
 import { useNow } from '../ui/use-now.ts';
 import { useSession } from './session.ts';
 

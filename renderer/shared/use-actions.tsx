@@ -22,11 +22,11 @@ import type { HostError, RequestInput, RequestName, RequestOutput } from '../../
 import type { Shape } from '../../electron/contract/sample-data.ts';
 import { linkFaultKind, type LinkFaultKind } from '../../electron/contract/link-faults.ts';
 import { healthyLink, type LinkSettings } from '../../member/api/link-settings.ts';
-import { linkFaultWords } from '../state/link-faults.ts';
+import { linkFaultWords } from '../state/selectors/link-faults.ts';
 import { faultIcons } from './fault-icons.ts';
 import type { HostState } from '../../electron/contract/state.ts';
-import type { ProcessAction } from '../state/commands.ts';
-import { counted, numberOf } from '../state/words.ts';
+import type { ProcessAction } from '../state/selectors/commands.ts';
+import { counted, numberOf } from '../state/selectors/words.ts';
 import { Kbd } from '../ui/chip.tsx';
 import { wallNow } from '../ui/clock.ts';
 import { showNote, type Note } from '../ui/toasts.tsx';

@@ -5,7 +5,7 @@
  */
 import type { LabMember } from '../../electron/contract/state.ts';
 import type { ObservationNotice } from '../../electron/contract/notices.ts';
-import { nameOf } from './names.ts';
+import { nameOf } from './selectors/names.ts';
 import { readNumber, readText, readTexts } from './observation-fields.ts';
 
 /** One direction of a link: the results of the probes that one member sends to another. */

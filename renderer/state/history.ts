@@ -6,7 +6,7 @@
 import { applyChange } from '../../electron/contract/apply-change.ts';
 import type { PastChange } from '../../electron/contract/notices.ts';
 import type { ActiveFault, HostState } from '../../electron/contract/state.ts';
-import { memberFacts, type MapStatus } from './members.ts';
+import { memberFacts, type MapStatus } from './selectors/members.ts';
 
 export interface StatusSpan {
   readonly status: MapStatus;

@@ -9,7 +9,7 @@ import type { LabBridge } from '../../electron/contract/bridge.ts';
 import type { ObservationNotice } from '../../electron/contract/notices.ts';
 import type { AlertRecord } from '../../electron/contract/state.ts';
 import { Film } from './film.ts';
-import { isNotable } from './journal.ts';
+import { isNotable } from './selectors/journal.ts';
 import type { World } from './world.ts';
 
 /** The speed of a replay. 1 is real time. */

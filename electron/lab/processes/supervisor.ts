@@ -13,7 +13,7 @@ import * as platform from './platform.ts';
 import { exitOutcome, readFromMember, type Expected } from './process-exit.ts';
 
 export interface ProcessSpec {
-  /** Unique in the lab, such as `kapacitor-1` or `influxd`. */
+  /** A name such as `kapacitor-1` or `influxd`, unique in the lab. */
   readonly name: string;
   readonly file: string;
   readonly words: readonly string[];

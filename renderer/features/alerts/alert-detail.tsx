@@ -7,9 +7,15 @@ import { useIsLab, useLab, useWorld } from '../../shared/lab-context.tsx';
 import { Sentence } from '../../shared/sentence.tsx';
 import { goTo, select, session } from '../../shared/session.ts';
 import { usePresent } from '../../shared/use-present.ts';
-import { alertAsText, alertRows, alertSentence, type AlertRow, type OutcomeTone } from '../../state/alerts.ts';
-import { showTopicCommand } from '../../state/commands.ts';
-import { zone } from '../../state/words.ts';
+import {
+  alertAsText,
+  alertRows,
+  alertSentence,
+  type AlertRow,
+  type OutcomeTone,
+} from '../../state/selectors/alerts.ts';
+import { showTopicCommand } from '../../state/selectors/commands.ts';
+import { zone } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { Chip, SeverityChip, type ChipTone } from '../../ui/chip.tsx';
 import { copyText } from '../../ui/clipboard.ts';
@@ -128,7 +134,7 @@ function DidTable({ rows }: { readonly rows: readonly AlertRow[] }): ReactElemen
           <th scope="col" className="w-[70px]">
             Role
           </th>
-          <th scope="col">What it did</th>
+          <th scope="col">Action</th>
           <th scope="col" className="!text-right">
             Outcome
           </th>

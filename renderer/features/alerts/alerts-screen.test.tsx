@@ -100,7 +100,7 @@ describe('given ten events within a quarter of an hour', () => {
       'Delivered once, by kapacitor-2, 38 ms after the event.',
       '1 delivery: /t/cpu-alerts by kapacitor-2 +38 ms',
       '',
-      'After  Member       Role    What it did                                               Outcome',
+      'After  Member       Role    Action                                                    Outcome',
     ]);
   });
 });

@@ -3,8 +3,13 @@ import { useMemo, useRef, type ReactElement } from 'react';
 import type { AlertRecord } from '../../../electron/contract/state.ts';
 import { useWorld } from '../../shared/lab-context.tsx';
 import { startOf } from '../../../electron/contract/alert-times.ts';
-import { lifeOfAlert, type BarLook, type LifeMark, type LifePicture as Picture } from '../../state/life-of-alert.ts';
-import { clock, offset } from '../../state/words.ts';
+import {
+  lifeOfAlert,
+  type BarLook,
+  type LifeMark,
+  type LifePicture as Picture,
+} from '../../state/layout/life-of-alert.ts';
+import { clock, offset } from '../../state/selectors/words.ts';
 import { PictureDefs, SeverityGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';
 import { useNow } from '../../ui/use-now.ts';

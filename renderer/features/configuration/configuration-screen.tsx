@@ -11,7 +11,7 @@ import { LoadingColumns } from '../../shared/loading-columns.tsx';
 import { Fact, ScreenHeader } from '../../shared/screen-header.tsx';
 import { useSession } from '../../shared/session.ts';
 import { setInspector, useInspectorOpen } from '../../shared/use-inspector.ts';
-import { inWords } from '../../state/words.ts';
+import { inWords } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { Chip } from '../../ui/chip.tsx';
 import { ErrorPanel } from '../../ui/panels.tsx';

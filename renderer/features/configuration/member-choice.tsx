@@ -4,7 +4,7 @@ import { configFile, type Configs } from '../../shared/api/use-configs.ts';
 import { useDraft } from '../../shared/drafts.ts';
 import { useFrame } from '../../shared/frame-context.tsx';
 import { useHost, useWorld } from '../../shared/lab-context.tsx';
-import { numberOf } from '../../state/words.ts';
+import { numberOf } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';

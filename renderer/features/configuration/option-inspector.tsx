@@ -11,7 +11,7 @@ import { useFrame } from '../../shared/frame-context.tsx';
 import { optionSecrets } from '../../shared/secrets.ts';
 import { goTo } from '../../shared/session.ts';
 import { setInspector } from '../../shared/use-inspector.ts';
-import { listed } from '../../state/words.ts';
+import { listed } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { CopyButton } from '../../ui/copy-button.tsx';

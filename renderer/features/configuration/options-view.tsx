@@ -11,7 +11,7 @@ import { readAgain } from '../../shared/api/read-again.ts';
 import { useConfigs } from '../../shared/api/use-configs.ts';
 import { useAddress, useCanChange, useHost } from '../../shared/lab-context.tsx';
 import { ScreenHeader } from '../../shared/screen-header.tsx';
-import { postCommand } from '../../state/commands.ts';
+import { postCommand } from '../../state/selectors/commands.ts';
 import { Button } from '../../ui/button.tsx';
 import { TextField } from '../../ui/fields.tsx';
 import { EmptyPanel, ErrorPanel, LoadingPanel } from '../../ui/panels.tsx';

@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react';
 import type { MemberConfigFile } from '../../../electron/contract/configuration.ts';
-import { duration } from '../../state/words.ts';
+import { duration } from '../../state/selectors/words.ts';
 import { predict, settingPaths, settingsFrom } from './what-if/predictions.ts';
 
 interface OwnerDownProps {

@@ -8,7 +8,7 @@ import { configFile } from '../../shared/api/use-configs.ts';
 import { readAgain } from '../../shared/api/read-again.ts';
 import { draftSaved } from '../../shared/drafts.ts';
 import { useLab } from '../../shared/lab-context.tsx';
-import { inWords, listed } from '../../state/words.ts';
+import { inWords, listed } from '../../state/selectors/words.ts';
 import { showNote } from '../../ui/toasts.tsx';
 
 export interface NewConfig {

@@ -1,7 +1,7 @@
 import type { ReactElement } from 'react';
 import type { HostState } from '../../../electron/contract/state.ts';
-import { nameOf } from '../../state/names.ts';
-import { listed } from '../../state/words.ts';
+import { nameOf } from '../../state/selectors/names.ts';
+import { listed } from '../../state/selectors/words.ts';
 import { classes } from '../../ui/class-names.ts';
 import { SeverityGlyph } from '../../ui/glyphs.tsx';
 

@@ -8,8 +8,8 @@ import { hueOf, useTabs, useTabsState, type ClusterTab } from '../../shared/clus
 import { useFrame } from '../../shared/frame-context.tsx';
 import { LoadingColumns } from '../../shared/loading-columns.tsx';
 import { connectTo, session, useSession } from '../../shared/session.ts';
-import { answers } from '../../state/sides.ts';
-import { counted, dayAndTime } from '../../state/words.ts';
+import { answers } from '../../state/selectors/sides.ts';
+import { counted, dayAndTime } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { Chip, StatusChip } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';

@@ -3,7 +3,7 @@ import { ArrowRight, ChevronsUpDown } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
 import { useTabsState } from '../../shared/cluster-tabs.ts';
 import { useWorld } from '../../shared/lab-context.tsx';
-import { counted, listed } from '../../state/words.ts';
+import { counted, listed } from '../../state/selectors/words.ts';
 import { Chip } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { Icon } from '../../ui/icon.tsx';

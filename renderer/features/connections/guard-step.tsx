@@ -1,6 +1,6 @@
 import type { ReactElement, ReactNode } from 'react';
-import { shortId } from '../../state/names.ts';
-import { listed, measured } from '../../state/words.ts';
+import { shortId } from '../../state/selectors/names.ts';
+import { listed, measured } from '../../state/selectors/words.ts';
 import { SwitchButton } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { TextField } from '../../ui/fields.tsx';

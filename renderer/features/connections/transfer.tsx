@@ -6,7 +6,7 @@ import type { HostError } from '../../../electron/contract/requests.ts';
 import { useTabs, useTabsState } from '../../shared/cluster-tabs.ts';
 import { download } from '../../shared/download.ts';
 import { GuardChips } from '../../shared/guard-chips.tsx';
-import { counted, listed } from '../../state/words.ts';
+import { counted, listed } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { FileButton } from '../../ui/file-button.tsx';

@@ -8,7 +8,7 @@ import { useCanChange, useHost, useIsLost } from '../../shared/lab-context.tsx';
 import { Fact, ScreenHeader } from '../../shared/screen-header.tsx';
 import { goTo } from '../../shared/session.ts';
 import { useActions } from '../../shared/use-actions.tsx';
-import { hourMinute, percent } from '../../state/words.ts';
+import { hourMinute, percent } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { EmptyPanel } from '../../ui/panels.tsx';

@@ -1,7 +1,7 @@
 import { useId, useMemo, useRef, type MouseEvent, type ReactElement } from 'react';
 import type { AlertRecord, DataSource } from '../../../electron/contract/state.ts';
 import { openAlert } from '../../shared/session.ts';
-import { clock } from '../../state/words.ts';
+import { clock } from '../../state/selectors/words.ts';
 import { SeverityGlyph } from '../../ui/glyphs.tsx';
 import { useSize } from '../../ui/use-size.ts';
 import { laterSeconds } from './shapes.tsx';

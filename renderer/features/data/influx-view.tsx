@@ -18,7 +18,7 @@ import { useFrame } from '../../shared/frame-context.tsx';
 import { useCanChange, useHost, useIsLost, useLab } from '../../shared/lab-context.tsx';
 import { RatesChart } from '../../shared/rates-chart.tsx';
 import { Fact, ScreenHeader } from '../../shared/screen-header.tsx';
-import { counted, duration, figure, numberOf } from '../../state/words.ts';
+import { counted, duration, figure, numberOf } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { Chip, RoundFigure, type ChipTone } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';

@@ -3,7 +3,7 @@ import { memo, useMemo, useRef, useState, type KeyboardEvent, type ReactElement,
 import { cpuFields, hosts, idleAt, isIn } from '../../../electron/contract/sample-data.ts';
 import { useHost } from '../../shared/lab-context.tsx';
 import { Time } from '../../shared/time.tsx';
-import { clock, numberOf } from '../../state/words.ts';
+import { clock, numberOf } from '../../state/selectors/words.ts';
 import { SwitchButton } from '../../ui/button.tsx';
 import { RoundFigure } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';

@@ -3,7 +3,7 @@ import type { ReactElement } from 'react';
 import type { ShownSubscription, SubscriptionState } from '../../../electron/contract/requests.ts';
 import { useFrame } from '../../shared/frame-context.tsx';
 import { useCanChange, useIsLost, useLab } from '../../shared/lab-context.tsx';
-import { capital, counted } from '../../state/words.ts';
+import { capital, counted } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { CopyButton } from '../../ui/copy-button.tsx';

@@ -6,7 +6,7 @@ import { languageOf } from '../../shared/definition-language.ts';
 import { useFrame } from '../../shared/frame-context.tsx';
 import { optionSecrets, secretsIn } from '../../shared/secrets.ts';
 import { useCanChange } from '../../shared/lab-context.tsx';
-import { numberOf } from '../../state/words.ts';
+import { numberOf } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { RoundFigure } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';

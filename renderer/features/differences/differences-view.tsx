@@ -6,7 +6,7 @@ import { useFrame } from '../../shared/frame-context.tsx';
 import { useCanChange, useHost, useIsLab } from '../../shared/lab-context.tsx';
 import { LoadingColumns } from '../../shared/loading-columns.tsx';
 import { Fact, ScreenHeader } from '../../shared/screen-header.tsx';
-import { counted } from '../../state/words.ts';
+import { counted } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { ButtonMenu } from '../../ui/menu.tsx';
 import { classes } from '../../ui/class-names.ts';

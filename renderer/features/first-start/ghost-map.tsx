@@ -6,11 +6,11 @@ import { MemberRing } from '../../shared/map/member-ring.tsx';
 import { PulseLayer } from '../../shared/map/pulse-layer.tsx';
 import { useFrame } from '../../shared/frame-context.tsx';
 import { useWorld } from '../../shared/lab-context.tsx';
-import { allLinks, type Lane, type LinkFacts } from '../../state/links.ts';
-import type { Point, Spot } from '../../state/map-geometry.ts';
-import { memberLabel } from '../../state/member-words.ts';
-import { memberFacts, type MemberFacts } from '../../state/members.ts';
-import { numberOf } from '../../state/words.ts';
+import { allLinks, type Lane, type LinkFacts } from '../../state/selectors/links.ts';
+import type { Point, Spot } from '../../state/layout/map-geometry.ts';
+import { memberLabel } from '../../state/selectors/member-words.ts';
+import { memberFacts, type MemberFacts } from '../../state/selectors/members.ts';
+import { numberOf } from '../../state/selectors/words.ts';
 import type { World } from '../../state/world.ts';
 import { PictureDefs } from '../../ui/glyphs.tsx';
 

@@ -12,7 +12,7 @@ import { LoadingColumns } from '../../shared/loading-columns.tsx';
 import { Fact, ScreenHeader } from '../../shared/screen-header.tsx';
 import { useActions } from '../../shared/use-actions.tsx';
 import { useHeldList } from '../../shared/use-held-list.ts';
-import { figure } from '../../state/words.ts';
+import { figure } from '../../state/selectors/words.ts';
 import { Button, SwitchButton } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { Icon } from '../../ui/icon.tsx';

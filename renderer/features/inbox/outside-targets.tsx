@@ -5,7 +5,7 @@ import { useHandlers } from '../../shared/api/topics.ts';
 import { useAnswering } from '../../shared/api/use-live.ts';
 import { useHost } from '../../shared/lab-context.tsx';
 import { Fact } from '../../shared/screen-header.tsx';
-import { counted } from '../../state/words.ts';
+import { counted } from '../../state/selectors/words.ts';
 
 /** Shown while alerts are allowed to leave this computer. Counts the topic handlers that send to external targets. */
 export function OutsideTargets(): ReactElement {

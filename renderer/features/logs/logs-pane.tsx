@@ -8,7 +8,7 @@ import { useHost, useIsPast, useLab, useMoment } from '../../shared/lab-context.
 import { session, useSession } from '../../shared/session.ts';
 import { Time } from '../../shared/time.tsx';
 import { countUntil } from '../../state/film.ts';
-import { clock, figure, numberOf } from '../../state/words.ts';
+import { clock, figure, numberOf } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { RoundFigure } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';

@@ -6,7 +6,7 @@ import { useHost } from '../../shared/lab-context.tsx';
 import { amountOf, withAmount } from '../../shared/rules/rule.ts';
 import { OutcomeLine } from '../../shared/try/outcome-line.tsx';
 import { trySentence, type TrySentence } from '../../shared/try/try-words.ts';
-import { clock, counted, listed } from '../../state/words.ts';
+import { clock, counted, listed } from '../../state/selectors/words.ts';
 import { Icon } from '../../ui/icon.tsx';
 import { Segmented } from '../../ui/segmented.tsx';
 import { useNow } from '../../ui/use-now.ts';

@@ -10,7 +10,7 @@ import {
   type RuleLevel,
 } from '../../shared/rules/rule.ts';
 import { useHost } from '../../shared/lab-context.tsx';
-import { counted, listed } from '../../state/words.ts';
+import { counted, listed } from '../../state/selectors/words.ts';
 import { classes } from '../../ui/class-names.ts';
 import { CheckField, Field, SelectField, TextField } from '../../ui/fields.tsx';
 import { SeverityGlyph } from '../../ui/glyphs.tsx';

@@ -1,7 +1,7 @@
 /** A rule as one sentence. Missing parts are shown as blanks. */
 import type { Comparison, Rule, RuleLevel } from '../../shared/rules/rule.ts';
-import type { StoryPart } from '../../state/story.ts';
-import { listed } from '../../state/words.ts';
+import type { StoryPart } from '../../state/selectors/story.ts';
+import { listed } from '../../state/selectors/words.ts';
 
 const gap = '…';
 

@@ -10,7 +10,7 @@ import { ScreenHeader } from '../../shared/screen-header.tsx';
 import { openTask } from '../../shared/session.ts';
 import type { TaskContent } from '../../shared/tasks/task-changes.ts';
 import { useDefine } from '../../shared/tasks/use-define.tsx';
-import { counted } from '../../state/words.ts';
+import { counted } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { Kbd } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';

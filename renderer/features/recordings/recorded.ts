@@ -3,7 +3,7 @@ import { useMemo } from 'react';
 import { z } from 'zod';
 import { useEachLive, useLive, type Live } from '../../shared/api/use-live.ts';
 import { useHost } from '../../shared/lab-context.tsx';
-import { duration } from '../../state/words.ts';
+import { duration } from '../../state/selectors/words.ts';
 
 const recording = z.object({
   id: z.string(),

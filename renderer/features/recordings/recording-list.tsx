@@ -3,7 +3,7 @@ import type { KeyboardEvent, ReactElement } from 'react';
 import { useMemberApi } from '../../shared/api/member-api.ts';
 import { useFrame } from '../../shared/frame-context.tsx';
 import { useCanChange, useHost } from '../../shared/lab-context.tsx';
-import { bytes, counted, dayName, numberOf } from '../../state/words.ts';
+import { bytes, counted, dayName, numberOf } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { RoundFigure } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';

@@ -8,7 +8,7 @@ import { LoadingColumns } from '../../shared/loading-columns.tsx';
 import { ScreenHeader } from '../../shared/screen-header.tsx';
 import { useCanChange, useIsLab, useLab } from '../../shared/lab-context.tsx';
 import { setInspector, useInspectorOpen } from '../../shared/use-inspector.ts';
-import { withoutSecret } from '../../state/commands.ts';
+import { withoutSecret } from '../../state/selectors/commands.ts';
 import { Button } from '../../ui/button.tsx';
 import { EmptyPanel, ErrorPanel } from '../../ui/panels.tsx';
 import { showNote } from '../../ui/toasts.tsx';

@@ -1,9 +1,9 @@
 /** Describes what changed between two replays. */
 import type { ComparedAlerts } from '../../../member/tasks/recordings/compare-alerts.ts';
 import type { PreviewAlert } from '../../../member/pipeline/preview/outcome.ts';
-import type { StoryPart } from '../../state/story.ts';
-import { shortEvent } from '../../state/topics.ts';
-import { counted, duration, listed } from '../../state/words.ts';
+import type { StoryPart } from '../../state/selectors/story.ts';
+import { shortEvent } from '../../state/selectors/topics.ts';
+import { counted, duration, listed } from '../../state/selectors/words.ts';
 
 export type Compared = ComparedAlerts<PreviewAlert>;
 

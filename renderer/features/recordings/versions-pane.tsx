@@ -13,7 +13,7 @@ import { useDefine } from '../../shared/tasks/use-define.tsx';
 import { saveTest } from '../../shared/try/save-test.ts';
 import { cutNotice, mostPoints } from '../../shared/try/try-data.ts';
 import { setInspector, useInspectorOpen } from '../../shared/use-inspector.ts';
-import { counted } from '../../state/words.ts';
+import { counted } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { CommandLine } from '../../ui/copy-button.tsx';

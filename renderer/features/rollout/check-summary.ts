@@ -8,7 +8,7 @@ export interface CheckLine {
 
 const passed = {
   script: 'All scripts compile',
-  database: 'All required databases are already in use on the cluster',
+  database: 'The cluster already uses all the required databases',
 };
 
 function problemOf(id: string, { of, result }: RolloutCheck): string {

@@ -9,7 +9,7 @@ import { useHost, useLab } from '../../shared/lab-context.tsx';
 import { Sentence } from '../../shared/sentence.tsx';
 import { readTryData, type TryData } from '../../shared/try/try-data.ts';
 import { tryScript } from '../../shared/try/try-script.ts';
-import { counted } from '../../state/words.ts';
+import { counted } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { wallNow } from '../../ui/clock.ts';
 

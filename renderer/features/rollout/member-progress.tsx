@@ -2,7 +2,7 @@
 import { Check, HeartPulse, Undo2, X, type LucideIcon } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
 import type { MemberFigures, RolloutState } from '../../../electron/contract/connections.ts';
-import { countdown, figure, numberOf } from '../../state/words.ts';
+import { countdown, figure, numberOf } from '../../state/selectors/words.ts';
 import { classes } from '../../ui/class-names.ts';
 import { Icon } from '../../ui/icon.tsx';
 import { watchMs } from './use-rollout.ts';

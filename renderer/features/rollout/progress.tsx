@@ -7,7 +7,7 @@ import { useFrame } from '../../shared/frame-context.tsx';
 import { useHost, useLab } from '../../shared/lab-context.tsx';
 import { ScreenHeader } from '../../shared/screen-header.tsx';
 import { openLog } from '../../shared/session.ts';
-import { clock, counted } from '../../state/words.ts';
+import { clock, counted } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { CopyButton } from '../../ui/copy-button.tsx';

@@ -8,7 +8,7 @@ import { useFrame } from '../../shared/frame-context.tsx';
 import { useCanChange, useHost } from '../../shared/lab-context.tsx';
 import { LoadingColumns } from '../../shared/loading-columns.tsx';
 import { ScreenHeader } from '../../shared/screen-header.tsx';
-import { counted } from '../../state/words.ts';
+import { counted } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { Chip } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';

@@ -30,7 +30,7 @@ import {
   type ThemeChoice,
   type TimeStyle,
 } from '../../shared/session.ts';
-import { counted, localZone } from '../../state/words.ts';
+import { counted, localZone } from '../../state/selectors/words.ts';
 import { Button, SwitchButton } from '../../ui/button.tsx';
 import { StatusGlyph, type StatusShape } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';

@@ -2,7 +2,7 @@
 import { formatExpression } from '../../../member/tick/syntax/printer.ts';
 import type { TaskDetail } from '../../shared/api/tasks.ts';
 import type { ScriptNodes } from '../../shared/tickscript/script-nodes.ts';
-import { figure, listed, percent } from '../../state/words.ts';
+import { figure, listed, percent } from '../../state/selectors/words.ts';
 
 export interface PipelineNode {
   /** The node's unique name in the pipeline, such as `http_out5`. */

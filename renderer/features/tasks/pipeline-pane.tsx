@@ -3,7 +3,7 @@ import { useMemo, useRef, type ReactElement } from 'react';
 import { useFrame } from '../../shared/frame-context.tsx';
 import type { ScriptNodes } from '../../shared/tickscript/script-nodes.ts';
 import { setInspector } from '../../shared/use-inspector.ts';
-import { age, counted, figure, numberOf } from '../../state/words.ts';
+import { age, counted, figure, numberOf } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { Chip } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';

@@ -16,7 +16,7 @@ import {
   type LucideIcon,
 } from 'lucide-react';
 import type { KeyboardEvent, ReactElement } from 'react';
-import { counted, figure } from '../../state/words.ts';
+import { counted, figure } from '../../state/selectors/words.ts';
 import { Icon } from '../../ui/icon.tsx';
 import { Spoken } from '../../ui/spoken.tsx';
 import { nodeHeight, type PipelineLayout, type Place } from './pipeline-layout.ts';

@@ -1,7 +1,7 @@
 /** Works out a pipeline node's resource usage, and warns if it is too high (feature S20 in acceptance.md). */
 import { parseDuration } from '../../../member/tick/text/duration.ts';
 import type { ScriptNode } from '../../shared/tickscript/script-nodes.ts';
-import { figure } from '../../state/words.ts';
+import { figure } from '../../state/selectors/words.ts';
 import { shortTime, type PipelineNode } from './pipeline-figures.ts';
 
 export const costLimits = { series: 10_000, nsPerPoint: 1_000_000, heldPoints: 1_000_000 } as const;

@@ -1,6 +1,6 @@
 import { useMemo, useRef, type KeyboardEvent, type ReactElement } from 'react';
 import { keptAlerts } from '../../../electron/contract/apply-change.ts';
-import { numberOf } from '../../state/words.ts';
+import { numberOf } from '../../state/selectors/words.ts';
 import { useHost } from '../../shared/lab-context.tsx';
 import { templateKey } from '../../shared/session.ts';
 import { RoundFigure } from '../../ui/chip.tsx';

@@ -8,7 +8,7 @@ import type { Result } from '../../../member/base/result.ts';
 import { isCancelled, useMemberApi, type MemberApi } from '../../shared/api/member-api.ts';
 import { taskDetail, taskPath } from '../../shared/api/tasks.ts';
 import { contentOf, useTaskChanges, type TaskChanges } from '../../shared/tasks/task-changes.ts';
-import { inWords } from '../../state/words.ts';
+import { inWords } from '../../state/selectors/words.ts';
 import { showNote } from '../../ui/toasts.tsx';
 import type { TaskRow, TemplateRow } from './task-rows.ts';
 

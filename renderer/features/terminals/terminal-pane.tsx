@@ -3,9 +3,9 @@ import { useEffect, useRef, useState, useSyncExternalStore, type ReactElement } 
 import { useHost, useWorld } from '../../shared/lab-context.tsx';
 import { useTerminals, useTerminalState } from './terminal-store.ts';
 import type { TerminalSession } from './terminal-session.ts';
-import { withoutSecret } from '../../state/commands.ts';
-import { memberFacts } from '../../state/members.ts';
-import { memberOf } from '../../state/names.ts';
+import { withoutSecret } from '../../state/selectors/commands.ts';
+import { memberFacts } from '../../state/selectors/members.ts';
+import { memberOf } from '../../state/selectors/names.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { CopyButton } from '../../ui/copy-button.tsx';

@@ -5,7 +5,7 @@ import { filmMs } from '../../../electron/contract/film.ts';
 import { markCommand, markNameLength } from '../../../electron/contract/marks.ts';
 import { useLab, useWorldNow } from '../../shared/lab-context.tsx';
 import { usePresent } from '../../shared/use-present.ts';
-import { clock } from '../../state/words.ts';
+import { clock } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { wallNow } from '../../ui/clock.ts';
 import { CommandLine } from '../../ui/copy-button.tsx';

@@ -8,7 +8,7 @@ import { useLab, useMoment, useWorldNow } from '../../shared/lab-context.tsx';
 import { usePresent } from '../../shared/use-present.ts';
 import { filmMs } from '../../../electron/contract/film.ts';
 import { startOf } from '../../../electron/contract/alert-times.ts';
-import { hourMinute } from '../../state/words.ts';
+import { hourMinute } from '../../state/selectors/words.ts';
 import { PictureDefs, SeverityGlyph } from '../../ui/glyphs.tsx';
 import { ranges, rangeStore } from './range.ts';
 import { labelColumn } from './timeline-grid.tsx';

@@ -1,7 +1,7 @@
 /** The parts shared by the live and history timelines: the time axis and the lane names. */
 import type { ReactElement } from 'react';
-import { axisTicks, type TimelineFrame, type TimelineScene } from '../../state/timeline.ts';
-import { clock, hourMinute } from '../../state/words.ts';
+import { axisTicks, type TimelineFrame, type TimelineScene } from '../../state/layout/timeline.ts';
+import { clock, hourMinute } from '../../state/selectors/words.ts';
 
 export const labelColumn = 128;
 export const axisPx = 26;

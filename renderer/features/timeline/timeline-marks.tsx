@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react';
 import { openAlert } from '../../shared/session.ts';
-import type { SpanLook, TimelineMark } from '../../state/timeline.ts';
+import type { SpanLook, TimelineMark } from '../../state/layout/timeline.ts';
 import { SeverityGlyph } from '../../ui/glyphs.tsx';
 
 interface Look {

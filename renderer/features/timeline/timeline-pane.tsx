@@ -5,10 +5,10 @@ import { useEffect, useMemo, useRef, useState, type ReactElement, type RefObject
 import { isMotionReduced } from '../../shared/appearance.ts';
 import { useIsPast, useLab, useWorld } from '../../shared/lab-context.tsx';
 import { useSession } from '../../shared/session.ts';
-import { isDisconnected } from '../../state/remote-story.ts';
-import { timelineScene, type TimelineFrame, type TimelineScene } from '../../state/timeline.ts';
-import { shownTopic } from '../../state/topics.ts';
-import { clock } from '../../state/words.ts';
+import { isDisconnected } from '../../state/selectors/remote-story.ts';
+import { timelineScene, type TimelineFrame, type TimelineScene } from '../../state/layout/timeline.ts';
+import { shownTopic } from '../../state/selectors/topics.ts';
+import { clock } from '../../state/selectors/words.ts';
 import { PictureDefs } from '../../ui/glyphs.tsx';
 import { wallNow } from '../../ui/clock.ts';
 import { useNow } from '../../ui/use-now.ts';

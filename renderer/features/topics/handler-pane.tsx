@@ -5,7 +5,7 @@ import type { HandlerSpec } from '../../../member/alerts/event.ts';
 import { useFrame } from '../../shared/frame-context.tsx';
 import { keyText } from '../../shared/keys.ts';
 import { useCanChange } from '../../shared/lab-context.tsx';
-import { kapacitorCommand } from '../../state/commands.ts';
+import { kapacitorCommand } from '../../state/selectors/commands.ts';
 import { Button } from '../../ui/button.tsx';
 import { Chip, Kbd } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';

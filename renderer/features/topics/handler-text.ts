@@ -9,7 +9,7 @@ import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { JsonValue } from '../../../member/base/store.ts';
 import { recordOf, textOf, type JsonObject } from '../../../member/handlers/json-parts.ts';
 import { handlerKind } from '../../../member/handlers/registry.ts';
-import { kapacitorCommand } from '../../state/commands.ts';
+import { kapacitorCommand } from '../../state/selectors/commands.ts';
 
 const dots = '••••••••';
 const secretName = /auth|token|secret|password|key|cookie/i;

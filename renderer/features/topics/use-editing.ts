@@ -7,7 +7,7 @@ import { isCancelled, useMemberApi, type MemberApi } from '../../shared/api/memb
 import { handlersPath } from '../../shared/api/topics.ts';
 import { useDraft } from '../../shared/drafts.ts';
 import { useAddress } from '../../shared/lab-context.tsx';
-import { kapacitorCommand } from '../../state/commands.ts';
+import { kapacitorCommand } from '../../state/selectors/commands.ts';
 import { showNote } from '../../ui/toasts.tsx';
 import { defineCommand, handlerText, readHandler, type TextProblem } from './handler-text.ts';
 import type { TopicData } from './use-topic-data.ts';

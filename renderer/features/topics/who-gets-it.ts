@@ -9,7 +9,7 @@ import { ok, type Result } from '../../../member/base/result.ts';
 import { localZone } from '../../../member/base/time-zone.ts';
 import { listOf, textOf } from '../../../member/handlers/json-parts.ts';
 import { compileMatch, type MatchRuntime } from '../../../member/handlers/match.ts';
-import { shortEvent } from '../../state/topics.ts';
+import { shortEvent } from '../../state/selectors/topics.ts';
 import { wallNow } from '../../ui/clock.ts';
 
 export interface EventColumn {

@@ -5,7 +5,7 @@ import type { HandlerSpec } from '../../../member/alerts/event.ts';
 import { handlerKind } from '../../../member/handlers/registry.ts';
 import { useFrame } from '../../shared/frame-context.tsx';
 import { handlerIcon } from '../../shared/handler-icons.ts';
-import { clock } from '../../state/words.ts';
+import { clock } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { SeverityGlyph } from '../../ui/glyphs.tsx';

@@ -1,7 +1,7 @@
 import type { ReactElement } from 'react';
 import { useWorld } from '../../shared/lab-context.tsx';
-import { beliefMatrix, type Cell, type Matrix } from '../../state/members.ts';
-import { age, numberOf, span } from '../../state/words.ts';
+import { beliefMatrix, type Cell, type Matrix } from '../../state/selectors/members.ts';
+import { age, numberOf, span } from '../../state/selectors/words.ts';
 import { classes } from '../../ui/class-names.ts';
 import { StatusGlyph } from '../../ui/glyphs.tsx';
 import { Spoken } from '../../ui/spoken.tsx';

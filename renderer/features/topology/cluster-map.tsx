@@ -8,7 +8,7 @@ import { DeliveryLines } from '../../shared/map/delivery-lines.tsx';
 import { glideFromPlaces } from '../../shared/map/glide.ts';
 import { PulseLayer } from '../../shared/map/pulse-layer.tsx';
 import { select, useSession } from '../../shared/session.ts';
-import type { LinkFacts } from '../../state/links.ts';
+import type { LinkFacts } from '../../state/selectors/links.ts';
 import { PictureDefs } from '../../ui/glyphs.tsx';
 import type { Size } from '../../ui/use-size.ts';
 import { DragHint, DragMarks } from './drag-marks.tsx';

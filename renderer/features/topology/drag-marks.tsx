@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react';
-import type { LinkFacts } from '../../state/links.ts';
-import { counted, numberOf } from '../../state/words.ts';
+import type { LinkFacts } from '../../state/selectors/links.ts';
+import { counted, numberOf } from '../../state/selectors/words.ts';
 import { Kbd } from '../../ui/chip.tsx';
 import type { Drag } from './use-map-drag.ts';
 import type { MapModel } from './use-map-model.ts';

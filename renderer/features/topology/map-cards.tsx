@@ -4,10 +4,10 @@ import type { HostState } from '../../../electron/contract/state.ts';
 import { useCanBreak, useHost, useIsLab } from '../../shared/lab-context.tsx';
 import { useActions } from '../../shared/use-actions.tsx';
 import { goTo } from '../../shared/session.ts';
-import type { Point } from '../../state/map-geometry.ts';
-import { mapCard } from '../../state/map-places.ts';
-import { nameOf } from '../../state/names.ts';
-import { shortEvent } from '../../state/topics.ts';
+import type { Point } from '../../state/layout/map-geometry.ts';
+import { mapCard } from '../../state/layout/map-places.ts';
+import { nameOf } from '../../state/selectors/names.ts';
+import { shortEvent } from '../../state/selectors/topics.ts';
 import {
   bytes,
   coarseAge,
@@ -18,7 +18,7 @@ import {
   listed,
   numberOf,
   timesWord,
-} from '../../state/words.ts';
+} from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { Icon } from '../../ui/icon.tsx';

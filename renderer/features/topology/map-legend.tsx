@@ -1,7 +1,7 @@
 import { Minus, Plus, Scan } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { useWorld } from '../../shared/lab-context.tsx';
-import { answers } from '../../state/sides.ts';
+import { answers } from '../../state/selectors/sides.ts';
 import { Button } from '../../ui/button.tsx';
 import { StatusGlyph, type StatusShape } from '../../ui/glyphs.tsx';
 import { classes } from '../../ui/class-names.ts';

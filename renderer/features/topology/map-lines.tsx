@@ -5,10 +5,10 @@
 import { Unlink } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { faultIcons } from '../../shared/fault-icons.ts';
-import type { Area } from '../../state/map-geometry.ts';
-import { mapCard } from '../../state/map-places.ts';
-import type { MemberFacts } from '../../state/members.ts';
-import { inWords, listed, numberOf } from '../../state/words.ts';
+import type { Area } from '../../state/layout/map-geometry.ts';
+import { mapCard } from '../../state/layout/map-places.ts';
+import type { MemberFacts } from '../../state/selectors/members.ts';
+import { inWords, listed, numberOf } from '../../state/selectors/words.ts';
 import { Icon } from '../../ui/icon.tsx';
 import type { MapModel } from './use-map-model.ts';
 

@@ -1,6 +1,6 @@
 import { useEffect, useState, type MouseEvent, type ReactElement } from 'react';
 import { LinkLanes } from '../../shared/map/link-lanes.tsx';
-import type { LinkFacts } from '../../state/links.ts';
+import type { LinkFacts } from '../../state/selectors/links.ts';
 import type { OpenAt } from './map-menu.tsx';
 import type { Drag, MapDrag } from './use-map-drag.ts';
 import type { MapModel } from './use-map-model.ts';

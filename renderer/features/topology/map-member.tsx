@@ -1,9 +1,9 @@
 import type { ReactElement } from 'react';
 import { MemberRing, type RingHandlers } from '../../shared/map/member-ring.tsx';
-import type { Owner } from '../../state/deliveries.ts';
-import type { Point } from '../../state/map-geometry.ts';
-import { ownerLabel, statusWord } from '../../state/member-words.ts';
-import type { MemberFacts } from '../../state/members.ts';
+import type { Owner } from '../../state/selectors/deliveries.ts';
+import type { Point } from '../../state/layout/map-geometry.ts';
+import { ownerLabel, statusWord } from '../../state/selectors/member-words.ts';
+import type { MemberFacts } from '../../state/selectors/members.ts';
 import { useNow } from '../../ui/use-now.ts';
 
 interface MapMemberProps extends RingHandlers {

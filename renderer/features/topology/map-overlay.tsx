@@ -1,9 +1,9 @@
 import type { ReactElement } from 'react';
 import { useWorld } from '../../shared/lab-context.tsx';
 import { MapLabel } from '../../shared/map/map-labels.tsx';
-import { staleness } from '../../state/member-words.ts';
-import { memberOf } from '../../state/names.ts';
-import { clock } from '../../state/words.ts';
+import { staleness } from '../../state/selectors/member-words.ts';
+import { memberOf } from '../../state/selectors/names.ts';
+import { clock } from '../../state/selectors/words.ts';
 import { Icon } from '../../ui/icon.tsx';
 import { useNow } from '../../ui/use-now.ts';
 import { Clock } from 'lucide-react';

@@ -3,7 +3,7 @@ import { RefreshCw } from 'lucide-react';
 import type { ReactElement } from 'react';
 import { useHost, useLab } from '../../shared/lab-context.tsx';
 import { Ladder, reportText } from '../../shared/ladder.tsx';
-import { age } from '../../state/words.ts';
+import { age } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { CopyButton } from '../../ui/copy-button.tsx';
 import { useNow } from '../../ui/use-now.ts';

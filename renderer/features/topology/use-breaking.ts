@@ -1,6 +1,6 @@
 import { useCanBreak } from '../../shared/lab-context.tsx';
 import { cutFault, useActions } from '../../shared/use-actions.tsx';
-import type { Point } from '../../state/map-geometry.ts';
+import type { Point } from '../../state/layout/map-geometry.ts';
 import type { Size } from '../../ui/use-size.ts';
 import { useMapDrag, type MapDrag } from './use-map-drag.ts';
 import type { MapModel } from './use-map-model.ts';

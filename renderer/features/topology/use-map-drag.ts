@@ -4,8 +4,8 @@
  * until the pointer is released.
  */
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react';
-import { crosses, type Point } from '../../state/map-geometry.ts';
-import type { LinkFacts } from '../../state/links.ts';
+import { crosses, type Point } from '../../state/layout/map-geometry.ts';
+import type { LinkFacts } from '../../state/selectors/links.ts';
 
 export type Drag =
   | { readonly kind: 'across'; readonly from: Point; readonly to: Point; readonly crossed: readonly string[] }

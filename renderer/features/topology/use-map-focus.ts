@@ -1,7 +1,7 @@
 import { useMemo, useState, type KeyboardEvent, type RefObject } from 'react';
 import { select, useSession, type Selection } from '../../shared/session.ts';
-import { linkKey, type LinkFacts } from '../../state/links.ts';
-import { nearestTowards, type Point } from '../../state/map-geometry.ts';
+import { linkKey, type LinkFacts } from '../../state/selectors/links.ts';
+import { nearestTowards, type Point } from '../../state/layout/map-geometry.ts';
 import type { MenuPoint } from '../../ui/menu.tsx';
 import type { MapModel } from './use-map-model.ts';
 

@@ -8,7 +8,7 @@ import { Fact, ScreenHeader } from '../../shared/screen-header.tsx';
 import { goTo, openLog } from '../../shared/session.ts';
 import { showMoment } from '../../shared/show-moment.ts';
 import { Time } from '../../shared/time.tsx';
-import { age, bytes, clock, duration, figure, finePercent } from '../../state/words.ts';
+import { age, bytes, clock, duration, figure, finePercent } from '../../state/selectors/words.ts';
 import { Bar } from '../../ui/bar.tsx';
 import { Button } from '../../ui/button.tsx';
 import { CopyButton } from '../../ui/copy-button.tsx';

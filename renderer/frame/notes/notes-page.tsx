@@ -11,7 +11,7 @@ import { LostBanner } from '../../shared/lost-banner.tsx';
 import { LeaveDialog } from '../../shared/player/leave-dialog.tsx';
 import { usePlayer, WaitLine } from '../../shared/player/player-card.tsx';
 import { RunScenario } from '../../shared/player/run-scenario.tsx';
-import { clock } from '../../state/words.ts';
+import { clock } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { Kbd } from '../../ui/chip.tsx';
 import { Overlays } from '../../ui/overlays.tsx';

@@ -30,12 +30,12 @@ import {
   scenarioCommand,
   showTopicCommand,
   startCommand,
-} from '../../state/commands.ts';
-import { allMembers, type MemberFacts } from '../../state/members.ts';
-import { ranksOf, shownTopic } from '../../state/topics.ts';
-import { shortLink } from '../../state/links.ts';
+} from '../../state/selectors/commands.ts';
+import { allMembers, type MemberFacts } from '../../state/selectors/members.ts';
+import { ranksOf, shownTopic } from '../../state/selectors/topics.ts';
+import { shortLink } from '../../state/selectors/links.ts';
 import { startOf } from '../../../electron/contract/alert-times.ts';
-import { clock, counted, duration, measured } from '../../state/words.ts';
+import { clock, counted, duration, measured } from '../../state/selectors/words.ts';
 import {
   connectTo,
   goTo,

@@ -11,8 +11,8 @@ import { useAnswering, useEachLive } from '../../shared/api/use-live.ts';
 import { presentHost, useCanChange, useIsPast, useLab } from '../../shared/lab-context.tsx';
 import { changeNewTask, openNewTask, useNewTask } from '../../shared/rules/new-task.ts';
 import { openTask, useSession } from '../../shared/session.ts';
-import { kapacitorCommand } from '../../state/commands.ts';
-import { counted } from '../../state/words.ts';
+import { kapacitorCommand } from '../../state/selectors/commands.ts';
+import { counted } from '../../state/selectors/words.ts';
 import type { PaletteEntry } from './palette-entries.ts';
 
 /**

@@ -5,7 +5,7 @@
 import { Check, Pause, Play, Presentation, RotateCcw, X } from 'lucide-react';
 import { useEffect, useRef, type ReactElement } from 'react';
 import type { ScenarioRun } from '../../../electron/contract/state.ts';
-import { smallStageBelow } from '../../state/map-places.ts';
+import { smallStageBelow } from '../../state/layout/map-places.ts';
 import { Button } from '../../ui/button.tsx';
 import { Kbd } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';

@@ -1,6 +1,6 @@
 import type { DefinitionName } from '../../../electron/contract/connections.ts';
 import type { LabMember } from '../../../electron/contract/state.ts';
-import { kapacitorCommand } from '../../state/commands.ts';
+import { kapacitorCommand } from '../../state/selectors/commands.ts';
 
 /** The terminal command that applies this definition to a member, or deletes it from the member. */
 export function defineCommand(

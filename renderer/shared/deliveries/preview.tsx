@@ -5,7 +5,7 @@ import { Bell, Hash, Siren } from 'lucide-react';
 import { useMemo, type ReactElement, type ReactNode } from 'react';
 import type { InboxDelivery } from '../../../electron/contract/inbox.ts';
 import type { LevelName } from '../../../electron/contract/state.ts';
-import { clock, hourMinute } from '../../state/words.ts';
+import { clock, hourMinute } from '../../state/selectors/words.ts';
 import { Chip, SeverityChip } from '../../ui/chip.tsx';
 import { classes } from '../../ui/class-names.ts';
 import { Icon } from '../../ui/icon.tsx';

@@ -1,6 +1,6 @@
 /** Draws the lines from members to the inbox. The member that delivers the alerts has the boldest line. */
 import type { ReactElement } from 'react';
-import type { DeliveryRoute } from '../../state/delivery-routes.ts';
+import type { DeliveryRoute } from '../../state/layout/delivery-routes.ts';
 
 interface DeliveryLinesProps {
   readonly routes: readonly DeliveryRoute[];

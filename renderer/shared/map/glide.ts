@@ -3,7 +3,7 @@
  * were on the page, and the new map starts the animation from there.
  */
 import { isMotionReduced } from '../appearance.ts';
-import type { Point } from '../../state/map-geometry.ts';
+import type { Point } from '../../state/layout/map-geometry.ts';
 
 const moveMs = 240;
 /**

@@ -4,11 +4,11 @@
  */
 import { Unlink } from 'lucide-react';
 import type { PointerEventHandler, ReactElement } from 'react';
-import { laneBetween, midpoint, type Point } from '../../state/map-geometry.ts';
+import { laneBetween, midpoint, type Point } from '../../state/layout/map-geometry.ts';
 import type { LinkFaultKind } from '../../../electron/contract/link-faults.ts';
 import { faultIcons } from '../fault-icons.ts';
-import { isLinkFault } from '../../state/link-faults.ts';
-import type { Lane, LinkFacts } from '../../state/links.ts';
+import { isLinkFault } from '../../state/selectors/link-faults.ts';
+import type { Lane, LinkFacts } from '../../state/selectors/links.ts';
 import { Icon } from '../../ui/icon.tsx';
 import type { RingHandlers } from './member-ring.tsx';
 

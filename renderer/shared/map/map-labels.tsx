@@ -4,12 +4,12 @@
  */
 import { Check } from 'lucide-react';
 import type { ReactElement } from 'react';
-import type { Owner } from '../../state/deliveries.ts';
-import type { LabelLook, Spot } from '../../state/map-geometry.ts';
-import { memberWord, statusWord } from '../../state/member-words.ts';
-import { isOutOfReach, type MemberFacts } from '../../state/members.ts';
-import { shortEvent, type Waiting } from '../../state/topics.ts';
-import { age, bytes, countdown, finePercent } from '../../state/words.ts';
+import type { Owner } from '../../state/selectors/deliveries.ts';
+import type { LabelLook, Spot } from '../../state/layout/map-geometry.ts';
+import { memberWord, statusWord } from '../../state/selectors/member-words.ts';
+import { isOutOfReach, type MemberFacts } from '../../state/selectors/members.ts';
+import { shortEvent, type Waiting } from '../../state/selectors/topics.ts';
+import { age, bytes, countdown, finePercent } from '../../state/selectors/words.ts';
 import { classes } from '../../ui/class-names.ts';
 import { SeverityGlyph, StatusGlyph, statusInk } from '../../ui/glyphs.tsx';
 import { Icon } from '../../ui/icon.tsx';

@@ -11,8 +11,8 @@ import {
   type PointerEventHandler,
   type ReactElement,
 } from 'react';
-import { isOutOfReach, type Badge, type MemberFacts } from '../../state/members.ts';
-import type { Point } from '../../state/map-geometry.ts';
+import { isOutOfReach, type Badge, type MemberFacts } from '../../state/selectors/members.ts';
+import type { Point } from '../../state/layout/map-geometry.ts';
 import { Icon } from '../../ui/icon.tsx';
 import { useRunOut } from './use-run-out.ts';
 

@@ -7,8 +7,8 @@
 import { useEffect, useRef, type ReactElement } from 'react';
 import type { ObservationNotice } from '../../../electron/contract/notices.ts';
 import { readText, readTexts } from '../../state/observation-fields.ts';
-import { nameOf } from '../../state/names.ts';
-import { laneBetween, type Point } from '../../state/map-geometry.ts';
+import { nameOf } from '../../state/selectors/names.ts';
+import { laneBetween, type Point } from '../../state/layout/map-geometry.ts';
 import { isMotionReduced } from '../appearance.ts';
 import { presentHost, useLab } from '../lab-context.tsx';
 

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
-import { topicScene, type TopicScene } from '../../state/deliveries.ts';
-import { shownTopic } from '../../state/topics.ts';
+import { topicScene, type TopicScene } from '../../state/selectors/deliveries.ts';
+import { shownTopic } from '../../state/selectors/topics.ts';
 import { useNow } from '../../ui/use-now.ts';
 import { useWorld } from '../lab-context.tsx';
 import { useSession } from '../session.ts';

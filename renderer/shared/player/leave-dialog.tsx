@@ -1,5 +1,5 @@
 import type { ReactElement } from 'react';
-import { counted } from '../../state/words.ts';
+import { counted } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { useHost } from '../lab-context.tsx';

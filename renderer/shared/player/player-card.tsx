@@ -5,7 +5,7 @@
 import { Check, Pause, Play, Presentation, RotateCcw, StepForward, X } from 'lucide-react';
 import { useEffect, useState, type ReactElement } from 'react';
 import type { ScenarioRun } from '../../../electron/contract/state.ts';
-import { capital, span } from '../../state/words.ts';
+import { capital, span } from '../../state/selectors/words.ts';
 import { Bar } from '../../ui/bar.tsx';
 import { Button } from '../../ui/button.tsx';
 import { classes } from '../../ui/class-names.ts';

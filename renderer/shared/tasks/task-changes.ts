@@ -7,7 +7,7 @@ import { z } from 'zod';
 import type { HostError } from '../../../electron/contract/requests.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
 import { parseScript } from '../../../member/tick/syntax/parser.ts';
-import { kapacitorCommand } from '../../state/commands.ts';
+import { kapacitorCommand } from '../../state/selectors/commands.ts';
 import { useMemberApi, type ApiChange, type MemberApi } from '../api/member-api.ts';
 import { taskDetail, taskPath, type Dbrp, type ListedTask, type TaskDetail } from '../api/tasks.ts';
 import { presentHost, useLab, type LabHandle } from '../lab-context.tsx';

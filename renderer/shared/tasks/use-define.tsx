@@ -6,8 +6,8 @@
 import { Check, CircleX, Play, RotateCw } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import type { LabMember } from '../../../electron/contract/state.ts';
-import { kapacitorCommand } from '../../state/commands.ts';
-import { capital, duration, inWords } from '../../state/words.ts';
+import { kapacitorCommand } from '../../state/selectors/commands.ts';
+import { capital, duration, inWords } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { wallNow } from '../../ui/clock.ts';
 import { CommandLine } from '../../ui/copy-button.tsx';

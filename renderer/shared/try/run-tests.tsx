@@ -5,7 +5,7 @@ import { Check, CircleX, ListChecks } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import type { Answer } from '../../../electron/contract/bridge.ts';
 import type { RequestOutput, TestResult } from '../../../electron/contract/requests.ts';
-import { clock } from '../../state/words.ts';
+import { clock } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { CommandFoot } from '../../ui/command-foot.tsx';
 import { Dialog } from '../../ui/dialog.tsx';

@@ -1,7 +1,7 @@
 /** The chart for a trial run: the field that the alert checks, its thresholds, and the events that would fire. */
 import type { PreviewAlert, PreviewCurve, PreviewShown } from '../../../member/pipeline/preview/outcome.ts';
 import { firedEvents } from '../../../member/pipeline/preview/fired-events.ts';
-import { clock } from '../../state/words.ts';
+import { clock } from '../../state/selectors/words.ts';
 import type { ChartLimit, ChartMark, ChartSeries } from '../../ui/line-chart.tsx';
 
 export interface TryChart {

@@ -5,7 +5,7 @@ import type { LabBridge } from '../../../electron/contract/bridge.ts';
 import type { HostError } from '../../../electron/contract/requests.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { PreviewWrite } from '../../../member/pipeline/preview/input.ts';
-import { figure } from '../../state/words.ts';
+import { figure } from '../../state/selectors/words.ts';
 import type { Dbrp } from '../api/tasks.ts';
 import { memberApi } from '../api/member-api.ts';
 import { onChange } from '../api/read-again.ts';

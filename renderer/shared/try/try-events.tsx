@@ -2,7 +2,7 @@
 import type { ReactElement } from 'react';
 import { firedEvents } from '../../../member/pipeline/preview/fired-events.ts';
 import type { PreviewAlert, PreviewEffect, PreviewShown } from '../../../member/pipeline/preview/outcome.ts';
-import { figure } from '../../state/words.ts';
+import { figure } from '../../state/selectors/words.ts';
 import { SeverityChip } from '../../ui/chip.tsx';
 import { Time } from '../time.tsx';
 import { msOf } from './try-chart.ts';

@@ -7,7 +7,7 @@ import { create } from 'zustand';
 import type { TaskType } from '../../../member/pipeline/definition.ts';
 import { firedEvents } from '../../../member/pipeline/preview/fired-events.ts';
 import type { PreviewOutcome, PreviewShown } from '../../../member/pipeline/preview/outcome.ts';
-import { duration } from '../../state/words.ts';
+import { duration } from '../../state/selectors/words.ts';
 import { classes } from '../../ui/class-names.ts';
 import { LineChart } from '../../ui/line-chart.tsx';
 import { Segmented } from '../../ui/segmented.tsx';

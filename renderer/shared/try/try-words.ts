@@ -1,7 +1,7 @@
 /** Summarises a trial run's outcome in one sentence. */
 import { firedEvents } from '../../../member/pipeline/preview/fired-events.ts';
 import type { PreviewNode, PreviewOutcome, PreviewShown } from '../../../member/pipeline/preview/outcome.ts';
-import { figure } from '../../state/words.ts';
+import { figure } from '../../state/selectors/words.ts';
 
 export interface TrySentence {
   readonly tone: 'fine' | 'warning' | 'error';

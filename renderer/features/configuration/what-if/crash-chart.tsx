@@ -2,7 +2,7 @@
 import { X } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
 import type { Measurement } from '../../../../electron/contract/configuration.ts';
-import { duration } from '../../../state/words.ts';
+import { duration } from '../../../state/selectors/words.ts';
 import { Icon } from '../../../ui/icon.tsx';
 import { classes } from '../../../ui/class-names.ts';
 import { predict, turnAfterMs, type ClusterSettings } from './predictions.ts';

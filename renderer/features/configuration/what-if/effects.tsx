@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react';
 import type { Measurement } from '../../../../electron/contract/configuration.ts';
-import { duration } from '../../../state/words.ts';
+import { duration } from '../../../state/selectors/words.ts';
 import { classes } from '../../../ui/class-names.ts';
 import {
   allowedDeviation,

@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react';
 import { useFrame } from '../../../shared/frame-context.tsx';
-import { counted } from '../../../state/words.ts';
+import { counted } from '../../../state/selectors/words.ts';
 import { classes } from '../../../ui/class-names.ts';
 import { settingPaths, type ClusterSettings, type SettingName } from './predictions.ts';
 import { settingText } from './setting-words.ts';

@@ -1,4 +1,4 @@
-import { duration } from '../../../state/words.ts';
+import { duration } from '../../../state/selectors/words.ts';
 import type { SettingName } from './predictions.ts';
 
 export function settingText(name: SettingName, value: number): string {

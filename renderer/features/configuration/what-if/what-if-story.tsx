@@ -1,7 +1,7 @@
 import { Timer } from 'lucide-react';
 import type { ReactElement, ReactNode } from 'react';
 import { useHost } from '../../../shared/lab-context.tsx';
-import { duration, inWords } from '../../../state/words.ts';
+import { duration, inWords } from '../../../state/selectors/words.ts';
 import { StatusGlyph } from '../../../ui/glyphs.tsx';
 import { Icon } from '../../../ui/icon.tsx';
 import { predict, type ClusterSettings } from './predictions.ts';

@@ -15,7 +15,7 @@ import { useCanChange, useHost, useLab } from '../../../shared/lab-context.tsx';
 import { LoadingColumns } from '../../../shared/loading-columns.tsx';
 import { Fact, ScreenHeader } from '../../../shared/screen-header.tsx';
 import { goTo } from '../../../shared/session.ts';
-import { figure, goDuration, hourMinute } from '../../../state/words.ts';
+import { figure, goDuration, hourMinute } from '../../../state/selectors/words.ts';
 import { Button } from '../../../ui/button.tsx';
 import { classes } from '../../../ui/class-names.ts';
 import { CommandFoot } from '../../../ui/command-foot.tsx';

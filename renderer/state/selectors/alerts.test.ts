@@ -1,0 +1,143 @@
+import { describe, expect, test } from 'vitest';
+import { aHost, anAlert, aStep, aTopic, idOf, memberName } from '../../../electron/contract/testing/states.ts';
+import { alertRows, alertSentence, handledBy, hasFailed, outcomeText, silentOwnersOf } from './alerts.ts';
+import type { AlertRecord } from '../../../electron/contract/state.ts';
+import { emptyHistory } from '../history.ts';
+import { lifeOfAlert } from '../layout/life-of-alert.ts';
+
+const [first, second, third] = [memberName(1), memberName(2), memberName(3)];
+const host = aHost({ topics: [aTopic({ owners: [idOf(1), idOf(2)] })] });
+
+/** Recorded from a real lab. The first owner had crashed and only learned of the event after it restarted. */
+const takenOver = anAlert({
+  owners: [first, second],
+  at: 0,
+  outcome: 'once',
+  deliveries: [{ member: second, at: 2_030, path: '/t/cpu-alerts' }],
+  steps: [
+    aStep('published', third, 3, { note: `to ${first}, ${second}` }),
+    aStep('published', second, 6, { rank: 1, note: `to ${first}, ${second}` }),
+    aStep('waiting', second, 6, { rank: 1 }),
+    aStep('dropped', second, 66, { note: `from ${third}` }),
+    aStep('took-over', second, 2_010, { rank: 1, note: `after 2 s, ${first} silent` }),
+    aStep('attempted', second, 2_030, { note: 'inbox: post, 11 ms' }),
+    aStep('handled', second, 2_030, { rank: 1, note: '2.01 s' }),
+    aStep('told', first, 7_010, { note: `by ${second}` }),
+    aStep('dropped', first, 7_080, { note: `from ${third}: the event had already been handled` }),
+  ],
+});
+
+test('an owner that did not respond stays silent, even if it learns of the event later', () => {
+  expect(silentOwnersOf(host, takenOver)).toEqual([{ name: first, rank: 0 }]);
+  const history = {
+    ...emptyHistory,
+    faults: [{ id: 'f', kind: 'crash' as const, members: [first], from: -3_000, to: 5_000 }],
+  };
+  const sentence = alertSentence(host, history, takenOver).map((part) =>
+    typeof part === 'string' ? part : part.strong,
+  );
+  expect(sentence.join('')).toBe(
+    'Delivered once, by kapacitor-2, 2.03 s after the event. The first owner, kapacitor-1, did not respond: you crashed it three seconds earlier.',
+  );
+});
+
+describe('lists what each member did', () => {
+  test('names who reported the event and whose copy was dropped', () => {
+    const rows = alertRows(host, emptyHistory, takenOver).map(({ member, did }) => [member, did]);
+    expect(rows).toEqual([
+      [third, `Published the event to ${first}, ${second}`],
+      [second, 'Published the event and began a 2 s wait'],
+      [first, 'Did not respond'],
+      [second, `Dropped ${third}'s copy as a duplicate`],
+      [second, `Took over after 2 s, ${first} silent`],
+      [second, 'Finished handler inbox: post, 11 ms'],
+      [second, 'Handled the event, 2.01 s'],
+      [first, `Learned that the event had been handled by ${second}`],
+      [first, `Dropped ${third}'s copy: the event had already been handled`],
+    ]);
+  });
+
+  test('has one line per member for an inline handler, and a second line if the handler failed', () => {
+    const inline = anAlert({
+      inline: true,
+      outcome: 'inline',
+      steps: [
+        aStep('inline', first, 5, { note: 'cpu_inline' }),
+        aStep('attempted', first, 9, { note: 'post: post, 4 ms' }),
+        aStep('inline', second, 6, { note: 'cpu_inline' }),
+        aStep('failed', second, 9, { note: 'post: post, connection refused' }),
+      ],
+    });
+    expect(alertRows(host, emptyHistory, inline).map(({ member, outcome }) => [member, outcome])).toEqual([
+      [first, 'delivered'],
+      [second, 'delivered'],
+      [second, 'failed'],
+    ]);
+  });
+});
+
+test('an owner that handled the event was not silent, even if it reported late', () => {
+  const handled = anAlert({
+    owners: [first, second],
+    outcome: 'once',
+    deliveries: [{ member: first, at: 40, path: '/t/cpu-alerts' }],
+    steps: [
+      aStep('published', second, 3, { rank: 1 }),
+      aStep('waiting', second, 4, { rank: 1 }),
+      aStep('received', first, 9, { rank: 0 }),
+      aStep('handled', first, 30, { rank: 0 }),
+      aStep('told', second, 45, { rank: 1 }),
+    ],
+  });
+  expect(silentOwnersOf(host, handled)).toEqual([]);
+});
+
+const sentenceOf = (alert: AlertRecord, state = host): string =>
+  alertSentence(state, emptyHistory, alert)
+    .map((part) => (typeof part === 'string' ? part : part.strong))
+    .join('')
+    .trim();
+
+test('an event that no handler sent is not delivered, in the list and in the detail', () => {
+  const handled = [aStep('published', third, 3), aStep('handled', first, 5, { rank: 0 })];
+  const unsent = anAlert({ outcome: 'unsent', steps: handled });
+  const without = aHost({ topics: [aTopic({ handlers: 0 })] });
+  expect([outcomeText(unsent), sentenceOf(unsent, without), sentenceOf(unsent)]).toEqual([
+    'not delivered',
+    'Not delivered: this topic has no handlers.',
+    'Not delivered: none of this topic’s handlers sent it.',
+  ]);
+  const refused = aStep('failed', first, 4, { note: 'pager: post, connection refused' });
+  const failed = anAlert({ outcome: 'failed', steps: [...handled, refused] });
+  expect([outcomeText(failed), sentenceOf(failed)]).toEqual([
+    'not delivered',
+    'Not delivered: pager: post, connection refused.',
+  ]);
+  expect([hasFailed(unsent), hasFailed(failed)]).toEqual([false, true]);
+});
+
+test('the list and the detail give the same delivery time', () => {
+  const delivered = anAlert({
+    outcome: 'once',
+    deliveries: [{ member: first, at: 133, path: '/t/cpu-alerts' }],
+    steps: [aStep('published', third, 2), aStep('handled', first, 236, { rank: 0 })],
+  });
+  expect(handledBy(host, delivered).text).toBe('in 133 ms');
+  expect(sentenceOf(delivered)).toBe('Delivered once, by kapacitor-1, 133 ms after the event.');
+});
+
+test('an event from old data counts from when it was published', () => {
+  const [dataAt, now] = [new Date(2024, 2, 14, 9, 15).getTime(), new Date(2026, 10, 25, 14, 36).getTime()];
+  const old = anAlert({
+    at: dataAt,
+    outcome: 'once',
+    deliveries: [{ member: first, at: now + 38, path: '/t/cpu-alerts' }],
+    steps: [aStep('published', third, now), aStep('handled', first, now + 20, { rank: 0 })],
+  });
+  expect(sentenceOf(old)).toBe(
+    'Delivered once, by kapacitor-1, 38 ms after it was published. The data that raised it is from 14 Mar 2024, 09:15:00.',
+  );
+  expect(alertRows(host, emptyHistory, old).map(({ after }) => after)).toEqual(['0 ms', '20 ms']);
+  const picture = lifeOfAlert(host, emptyHistory, old, 858, now + 60_000);
+  expect(Math.max(...picture.ticks.map(({ offsetMs }) => Math.abs(offsetMs)))).toBeLessThan(1_000);
+});

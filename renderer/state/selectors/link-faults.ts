@@ -1,0 +1,37 @@
+/** The UI's wording for each kind of link fault. */
+import type { LinkFaultKind } from '../../../electron/contract/link-faults.ts';
+import type { ActiveFault } from '../../../electron/contract/state.ts';
+import type { LinkSettings } from '../../../member/api/link-settings.ts';
+import { duration, percent } from './words.ts';
+
+interface LinkFaultWords {
+  /** The word used in short labels such as `slow 1–3`. */
+  readonly adjective: string;
+  /** Completes a sentence that begins with `The link between 1 and 3`. */
+  readonly sentence: (settings: LinkSettings) => string;
+  /** The fault's delay or loss rate as text, such as `200 ms`. Null if the fault has neither. */
+  readonly amount: (settings: LinkSettings) => string | null;
+}
+
+export const linkFaultWords: Readonly<Record<LinkFaultKind, LinkFaultWords>> = {
+  cut: { adjective: 'cut', sentence: () => 'is cut.', amount: () => null },
+  loss: {
+    adjective: 'lossy',
+    sentence: ({ loss }) => `drops ${percent(loss)} of packets.`,
+    amount: ({ loss }) => percent(loss),
+  },
+  delay: {
+    adjective: 'slow',
+    sentence: ({ delayMs }) => `is delayed by ${duration(delayMs)}.`,
+    amount: ({ delayMs }) => duration(delayMs),
+  },
+};
+
+/** A short word for a fault, as in `crash kapacitor-2` or `slow 1–3`. */
+export function faultWord(kind: ActiveFault['kind']): string {
+  return isLinkFault(kind) ? linkFaultWords[kind].adjective : kind;
+}
+
+export function isLinkFault(kind: string): kind is LinkFaultKind {
+  return Object.hasOwn(linkFaultWords, kind);
+}

@@ -1,0 +1,54 @@
+/** The one-line status of a remote cluster. It says which members are responding and what is known about the rest. */
+import type { HostState } from '../../../electron/contract/state.ts';
+import { answers } from './sides.ts';
+import { age, clock, counted, listed } from './words.ts';
+import type { World } from '../world.ts';
+
+export interface RemoteStory {
+  readonly text: string;
+  readonly isWrong: boolean;
+}
+
+const allOf = (count: number): string => (count === 2 ? 'Both members' : `All ${counted(count, 'member')}`);
+
+export function remoteStory(host: HostState, now: number): RemoteStory {
+  const { members, connection } = host;
+  const { name } = host.lab.plan;
+  const tunnel = connection?.tunnel ?? null;
+  if (tunnel !== null) return { text: tunnel.cause, isWrong: true };
+  const up = members.filter(({ process }) => process === 'running');
+  const away = members.filter(({ process }) => process === 'unreachable');
+  if (members.some(({ process }) => process === 'starting') && away.length === 0)
+    return { text: `Connecting to ${counted(members.length, 'member')} of ${name}.`, isWrong: false };
+  if (away.length === 0) {
+    const all =
+      members.length === 1
+        ? `${name} has one member, which is responding.`
+        : `${allOf(members.length)} of ${name} are responding.`;
+    return { text: all, isWrong: false };
+  }
+  if (up.length === 0) {
+    const seen = Math.max(...members.map(({ seenAt }) => seenAt ?? 0));
+    const since = seen === 0 ? 'has not responded yet' : `has not responded for ${age(now - seen)}`;
+    return { text: `${name} ${since}.`, isWrong: true };
+  }
+  const [first] = away;
+  const names = listed(away.map((member) => member.name));
+  const since = clock(first?.processSince ?? now);
+  const isAlive = away.every((member) =>
+    up.some(({ views }) => views.some((view) => view.member === member.name && view.status === 'alive')),
+  );
+  const verb = away.length === 1 ? 'has' : 'have';
+  const gossip = isAlive
+    ? ` The others still see ${away.length === 1 ? 'it' : 'them'} as alive, so alerts are still delivered.`
+    : '';
+  return { text: `${names} ${verb} not responded to API requests since ${since}.${gossip}`, isWrong: true };
+}
+
+/**
+ * True if no updates can arrive: either the connection to the host is lost, or no member of a remote cluster is
+ * responding.
+ */
+export function isDisconnected({ connection, host }: World): boolean {
+  return connection === 'lost' || (host !== null && host.connection !== null && !host.members.some(answers));
+}

@@ -1,0 +1,320 @@
+import { describe, expect, test } from 'vitest';
+import type { HostState, LabMember } from '../../../electron/contract/state.ts';
+import {
+  aConnection,
+  agreeingMembers,
+  aHandledAlert,
+  aHost,
+  aLab,
+  aMember,
+  anAlert,
+  aPlan,
+  aStep,
+  aView,
+  idOf,
+  memberName,
+} from '../../../electron/contract/testing/states.ts';
+import { storyLine, storyText } from './story.ts';
+import { emptyWorld, takeLoss, takeStateNotice } from '../world.ts';
+import { healthyLink } from '../../../member/api/link-settings.ts';
+
+const now = 1_000_000;
+const [one, two, three] = [memberName(1), memberName(2), memberName(3)];
+
+function told(part: Partial<HostState>): string {
+  const { world } = takeStateNotice(emptyWorld, { kind: 'snapshot', seq: 1, state: aHost(part) }, now);
+  return storyText(storyLine(world, now));
+}
+
+function believing(
+  status: Parameters<typeof aView>[1],
+  part: Partial<LabMember> = {},
+  since = now - 1_800,
+): LabMember[] {
+  return agreeingMembers(3).map((member) =>
+    member.name === two
+      ? { ...member, ...part }
+      : {
+          ...member,
+          views: member.views.map((view) =>
+            view.member === two
+              ? aView(two, status, { since, deadAt: status === 'suspect' ? now + 2_200 : null })
+              : view,
+          ),
+        },
+  );
+}
+
+test('never says that a lab is well if it does not answer', () => {
+  const { world } = takeStateNotice(emptyWorld, { kind: 'snapshot', seq: 1, state: aHost() }, now);
+  const lost = takeLoss(world, now);
+  expect(storyText(storyLine(lost, now + 12_000))).toBe(
+    'Connection to the lab lost. Showing data from 12 s ago. The window will reconnect automatically.',
+  );
+  const planned = aHost({ lab: { ...aHost().lab, status: 'planned' } });
+  const ended = takeStateNotice(lost, { kind: 'snapshot', seq: 1, state: planned }, now + 2_000).world;
+  expect(storyText(storyLine(ended, now + 12_000))).toBe(
+    'This lab has stopped. Its process exited 12 s ago, and its members stopped with it.',
+  );
+});
+
+const crashed: Partial<LabMember> = { process: 'crashed', byFault: true };
+const held = anAlert({
+  at: now - 1_420,
+  steps: [aStep('published', three, now - 1_408, { rank: 1 }), aStep('waiting', three, now - 1_400, { rank: 1 })],
+});
+
+test('before the first snapshot, says what is being read', () => {
+  expect(storyText(storyLine(emptyWorld, now))).toBe('Connecting to the lab.');
+});
+
+describe('rule 2: the lab is not up', () => {
+  test('says who starts, and how many run', () => {
+    const members = [aMember(1), aMember(2), aMember(3, { process: 'starting' })];
+    expect(told({ lab: aLab({ status: 'starting' }), members })).toBe(`Starting ${three}. 2 of 3 members are running.`);
+  });
+
+  test('says which step failed and why', () => {
+    const error = { step: three, message: 'port 19098 is taken by java (pid 2114)', log: [] };
+    expect(told({ lab: aLab({ status: 'failed', error }) })).toBe(
+      'Kapacitor-3 failed: port 19098 is taken by java (pid 2114)',
+    );
+  });
+
+  test('reports a failed member in a running lab', () => {
+    const members = [aMember(1), aMember(2, { process: 'failed', reason: 'port 19098 is taken' })];
+    expect(told({ members })).toBe(`${two} did not start: port 19098 is taken`);
+  });
+});
+
+describe('nobody runs', () => {
+  test('does not claim that members agree, and is not green', () => {
+    const members = agreeingMembers(3).map((member) => ({ ...member, ...crashed }));
+    const { world } = takeStateNotice(emptyWorld, { kind: 'snapshot', seq: 1, state: aHost({ members }) }, now);
+    const story = storyLine(world, now);
+    expect([storyText(story), story.tone, story.glyph]).toEqual([
+      'No member is running. No alerts are raised or delivered until a member starts.',
+      'wrong',
+      'dead',
+    ]);
+  });
+});
+
+/** Builds a split cluster, in which members of different groups consider each other dead. */
+function apart(...groups: readonly (readonly number[])[]): LabMember[] {
+  const groupOf = (name: string) => groups.findIndex((group) => group.some((number) => memberName(number) === name));
+  return agreeingMembers(groups.flat().length).map((member) => ({
+    ...member,
+    views: member.views.map((view) =>
+      groupOf(view.member) === groupOf(member.name) ? view : aView(view.member, 'dead', { since: now - 32_000 }),
+    ),
+  }));
+}
+
+describe('a split', () => {
+  test('with an owner on both sides, alerts may arrive twice', () => {
+    expect(told({ members: apart([1, 3], [2]) })).toBe(
+      'The cluster has split: members 1 and 3 on one side, member 2 on the other. Both sides keep running, so alerts may arrive twice.',
+    );
+  });
+
+  test('with all owners on one side', () => {
+    expect(told({ members: apart([2, 3], [1]) })).toBe(
+      'The cluster has split: members 2 and 3 on one side, member 1 on the other. ' +
+        'Both sides keep running. Only members 2 and 3 can deliver alerts from cpu-alerts; member 1 holds its alerts until the cut is healed.',
+    );
+  });
+
+  test('with no owner running', () => {
+    const members = apart([1, 4], [5], [2], [3]).map((member) =>
+      member.name === two || member.name === three ? { ...member, ...crashed } : member,
+    );
+    expect(told({ members })).toContain(
+      'Both sides keep running. No owner of cpu-alerts is running, so its alerts are on hold.',
+    );
+  });
+
+  test('into three sides', () => {
+    expect(told({ members: apart([1], [2], [3]) })).toBe(
+      'The cluster has split into three: member 1, member 2 and member 3. All sides keep running, so alerts may arrive twice.',
+    );
+  });
+});
+
+describe('rule 3: an owner waits for a silent one', () => {
+  test('suspected by both others', () => {
+    expect(told({ members: believing('suspect', crashed), alerts: [held] })).toBe(
+      `${two} has stopped responding. ${three} holds the alert and takes over in 0.6 s.`,
+    );
+  });
+
+  test('not suspected yet', () => {
+    expect(told({ members: believing('alive', crashed), alerts: [held] })).toBe(
+      `${two} has stopped responding. ${three} holds the alert and takes over in 0.6 s.`,
+    );
+  });
+
+  test('already dead', () => {
+    expect(told({ members: believing('dead', crashed), alerts: [held] })).toBe(
+      `${two} is dead. ${three} holds the alert and takes over in 0.6 s.`,
+    );
+  });
+
+  test('ignores the normal wait of a few milliseconds', () => {
+    const fresh = anAlert({ at: now - 30, steps: [aStep('waiting', three, now - 10, { rank: 1 })] });
+    expect(told({ alerts: [fresh] })).toBe('All three members agree. No alerts yet.');
+  });
+});
+
+describe('rule 4: suspect and dead', () => {
+  test('says who suspects whom, and how much time is left', () => {
+    expect(told({ members: believing('suspect', crashed) })).toBe(
+      `${one} and ${three} suspect ${two}. It will be declared dead in 2.2 s unless it answers.`,
+    );
+  });
+
+  test('says how long a member has been dead, and who carries on', () => {
+    expect(told({ members: believing('dead', crashed, now - 68_000) })).toBe(
+      `${two} has been dead for 1 min 8 s. The other two carry on.`,
+    );
+  });
+
+  test('left cleanly', () => {
+    expect(told({ members: believing('left', { process: 'stopped', byFault: true }, now - 12_000) })).toBe(
+      `${two} left 12 s ago. The other two carry on.`,
+    );
+  });
+
+  test('a process is gone but the others have not noticed', () => {
+    expect(told({ members: believing('alive', { process: 'frozen', byFault: true }) })).toBe(
+      `${two} is frozen. No other member has noticed yet.`,
+    );
+  });
+
+  test('names all members that are gone, whatever status the others give them', () => {
+    const both = agreeingMembers(3).map((member) => (member.name === three ? member : { ...member, ...crashed }));
+    expect(told({ members: both })).toBe(`${one} and ${two} have crashed. No other member has noticed yet.`);
+    const oneMissed = believing('dead', crashed, now - 68_000).map((member) =>
+      member.name === one ? { ...member, ...crashed } : member,
+    );
+    expect(told({ members: oneMissed })).toBe(
+      `${one} has crashed. No other member has noticed yet. ${two} has crashed.`,
+    );
+  });
+
+  test('reports that a dead member is starting, instead of its death', () => {
+    expect(told({ members: believing('dead', { process: 'starting' }) })).toBe(
+      `Starting ${two}. 2 of 3 members are running.`,
+    );
+  });
+});
+
+describe('rule 5: views and links', () => {
+  test('members disagree: one believes it dead, one sees it alive', () => {
+    const members = agreeingMembers(3).map((member) =>
+      member.name === one
+        ? {
+            ...member,
+            views: member.views.map((view) =>
+              view.member === two ? aView(two, 'dead', { since: now - 1_800 }) : view,
+            ),
+          }
+        : member,
+    );
+    expect(told({ members })).toBe(`Members have disagreed about ${two} for 1.8 s.`);
+  });
+
+  test('explains a cut, and why nobody is suspected', () => {
+    const cut = (from: string, to: string) => ({ from, to, ...healthyLink, cut: true });
+    expect(told({ links: [cut(one, three), cut(three, one)] })).toBe(
+      `The link between 1 and 3 is cut. ${two} relays the probes, so no member is suspected.`,
+    );
+    expect(told({ links: [cut(one, three)] })).toBe(
+      `The link from 1 to 3 is cut. ${two} relays the probes, so no member is suspected.`,
+    );
+  });
+
+  test('slow and lossy', () => {
+    expect(told({ links: [{ from: one, to: three, ...healthyLink, delayMs: 200 }] })).toBe(
+      'The link between 1 and 3 is delayed by 200 ms. No member is suspected.',
+    );
+    expect(told({ links: [{ from: one, to: three, ...healthyLink, loss: 0.2 }] })).toBe(
+      'The link between 1 and 3 drops 20 % of packets. No member is suspected.',
+    );
+  });
+});
+
+describe('rule 7: just happened', () => {
+  test('says who took over, how often it was delivered, and how long after the event', () => {
+    const at = now - 4_000;
+    const taken = anAlert({
+      at,
+      outcome: 'once',
+      deliveries: [{ member: idOf(3), at: at + 2_030, path: '/t' }],
+      steps: [aStep('took-over', three, at + 2_010, { rank: 1 })],
+    });
+    expect(told({ alerts: [taken] })).toBe(
+      `${three} has taken over. It delivered web-03 once, 2.03 s after the event.`,
+    );
+  });
+
+  test('reports a takeover while the first owner is still suspect or dead', () => {
+    const taken = anAlert({ at: now - 2_100, steps: [aStep('took-over', three, now - 40, { rank: 1 })] });
+    expect(told({ members: believing('suspect', crashed), alerts: [taken] })).toBe(
+      `${three} has taken over. It is delivering web-03.`,
+    );
+  });
+
+  test('says who joined, and when all lists matched', () => {
+    const members = agreeingMembers(3, now - 11_800).map((member) =>
+      member.name === three ? { ...member, processSince: now - 12_000 } : { ...member, processSince: now - 60_000 },
+    );
+    expect(told({ members })).toBe(
+      `All three members agree. ${three} joined 12 s ago; all member lists matched after 200 ms.`,
+    );
+  });
+
+  test('does not say that a member joined after a freeze that nobody noticed', () => {
+    const members = agreeingMembers(3, now - 600_000).map((member) =>
+      member.name === three ? { ...member, processSince: now - 1_000, seenAt: now } : member,
+    );
+    expect(told({ members })).toMatch(/^All three members agree\.(?!.*joined)/);
+  });
+
+  test('does not say that a remote member joined when the app has only just reached it', () => {
+    const connection = { settings: aConnection(), reach: [], lacks: [], rollout: null, tunnel: null };
+    expect(told({ members: agreeingMembers(3, now - 1_000), connection })).not.toContain('joined');
+  });
+});
+
+describe('rule 8: all is well', () => {
+  test('describes the last alert: how often, by whom and how fast it was delivered', () => {
+    const last = aHandledAlert(now - 60_000, { level: 'OK' });
+    expect(told({ alerts: [last] })).toBe(
+      `All three members agree. The last alert, OK cpu_high:web-03, was handled once, by ${two}, in 38 ms.`,
+    );
+  });
+
+  test('inline handlers run once per member', () => {
+    const inline = anAlert({
+      outcome: 'inline',
+      inline: true,
+      deliveries: [1, 2, 3].map((number) => ({ member: idOf(number), at: 1, path: '/' })),
+    });
+    expect(told({ alerts: [inline] })).toContain('was sent three times, inline, once per member');
+  });
+
+  test('does not claim agreement until every restarted member has answered', () => {
+    const members = agreeingMembers(3, now - 60_000).map((member) =>
+      member.name === two ? { ...member, processSince: now - 300, seenAt: now - 40_000 } : member,
+    );
+    expect(told({ members })).toBe(`Waiting for ${two} to respond.`);
+  });
+
+  test('with one or two members', () => {
+    expect(told({ members: [aMember(1)], lab: aLab({ plan: aPlan(1) }) })).toBe(
+      'Only one member is running. No alerts yet.',
+    );
+    expect(told({ members: agreeingMembers(2) })).toBe('Both members agree. No alerts yet.');
+  });
+});

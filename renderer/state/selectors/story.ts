@@ -1,0 +1,532 @@
+/**
+ * The status sentence ("story line") says what is happening now, worded so that it can be read aloud to an audience.
+ * The first rule that applies wins. The caller passes in the current time.
+ */
+import type { AlertRecord, HostState } from '../../../electron/contract/state.ts';
+import { linkFaultKind } from '../../../electron/contract/link-faults.ts';
+import { linkFaultWords } from './link-faults.ts';
+import { isUndelivered } from './alerts.ts';
+import { justMs, notableWaits, sidesWithOwner } from './deliveries.ts';
+import { allMembers, beliefMatrix, carriesOn, type Badge, type MapStatus, type MemberFacts } from './members.ts';
+import { allLinks, type LinkFacts } from './links.ts';
+import { nameOf } from './names.ts';
+import { remoteStory } from './remote-story.ts';
+import { answers, clusterSides, hasAnswered } from './sides.ts';
+import { isActive, isTakeover, shortEvent, shownTopic, type Waiting } from './topics.ts';
+import { hasEnded, type World } from '../world.ts';
+import {
+  age,
+  capital,
+  countdown,
+  counted,
+  duration,
+  inWords,
+  listed,
+  measured,
+  numberOf,
+  span,
+  timesWord,
+} from './words.ts';
+
+/** Plain text, or a bold part. */
+export type StoryPart = string | { readonly strong: string };
+
+export interface Story {
+  readonly tone: 'calm' | 'wrong';
+  readonly glyph: MapStatus | 'frozen' | 'stopped' | 'split' | 'took-over' | 'slow' | 'cut';
+  readonly parts: readonly StoryPart[];
+}
+
+export interface StoryRoom {
+  /** The topic selected in the header, or null for the first one. */
+  readonly topic?: string | null;
+  /** The alert that the user has jumped to. */
+  readonly alertKey?: string | null;
+  /** True if there is only room for a short sentence. */
+  readonly isShort?: boolean;
+}
+
+interface Scene {
+  readonly host: HostState;
+  readonly members: readonly MemberFacts[];
+  readonly links: readonly LinkFacts[];
+  readonly topic: string | null;
+  readonly alertKey: string | null;
+  readonly isShort: boolean;
+  readonly now: number;
+}
+
+const joinedMs = 15_000;
+
+const strong = (text: string): StoryPart => ({ strong: text });
+
+const rules: readonly ((scene: Scene) => Story | null)[] = [
+  elsewhere,
+  labNotUp,
+  nobodyRuns,
+  shownAlert,
+  split,
+  ownerWaits,
+  takenOver,
+  suspicion,
+  unnoticed,
+  comesBack,
+  gone,
+  disagreement,
+  linkFaults,
+  justJoined,
+];
+
+export function storyLine(
+  world: World,
+  now: number,
+  { topic = null, alertKey = null, isShort = false }: StoryRoom = {},
+): Story {
+  if (world.host === null) return { tone: 'calm', glyph: 'starting', parts: ['Connecting to the lab.'] };
+  const { host } = world;
+  if (world.connection === 'lost') return lost(world, now);
+  const scene: Scene = {
+    host,
+    members: allMembers(host),
+    links: allLinks(host, world.facts),
+    topic: shownTopic(host, topic)?.topic ?? null,
+    alertKey,
+    isShort,
+    now,
+  };
+  for (const rule of rules) {
+    const story = rule(scene);
+    if (story !== null) return namesOnlySome.has(rule) ? withOthersGone(story, scene) : story;
+  }
+  return allWell(scene);
+}
+
+/** The status sentence for when the host is not responding. The map then shows the last known state. */
+function lost(world: World, now: number): Story {
+  const ago = age(now - world.connectionSince);
+  return hasEnded(world)
+    ? wrong('unknown', [
+        strong('This lab has stopped.'),
+        ` Its process exited ${ago} ago, and its members stopped with it.`,
+      ])
+    : wrong('unknown', [
+        strong('Connection to the lab lost.'),
+        ` Showing data from ${ago} ago. The window will reconnect automatically.`,
+      ]);
+}
+
+/** The sentence as plain text, for tests and for copying. */
+export function storyText(story: Story): string {
+  return story.parts.map((part) => (typeof part === 'string' ? part : part.strong)).join('');
+}
+
+/** Describes a remote cluster whose members have not been reached yet, or are unaware of each other. */
+function elsewhere({ host, now }: Scene): Story | null {
+  const { connection, members } = host;
+  if (connection === null) return null;
+  const isReached = members.some((member) => member.process === 'running') && connection.tunnel === null;
+  const knowsMembers = !connection.lacks.includes('members');
+  if (isReached && knowsMembers) return null;
+  const { text, isWrong } = remoteStory(host, now);
+  const alone = members.length > 1 ? ' They are not in a cluster, so each one sends its own alerts.' : '';
+  if (isWrong) return wrong('unknown', [text]);
+  return { tone: 'calm', glyph: knowsMembers ? 'starting' : 'alive', parts: [knowsMembers ? text : `${text}${alone}`] };
+}
+
+function labNotUp({ host, members }: Scene): Story | null {
+  const running = members.filter((member) => member.process === 'running').length;
+  const { lab } = host;
+  if (lab.status === 'failed')
+    return wrong('dead', [
+      lab.error === null ? 'The lab did not start.' : `${capital(lab.error.step)} failed: ${lab.error.message}`,
+    ]);
+  const failed = host.members.find((member) => member.process === 'failed');
+  if (failed !== undefined)
+    return wrong('dead', [strong(failed.name), ` did not start: ${failed.reason ?? 'its log says why'}`]);
+  const total = Math.max(lab.plan.members.length, members.length);
+  if (lab.status === 'starting') {
+    const next = members.find((member) => member.process === 'starting')?.name ?? lab.plan.members[running]?.name;
+    const who = next === undefined ? 'Starting the lab' : `Starting ${next}`;
+    return { tone: 'calm', glyph: 'starting', parts: [`${who}. ${running} of ${total} members are running.`] };
+  }
+  if (lab.status === 'stopping')
+    return {
+      tone: 'calm',
+      glyph: 'starting',
+      parts: [`Stopping the lab. ${running} of ${total} members are still running.`],
+    };
+  return null;
+}
+
+/** Describes a cluster in which no member is running. Without this rule, such a cluster might be shown as healthy. */
+function nobodyRuns({ host }: Scene): Story | null {
+  if (host.members.some((member) => member.process === 'running' || member.process === 'starting')) return null;
+  if (host.members.length === 0) return null;
+  return wrong('dead', [strong('No member is running.'), ' No alerts are raised or delivered until a member starts.']);
+}
+
+/** Describes the alert that the user has jumped to. If there has just been a takeover, describes that instead. */
+function shownAlert(scene: Scene): Story | null {
+  const { host, alertKey, now } = scene;
+  const alert = host.alerts.find(({ key }) => key === alertKey);
+  if (alert === undefined || alert.outcome === 'pending' || !isActive(alert, now - justMs)) return null;
+  const parts = ['This alert, ', strong(`${alert.level} ${alert.event}`), ...lastAlert(host, alert)];
+  return takenOver(scene) ?? { tone: 'calm', glyph: 'alive', parts };
+}
+
+/** Returns text such as `members 1 and 3`. Without the word "member", the numbers could be mistaken for counts. */
+const numbers = (names: readonly string[]): string =>
+  `${names.length === 1 ? 'member' : 'members'} ${listed(names.map(numberOf))}`;
+
+function split({ host, topic, isShort }: Scene): Story | null {
+  const { sides } = clusterSides(host);
+  const [first = [], second = []] = sides;
+  if (sides.length < 2) return null;
+  const all = sides.length === 2 ? 'both sides' : `all ${inWords(sides.length)} sides`;
+  const consequence = splitConsequence(host, topic);
+  if (isShort)
+    return wrong('split', [`The cluster has split, and ${all} keep running. `, strong(capital(consequence.short))]);
+  const where: readonly StoryPart[] =
+    sides.length === 2
+      ? [
+          'The cluster has split: ',
+          strong(numbers(first)),
+          ' on one side, ',
+          strong(numbers(second)),
+          ' on the other. ',
+        ]
+      : [`The cluster has split into ${inWords(sides.length)}: `, ...sidesInWords(sides), '. '];
+  const carryOn = sides.length === 2 ? 'Both sides keep running' : 'All sides keep running';
+  return wrong('split', [
+    ...where,
+    ...(consequence.follows ? [`${carryOn}, so `] : [`${carryOn}. `]),
+    ...consequence.parts,
+  ]);
+}
+
+function sidesInWords(sides: readonly (readonly string[])[]): readonly StoryPart[] {
+  const number = (side: readonly string[]): number => Number(numberOf(side[0] ?? ''));
+  const inOrder = sides.toSorted((a, b) => number(a) - number(b));
+  return inOrder.flatMap((side, index): readonly StoryPart[] => [
+    ...(index === 0 ? [] : [index === sides.length - 1 ? ' and ' : ', ']),
+    strong(side.length > 1 ? `(${numbers(side)})` : numbers(side)),
+  ]);
+}
+
+interface Consequence {
+  /**
+   * True if `parts` complete the sentence "Both sides keep running, so …" (a network split). False if they form a
+   * separate sentence.
+   */
+  readonly follows: boolean;
+  readonly parts: readonly StoryPart[];
+  readonly short: string;
+}
+
+/**
+ * Describes how a network split affects alerts. That depends on how many sides of the split contain an owner of the
+ * topic.
+ */
+function splitConsequence(host: HostState, topic: string | null): Consequence {
+  const [owning, ...others] = sidesWithOwner(host, topic);
+  if (topic === null) return { follows: false, parts: [], short: '' };
+  if (owning === undefined) {
+    const text = `No owner of ${topic} is running, so its alerts are on hold.`;
+    return { follows: false, parts: [text], short: text };
+  }
+  if (others.length > 0) {
+    const text = `alerts may arrive ${timesWord(others.length + 1)}`;
+    return { follows: true, parts: [strong(text), '.'], short: `${text}.` };
+  }
+  const rest = clusterSides(host)
+    .sides.filter((side) => side !== owning)
+    .flat();
+  const keeps = rest.length === 1 ? 'holds its alerts' : 'hold their alerts';
+  return {
+    follows: false,
+    parts: [
+      `Only ${numbers(owning)} can deliver alerts from ${topic}; ${numbers(rest)} ${keeps} until the cut is healed.`,
+    ],
+    short: `Only ${numbers(owning)} can deliver alerts from ${topic}.`,
+  };
+}
+
+/** Describes an owner that is holding an alert because a higher-ranked owner has stopped responding. */
+function ownerWaits({ host, members, now }: Scene): Story | null {
+  const soonest = notableWaits(host, now)[0];
+  if (soonest === undefined) return null;
+  const holds: readonly StoryPart[] = [
+    strong(soonest.member),
+    ' holds the alert and takes over in ',
+    strong(countdown(soonest.until - now)),
+    '.',
+  ];
+  return { tone: 'wrong', glyph: glyphOfSilent(members, soonest), parts: [...silence(members, soonest), ...holds] };
+}
+
+function silentOwners(members: readonly MemberFacts[], wait: Waiting): readonly MemberFacts[] {
+  return members.filter((member) => wait.before.includes(member.name));
+}
+
+function glyphOfSilent(members: readonly MemberFacts[], wait: Waiting): MapStatus {
+  const first = silentOwners(members, wait)[0];
+  return first === undefined || first.status === 'alive' ? 'suspect' : first.status;
+}
+
+function silence(members: readonly MemberFacts[], wait: Waiting): readonly StoryPart[] {
+  const silent = silentOwners(members, wait);
+  const first = silent[0];
+  if (first === undefined) return ['The first owner has not delivered the alert yet. '];
+  if (silent.length > 1) return [strong(listed(silent.map((member) => member.name))), ' have stopped responding. '];
+  if (first.status === 'dead') return [strong(first.name), ' is dead. '];
+  const hasStopped = first.status === 'suspect' || first.badge !== null;
+  return [strong(first.name), hasStopped ? ' has stopped responding. ' : ' has not delivered the alert yet. '];
+}
+
+/** A takeover stays in the status sentence for ten seconds, even if the owner it replaced is still suspect or dead. */
+function takenOver({ host, now }: Scene): Story | null {
+  const since = now - justMs;
+  const taken = host.alerts.find(
+    (alert) => isActive(alert, since) && alert.steps.some((step) => isTakeover(step) && step.at > since),
+  );
+  const by = taken?.steps.find(isTakeover);
+  if (taken === undefined || by === undefined) return null;
+  const head = strong(`${nameOf(host.members, by.member)} has taken over.`);
+  const event = shortEvent(taken.event);
+  if (taken.outcome === 'pending')
+    return { tone: 'calm', glyph: 'took-over', parts: [head, ` It is delivering ${event}.`] };
+  if (taken.outcome === 'duplicate')
+    return wrong('took-over', [head, ` ${event} was delivered ${timesWord(Math.max(2, taken.deliveries.length))}.`]);
+  return {
+    tone: 'calm',
+    glyph: 'took-over',
+    parts: [
+      head,
+      ` It delivered ${event} once`,
+      ...(taken.latencyMs === null ? [] : [', ', strong(measured(taken.latencyMs)), ' after the event']),
+      '.',
+    ],
+  };
+}
+
+function suspicion({ members, now }: Scene): Story | null {
+  const suspects = members.filter((member) => member.status === 'suspect');
+  const first = suspects.toSorted((a, b) => (a.deadAt ?? Infinity) - (b.deadAt ?? Infinity))[0];
+  if (first === undefined) return null;
+  const [one = '', ...others] = first.believedBy;
+  const by =
+    others.length > 1 ? [strong(one), ` and ${inWords(others.length)} others suspect `] : [`${suspecters(first)} `];
+  const end =
+    first.deadAt === null
+      ? [' It will be declared dead unless it answers.']
+      : [' It will be declared dead in ', strong(countdown(first.deadAt - now)), ' unless it answers.'];
+  return wrong('suspect', [...by, strong(first.name), '.', ...end]);
+}
+
+function suspecters({ believedBy }: MemberFacts): string {
+  return `${listed(believedBy)} ${believedBy.length === 1 ? 'suspects' : 'suspect'}`;
+}
+
+const befell = {
+  crashed: ['has crashed', 'have crashed'],
+  stopped: ['has stopped', 'have stopped'],
+  frozen: ['is frozen', 'are frozen'],
+  failed: ['has failed', 'have failed'],
+} as const;
+
+/** Text such as `kapacitor-1 and kapacitor-2 have crashed`, for members with the same fault. */
+function befallen(members: readonly MemberFacts[], badge: Badge): readonly StoryPart[] {
+  return [strong(listed(members.map((member) => member.name))), ` ${befell[badge][members.length === 1 ? 0 : 1]}`];
+}
+
+/**
+ * These story rules mention only members that have one particular status, such as suspect. Other members may be down
+ * too, so `withOthersGone` adds those.
+ */
+const namesOnlySome: ReadonlySet<(scene: Scene) => Story | null> = new Set([suspicion, unnoticed, gone]);
+
+/** Extends the status sentence to mention any members that are down but not yet named in it. */
+function withOthersGone(story: Story, { members }: Scene): Story {
+  const said = new Set(storyText(story).split(/[ ,.]+/));
+  const others = members.filter((member) => member.badge !== null && !said.has(member.name));
+  const badges = [...new Set(others.flatMap(({ badge }) => badge ?? []))];
+  const added = badges.flatMap((badge): readonly StoryPart[] => [
+    ' ',
+    ...befallen(
+      others.filter((member) => member.badge === badge),
+      badge,
+    ),
+    '.',
+  ]);
+  return { ...story, parts: [...story.parts, ...added] };
+}
+
+/** Describes a process that is down or frozen, before any other member has detected the failure. */
+function unnoticed({ host, members }: Scene): Story | null {
+  const { disputed } = beliefMatrix(host);
+  const missed = members.filter(
+    (each) => each.badge !== null && each.status === 'alive' && !disputed.includes(each.name),
+  );
+  const badge = missed[0]?.badge ?? null;
+  if (badge === null) return null;
+  const alike = missed.filter((member) => member.badge === badge);
+  return wrong(badge === 'frozen' ? 'frozen' : 'unknown', [
+    ...befallen(alike, badge),
+    '. No other member has noticed yet.',
+  ]);
+}
+
+function comesBack({ members }: Scene): Story | null {
+  const starting = members.filter((member) => member.status === 'starting' || member.process === 'starting');
+  if (starting.length === 0) return null;
+  const running = members.filter((member) => member.process === 'running' && !starting.includes(member)).length;
+  return {
+    tone: 'calm',
+    glyph: 'starting',
+    parts: [
+      'Starting ',
+      strong(listed(starting.map((member) => member.name))),
+      `. ${running} of ${members.length} members are running.`,
+    ],
+  };
+}
+
+/** Describes members that are dead or have left. */
+function gone({ members, now }: Scene): Story | null {
+  const dead = members.filter((member) => member.status === 'dead');
+  const left = members.filter((member) => member.status === 'left');
+  const out = dead.length > 0 ? dead : left;
+  const first = out[0];
+  if (first === undefined) return null;
+  const glyph = dead.length > 0 ? 'dead' : 'left';
+  const rest = ` ${othersCarryOn(members, out.length)}`;
+  if (out.length > 1)
+    return wrong(glyph, [
+      strong(listed(out.map((member) => member.name))),
+      dead.length > 0 ? ' are dead.' : ' have left.',
+      rest,
+    ]);
+  const lasts = age(now - first.since);
+  return wrong(
+    glyph,
+    dead.length > 0
+      ? [strong(first.name), ' has been dead for ', strong(lasts), '.', rest]
+      : [strong(first.name), ` left ${lasts} ago.`, rest],
+  );
+}
+
+function othersCarryOn(members: readonly MemberFacts[], out: number): string {
+  const well = members.filter(carriesOn).length;
+  if (well !== members.length - out)
+    return `${well} of ${members.length} members ${well === 1 ? 'carries' : 'carry'} on.`;
+  return well === 1 ? 'The other one carries on.' : `The other ${inWords(well)} carry on.`;
+}
+
+function disagreement({ host, now }: Scene): Story | null {
+  const matrix = beliefMatrix(host);
+  const about = matrix.disputed[0];
+  if (about === undefined || matrix.since === null) return null;
+  return wrong('suspect', ['Members have disagreed about ', strong(about), ` for ${span(now - matrix.since)}.`]);
+}
+
+function linkFaults({ links, members }: Scene): Story | null {
+  const faulty = links.filter((link) => link.hasFault);
+  const first = faulty[0];
+  if (first === undefined) return null;
+  const hasCut = faulty.some((link) => link.there.state === 'cut' || link.back.state === 'cut');
+  const look = hasCut ? ({ tone: 'wrong', glyph: 'cut' } as const) : ({ tone: 'calm', glyph: 'slow' } as const);
+  if (faulty.length > 1)
+    return { ...look, parts: [`${counted(faulty.length, 'link')} have faults. No member is suspected.`] };
+  return { ...look, parts: [...linkSentence(first), ` ${nobodySuspected(first, members)}`] };
+}
+
+function linkSentence(link: LinkFacts): readonly StoryPart[] {
+  const [a, b] = [numberOf(link.a), numberOf(link.b)];
+  const between = ['The link between ', strong(`${a} and ${b}`)];
+  const fault = link.there.fault ?? link.back.fault;
+  if (link.words === 'cut both ways') return [...between, ' is cut.'];
+  const cut = [link.there, link.back].find((lane) => lane.state === 'cut');
+  if (cut !== undefined) return ['The link from ', strong(`${numberOf(cut.from)} to ${numberOf(cut.to)}`), ' is cut.'];
+  const kind = linkFaultKind(fault);
+  return fault === null || kind === null ? between : [...between, ` ${linkFaultWords[kind].sentence(fault)}`];
+}
+
+function nobodySuspected(link: LinkFacts, members: readonly MemberFacts[]): string {
+  const relays = members
+    .filter((member) => member.name !== link.a && member.name !== link.b && carriesOn(member))
+    .map((member) => member.name);
+  const isCut = link.there.state === 'cut' || link.back.state === 'cut';
+  if (!isCut || relays.length === 0) return 'No member is suspected.';
+  const who = relays.length > 2 ? `${capital(inWords(relays.length))} others` : listed(relays);
+  return relays.length === 1
+    ? `${who} relays the probes, so no member is suspected.`
+    : `${who} relay the probes, so no member is suspected.`;
+}
+
+function justJoined({ host, now }: Scene): Story | null {
+  // Skip remote clusters. There, `processSince` is when the app first reached the member, not when the member started.
+  if (host.connection !== null) return null;
+  const newest = host.members
+    .filter((member) => member.process === 'running')
+    .toSorted((a, b) => b.processSince - a.processSince)[0];
+  const matrix = beliefMatrix(host);
+  if (newest === undefined || host.members.length < 2 || matrix.verdict !== 'agreed' || matrix.since === null)
+    return null;
+  if (now - newest.processSince > joinedMs || newest.clusterState !== 'initialized') return null;
+  const equal = matrix.since - newest.processSince;
+  // If the member lists matched before this member came back, the others never noticed that it was gone. This can
+  // happen after a short freeze.
+  if (equal < 0) return null;
+  return {
+    tone: 'calm',
+    glyph: 'alive',
+    parts: [
+      `${allAgree(host.members.length)} `,
+      strong(newest.name),
+      ` joined ${age(now - newest.processSince)} ago`,
+      equal > 0 ? `; all member lists matched after ${duration(equal)}.` : '.',
+    ],
+  };
+}
+
+function allAgree(count: number): string {
+  return count === 2 ? 'Both members agree.' : `All ${inWords(count)} members agree.`;
+}
+
+/** The fallback when no other story rule applies. It does not claim that the members agree until all have responded. */
+function allWell({ host, members }: Scene): Story {
+  const silent = host.members.filter((member) => !answers(member)).map((member) => member.name);
+  if (members.length === 0) return { tone: 'calm', glyph: 'unknown', parts: ['No member is running.'] };
+  if (silent.length > 0)
+    return wrong('unknown', [
+      strong(listed(silent)),
+      silent.length === 1 ? ' is not responding.' : ' are not responding.',
+    ]);
+  const awaited = host.members.filter((member) => !hasAnswered(member)).map((member) => member.name);
+  if (awaited.length > 0)
+    return { tone: 'calm', glyph: 'starting', parts: ['Waiting for ', strong(listed(awaited)), ' to respond.'] };
+  const head = members.length === 1 ? 'Only one member is running.' : allAgree(members.length);
+  if (host.connection?.lacks.includes('alerts') === true) return { tone: 'calm', glyph: 'alive', parts: [head] };
+  const last = host.alerts.find((alert) => alert.outcome !== 'pending');
+  if (last === undefined) return { tone: 'calm', glyph: 'alive', parts: [`${head} No alerts yet.`] };
+  return {
+    tone: 'calm',
+    glyph: 'alive',
+    parts: [`${head} The last alert, `, strong(`${last.level} ${last.event}`), ...lastAlert(host, last)],
+  };
+}
+
+function lastAlert(host: HostState, alert: AlertRecord): readonly StoryPart[] {
+  if (isUndelivered(alert)) return [', was not delivered.'];
+  if (alert.outcome === 'inline')
+    return [`, was sent ${inWords(alert.deliveries.length)} times, inline, once per member.`];
+  if (alert.outcome === 'duplicate')
+    return [`, was delivered ${timesWord(alert.deliveries.length)}${alert.cause === null ? '' : `: ${alert.cause}`}.`];
+  const by = alert.deliveries[0]?.member;
+  const who: readonly StoryPart[] = by === undefined || by === null ? [] : [', by ', strong(nameOf(host.members, by))];
+  return [', was handled once', ...who, alert.latencyMs === null ? '.' : `, in ${measured(alert.latencyMs)}.`];
+}
+
+function wrong(glyph: Story['glyph'], parts: readonly StoryPart[]): Story {
+  return { tone: 'wrong', glyph, parts };
+}
