@@ -1,16 +1,21 @@
-/**
- * Configures V8 at startup. A member's hot paths are a few loops over columns of data, each compiled once. With V8's
- * default inlining limit, the optimizing compiler inlines the same functions into every loop. That costs more CPU in
- * the first few seconds than it ever saves (performance.md).
- */
+/** Configures V8 at startup. `performance.md` has the measurements behind each flag. */
 import { setFlagsFromString } from 'node:v8';
 
-/** Maximum amount of bytecode that is inlined into one compiled function. The default is 920. */
-const inlinedBytecodeLimit = 300;
+/**
+ * The flags for a V8 version, as in `process.versions.v8`. V8 renames flags between versions, and prints an error for
+ * each one that it doesn't know.
+ */
+export function runtimeFlags(v8Version: string): readonly string[] {
+  const isNode20 = v8Version.startsWith('11.3.');
+  return [
+    // A member's hot paths are a few loops over columns. With the default limit (920), the compiler inlines the same
+    // functions into every loop. That costs more CPU in the first few seconds than it ever saves.
+    '--max-inlined-bytecode-size-cumulative=300',
+    // When a member becomes idle, V8 normally collects garbage twice to free memory. The second pass frees nothing.
+    isNode20 ? '--memory-reducer-single-gc' : '--memory-reducer-gc-count=1',
+  ];
+}
 
 export function tuneRuntime(): void {
-  setFlagsFromString(`--max-inlined-bytecode-size-cumulative=${inlinedBytecodeLimit}`);
-  // When a member becomes idle, V8 normally runs garbage collection twice to free memory. The second pass frees
-  // nothing.
-  setFlagsFromString('--memory-reducer-single-gc');
+  for (const flag of runtimeFlags(process.versions.v8)) setFlagsFromString(flag);
 }
