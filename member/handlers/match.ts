@@ -108,7 +108,8 @@ function matcherOf(program: LambdaProgram, runtime: MatchRuntime): Matcher {
 }
 
 function columnOf(reference: string, context: MatchContext): Column {
-  const own = reference.endsWith('()') ? rowFunctions[reference.slice(0, -2)] : undefined;
+  const name = reference.endsWith('()') ? reference.slice(0, -2) : '';
+  const own = Object.hasOwn(rowFunctions, name) ? rowFunctions[name] : undefined;
   if (own !== undefined) return { type: own[0], values: [own[1](context)] };
   const tag = Object.hasOwn(context.tags, reference) ? context.tags[reference] : undefined;
   return tag === undefined ? { type: 'missing', values: [''] } : { type: 'string', values: [tag] };
