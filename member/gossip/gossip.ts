@@ -1,14 +1,14 @@
 /**
  * Gossip-based membership: who is in the cluster and who is alive. It uses the wire format and behaviour of
  * hashicorp/memberlist (SWIM with the Lifeguard refinements), so our members and real memberlist nodes can share one
- * cluster. `resources/docs/gossip.md` describes the files.
+ * cluster. `resources/docs/gossip.md` describes each file in this folder.
  *
- * This core guarantees that every member learns of every change in bounded time, through gossip or, failing that, a
+ * The protocol guarantees that every member learns of every change in bounded time, through gossip or, failing that, a
  * full sync. A member that responds to probes is never declared dead. No network input can make the core throw or use
  * unbounded memory. It must not depend on sockets, clocks, or the meaning of members' metadata.
  *
- * The caller's loop is the same for every core (`base/core.ts`). Outputs must be processed in order, and none of them
- * waits for a disk. To rejoin after leaving, or to join as another member, create a new instance.
+ * The caller's loop is the same for every core (`base/core.ts`). Outputs must be processed in order, but none has to
+ * wait for a disk write. To rejoin after leaving, or to join as another member, create a new instance.
  *
  * ```js
  * const gossip = createGossip({ name: 'm1', advertise: { host: '10.0.0.1', port: 7946 }, meta, settings, random });

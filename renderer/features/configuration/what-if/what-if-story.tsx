@@ -49,7 +49,7 @@ type Predicted = ReturnType<typeof predict>;
 function sentence(now: Predicted, then: Predicted): ReactNode {
   const losses = ({ owners }: Predicted): string => (owners < 2 ? 'no' : inWords(owners - 1));
   const isSame = now.owners === then.owners && now.latestDeliveryMs === then.latestDeliveryMs;
-  const members = then.owners === 2 ? 'member' : 'members';
+  const crashes = then.owners === 2 ? 'crash' : 'crashes';
   const late = (ms: number | null): string => (ms === null ? 'waiting for their owner' : duration(ms));
   if (then.latestDeliveryMs === null)
     return (
@@ -62,7 +62,7 @@ function sentence(now: Predicted, then: Predicted): ReactNode {
     <>
       Alerts {isSame ? 'survive' : 'would survive'}{' '}
       <b>
-        {losses(then)} crashed {members}
+        {losses(then)} {crashes}
       </b>
       {now.owners !== then.owners && ` instead of ${now.owners < 2 ? 'none' : losses(now)}`}, but could arrive up to{' '}
       <b>{duration(then.latestDeliveryMs)}</b> late
