@@ -62,7 +62,7 @@ export async function runMember(options: RunOptions): Promise<Result<RunningDaem
   });
   const opened = await openAll(options, addresses.value, {
     router: () => begun.services?.router ?? noRoutes,
-    takeWrite: (query, body) => (begun.services === undefined ? 'declined' : begun.services.takeWrite(query, body)),
+    fastWrite: () => begun.services?.fastWrite,
     ...(config.http['auth-enabled'] ? { admit: (entry) => begun.services?.admit?.(entry) ?? notReady } : {}),
     isInCluster: () => begun.services?.isInCluster() === true,
     ready,
@@ -117,7 +117,7 @@ const noRoutes: Router = { find: () => undefined, list: () => new Map() };
 const notReady = err({ status: 503, message: 'the member is starting' } as const);
 
 /** The API server's options that depend on the services, which start after the port is bound. */
-type Routing = Pick<ApiServerOptions, 'router' | 'takeWrite' | 'admit' | 'isInCluster' | 'ready'>;
+type Routing = Pick<ApiServerOptions, 'router' | 'fastWrite' | 'admit' | 'isInCluster' | 'ready'>;
 
 async function openAll(
   options: RunOptions,

@@ -27,9 +27,8 @@ import { serviceTestRoutes } from '../shell/http/routes/service-tests.ts';
 import { storageRoutes } from '../shell/http/routes/storage.ts';
 import { outputRoutes, taskRoutes } from '../shell/http/routes/tasks.ts';
 import { topicRoutes } from '../shell/http/routes/topics.ts';
-import type { Query } from '../shell/http/query.ts';
-import type { LaneOutcome } from '../shell/http/write-lane.ts';
-import { takeWrite, writeRoutes, type WriteApi } from '../shell/http/routes/write.ts';
+import type { FastWrite } from '../shell/http/write-lane.ts';
+import { fastWriteOf, writeRoutes, type WriteApi } from '../shell/http/routes/write.ts';
 import type { Admission } from '../shell/users/admission.ts';
 import { LoadService } from '../shell/load/load-service.ts';
 import { createHttpSender, type HttpSender } from '../shell/outgoing/http-sender.ts';
@@ -118,7 +117,7 @@ export interface Services {
   /** Undefined if no credentials are required. */
   readonly admit: Admission | undefined;
   /** The fast path for ordinary `POST /write` requests. */
-  readonly takeWrite: (query: Query, body: Buffer) => LaneOutcome;
+  readonly fastWrite: FastWrite;
   /** Redirects all subsequent handler requests to a lab's inbox. */
   redirectAlerts(redirect: AlertRedirect): void;
   /** Reloads the `[load]` folder and the sideload files. */
@@ -404,7 +403,7 @@ function servicesOf(parts: Parts): Services {
     isInCluster: () => member.clusterView().state !== 'uninitialized',
     router: createRouter(routesOf(parts)),
     admit: parts.admitting?.admit,
-    takeWrite: (query, body) => takeWrite(query, body, writes),
+    fastWrite: fastWriteOf(writes),
     redirectAlerts: (redirect) => parts.live.redirectAlerts(redirect),
     reload: () => void reload(parts),
     async stop() {

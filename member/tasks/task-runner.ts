@@ -41,7 +41,8 @@ export const backlogLimit = 10_000;
 export class TaskRunner {
   private readonly running = new Map<string, Running>();
   private readonly received = new Ingress();
-  private routes = new Map<string, readonly string[]>();
+  /** The IDs of the tasks that read each database and retention policy. */
+  private routes = new Map<string, Map<string, readonly string[]>>();
   private deadline: Millis = never;
   private failures: TaskFailure[] = [];
 
@@ -84,7 +85,7 @@ export class TaskRunner {
 
   /** The tasks that read a database and retention policy, in the order in which they were started. */
   targets(db: string, rp: string): readonly string[] {
-    return this.routes.get(routeKey(db, rp)) ?? [];
+    return this.routes.get(db)?.get(rp) ?? [];
   }
 
   /** Passes the points from a write request to one task. Does nothing if the task is no longer running. */
@@ -231,10 +232,12 @@ export class TaskRunner {
   }
 
   private addRoutes(task: StartedTask): void {
-    for (const key of new Set(task.dbrps.map(({ db, rp }) => routeKey(db, rp)))) {
+    for (const { db, rp } of task.dbrps) {
+      const targets = this.targets(db, rp);
+      if (targets.at(-1) === task.id) continue;
       // Create a new list, because the code that passes a write request's points to the tasks may still be using the
       // old one.
-      this.routes.set(key, [...(this.routes.get(key) ?? []), task.id]);
+      this.routes.set(db, (this.routes.get(db) ?? new Map<string, readonly string[]>()).set(rp, [...targets, task.id]));
     }
   }
 
@@ -269,9 +272,4 @@ export class TaskRunner {
     if (next < this.deadline) this.deadline = next;
     else if (wasFirst) this.reschedule();
   }
-}
-
-/** NUL is a safe separator, because a database name in line protocol or a URL can't contain an unescaped NUL. */
-function routeKey(db: string, rp: string): string {
-  return `${db}\u0000${rp}`;
 }

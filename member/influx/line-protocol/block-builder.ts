@@ -29,6 +29,8 @@ export class BlockBuilder {
   private readonly columns: (ColumnBuilder | undefined)[] = [];
   /** The indexes of the fields that have a column. */
   private readonly used: number[] = [];
+  /** Whether `used` is in ascending order, as it usually is. */
+  private isInOrder = true;
   private capacity: number;
   private seconds: Float64Array;
   private nanos: Int32Array;
@@ -62,6 +64,7 @@ export class BlockBuilder {
         if (this.rows > 0) return undefined;
         this.capacity = this.capacity >> 1;
       }
+      if (field < this.columns.length) this.isInOrder = false;
       this.used.push(field);
     }
     this.allowance.take(costs.column + this.capacity * bytesPerCell);
@@ -83,7 +86,7 @@ export class BlockBuilder {
   finish(database: string, retentionPolicy: string): Block {
     assert(this.rows > 0, 'a block must have at least one row');
     const fields: Field[] = [];
-    this.used.sort((a, b) => a - b);
+    if (!this.isInOrder) this.used.sort((a, b) => a - b);
     for (const index of this.used) {
       const column = this.columns[index]?.finish(this.rows);
       const known = this.measurement.fields[index];

@@ -129,6 +129,15 @@ describe('points', () => {
     ]);
   });
 
+  test("a block lists its fields in the measurement's order, whatever their order in the body", () => {
+    const parser = new LineProtocolParser();
+    const names = ['m a=1,b=2,c=3', 'm c=3,a=1', 'm b=2\nm a=1'].map((body) => {
+      const result = parser.parse(bytes(body), request());
+      return result.ok && result.value.blocks.flatMap(({ fields }) => fields.map(({ name }) => name)).join('');
+    });
+    expect(names).toEqual(['abc', 'ac', 'ab']);
+  });
+
   test('a field that changes its type begins a new block, and the rows keep their order', () => {
     const result = new LineProtocolParser().parse(bytes('m v=1 1\nn v=1 2\nm v=2i 3\nm v=3i 4\nm v="s" 5'), request());
     expect(

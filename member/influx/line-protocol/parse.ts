@@ -62,7 +62,9 @@ export class LineProtocolParser {
   private view = noView;
   private position = 0;
   private previousSeries = -1;
-  private fallbackTime: PointTime = { seconds: 0, nanos: 0 };
+  private nowNs = 0n;
+  /** The time of lines without a timestamp. Computed for the first such line, because most bodies have none. */
+  private fallbackTime: PointTime | undefined;
   private precision: Precision = 'n';
   private seconds = 0;
   private nanos = 0;
@@ -129,7 +131,8 @@ export class LineProtocolParser {
     this.position = 0;
     this.previousSeries = -1;
     this.precision = request.precision;
-    this.fallbackTime = defaultTime(request.nowNs, request.precision);
+    this.nowNs = request.nowNs;
+    this.fallbackTime = undefined;
     this.database = request.database;
     this.retentionPolicy = request.retentionPolicy;
     this.blocks = [];
@@ -406,8 +409,7 @@ export class LineProtocolParser {
     const start = i;
     let byte = buffer[i] ?? newline;
     if (byte === newline) {
-      this.seconds = this.fallbackTime.seconds;
-      this.nanos = this.fallbackTime.nanos;
+      this.setTime(undefined);
       this.position = i + 1;
       return true;
     }
@@ -426,6 +428,12 @@ export class LineProtocolParser {
     this.nanos = nanos * (nanosPerUnit[this.precision] ?? 1);
     this.position = i + 1;
     return true;
+  }
+
+  private setTime(given: PointTime | undefined): void {
+    const time = given ?? (this.fallbackTime ??= defaultTime(this.nowNs, this.precision));
+    this.seconds = time.seconds;
+    this.nanos = time.nanos;
   }
 
   // ---- slow path: all other lines ----
@@ -469,9 +477,7 @@ export class LineProtocolParser {
       this.cut(measurement);
       this.putFields(this.builderOf(measurement), line);
     }
-    const time = line.time ?? this.fallbackTime;
-    this.seconds = time.seconds;
-    this.nanos = time.nanos;
+    this.setTime(line.time);
     this.endRow(this.builderOf(measurement), this.series.tagIdAt(entry));
   }
 

@@ -23,10 +23,10 @@ import { refusal, type GuardSettings } from './guard.ts';
 import { listenFailure, type ListenAddress } from './listen-address.ts';
 import { splitConnections, type LaneSplitter } from './lane-splitter.ts';
 import { ownerChallenge, ownerRefusal, type OwnerGate } from './owner-gate.ts';
-import { parseQuery, withoutPassword, type Query } from './query.ts';
+import { parseQuery, withoutPassword } from './query.ts';
 import { BodyError, readBody } from './read-body.ts';
 import type { Router } from './router.ts';
-import type { LaneOutcome } from './write-lane.ts';
+import type { FastWrite } from './write-lane.ts';
 import type { Admission } from '../users/admission.ts';
 import type { Refusal } from '../users/permissions.ts';
 
@@ -52,8 +52,8 @@ export interface ApiServerOptions {
   /** Authorizes requests. If omitted, no credentials are required. */
   readonly admit?: Admission;
   readonly isPprofEnabled: boolean;
-  /** Processes a write on the fast path. If omitted, the fast path is disabled. */
-  readonly takeWrite?: (query: Query, body: Buffer) => LaneOutcome;
+  /** Returns undefined while the member is starting. If this option is omitted, the fast path is disabled. */
+  readonly fastWrite?: () => FastWrite | undefined;
   readonly guard: GuardSettings;
   /**
    * If set, only the OS user who runs the member can use the whole API. Other users can call only the public routes.
@@ -143,36 +143,45 @@ function openLane(
   limits: ClientLimits,
   isReady: () => boolean,
 ): LaneSplitter | undefined {
-  const { takeWrite } = options;
-  if (takeWrite === undefined || options.isAccessLogged || options.admit !== undefined || options.tls !== undefined)
+  const { fastWrite } = options;
+  if (fastWrite === undefined || options.isAccessLogged || options.admit !== undefined || options.tls !== undefined)
     return undefined;
-  const rest = createAnswerRest(options);
   return splitConnections(server, {
     limits,
     // The fast path can skip the Host and Origin checks. Writes are allowed for any Host, and a request with an Origin
     // header never takes the fast path.
-    take: (queryText, body) => (isReady() ? takeWrite(parseQuery(queryText), body) : 'declined'),
-    answer: () => `HTTP/1.1 204 No Content\r\nRequest-Id: ${randomUUID()}${rest()}`,
+    take: (queryText, body) => {
+      const write = isReady() ? fastWrite() : undefined;
+      return write === undefined ? 'declined' : write(parseQuery(queryText), body);
+    },
+    answer: createLaneAnswer(options),
   });
 }
 
+/** The first number with nine digits. */
+const firstAnswerNumber = 100_000_000;
+
 /**
- * Returns a function that builds the last part of a fast-path response: the headers after `Request-Id`. The text is
- * rebuilt once a second, when its `Date` header changes.
+ * Returns a function that builds a fast-path response. Most of the text is rebuilt only once a second, when its `Date`
+ * header changes. A counter supplies the last nine digits of the request ID, because a new UUID costs much more.
  */
-function createAnswerRest({ version, now }: ApiServerOptions): () => string {
+function createLaneAnswer({ version, now }: ApiServerOptions): () => string {
   let second = -1;
-  let text = '';
+  let number = firstAnswerNumber;
+  let start = '';
+  let end = '';
   return () => {
     const current = Math.floor(now() / 1000);
     if (current !== second) {
       second = current;
+      number = firstAnswerNumber;
       const date = new Date(current * 1000).toUTCString();
-      text =
+      start = `HTTP/1.1 204 No Content\r\nRequest-Id: ${randomUUID().slice(0, -9)}`;
+      end =
         `\r\nX-Kapacitor-Version: ${version}\r\nContent-Type: ${jsonType}\r\nDate: ${date}\r\n` +
         'Connection: keep-alive\r\n\r\n';
     }
-    return text;
+    return `${start}${number++}${end}`;
   };
 }
 

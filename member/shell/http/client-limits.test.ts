@@ -101,7 +101,7 @@ async function start({ onStreamEnd, onWrite, patienceMs = 50, lastWord }: Scene 
     { host: '127.0.0.1', port: 0 },
     {
       router: () => router,
-      takeWrite: () => {
+      fastWrite: () => () => {
         onWrite?.();
         return undefined;
       },

@@ -32,12 +32,18 @@ const firstBytes = Buffer.from('POST /');
  * requests usually have identical heads apart from the content length.
  */
 export class LaneHeadReader {
+  /** Each key includes the blank line that ends the head. */
   private known = new Map<string, LaneHead>();
+  private lastLength = 0;
 
   read(bytes: Buffer): LaneHead | 'partial' | 'foreign' {
+    // A head usually has the same length as the previous one, which saves searching for its end.
+    const guessed = this.known.get(bytes.toString('latin1', 0, this.lastLength));
+    if (guessed !== undefined) return guessed;
     const end = bytes.indexOf(headEnd);
     if (end < 0 || end > headLimit) return readLaneHead(bytes);
-    const text = bytes.toString('latin1', 0, end);
+    this.lastLength = end + headEnd.length;
+    const text = bytes.toString('latin1', 0, this.lastLength);
     const known = this.known.get(text);
     if (known !== undefined) return known;
     const head = readLaneHead(bytes);

@@ -4,7 +4,6 @@
  */
 import type { Server } from 'node:http';
 import type { Socket } from 'node:net';
-import { endUnread } from './client-limits.ts';
 import { WriteLane, type WriteLaneOptions } from './write-lane.ts';
 
 export interface LaneSplitter {
@@ -24,15 +23,11 @@ export function splitConnections(
   server.removeAllListeners('connection');
   server.on('connection', (socket: Socket) => {
     socket.setNoDelay(true);
-    const onTimeout = (): void => endUnread(socket);
-    socket.setTimeout(options.limits.patienceMs);
-    socket.on('timeout', onTimeout);
     socket.once('close', () => lanes.delete(socket));
     const lane = new WriteLane(socket, {
       ...options,
       handOver(handed, bytes) {
         lanes.delete(handed);
-        handed.off('timeout', onTimeout);
         for (const listener of toServer) Reflect.apply(listener, server, [handed]);
         if (bytes.length > 0) handed.unshift(bytes);
         handed.resume();

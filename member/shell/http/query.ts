@@ -32,8 +32,9 @@ function readQuery(text: string): Query {
     if (equals < 0) pairs.push([decode(part), '']);
     else pairs.push([decode(part.slice(0, equals)), decode(part.slice(equals + 1))]);
   }
+  const firstValues = new Map(pairs.toReversed());
   return {
-    get: (name) => pairs.find(([key]) => key === name)?.[1] ?? '',
+    get: (name) => firstValues.get(name) ?? '',
     all: (name) => pairs.filter(([key]) => key === name).map(([, value]) => value),
     entries: () => pairs,
   };

@@ -41,7 +41,7 @@ async function scene(outcome: (body: string) => LaneOutcome = () => undefined, g
     { host: '127.0.0.1', port: 0 },
     {
       router: () => router,
-      takeWrite(query, body) {
+      fastWrite: () => (query, body) => {
         const taken = outcome(body.toString());
         if (taken !== 'declined') writes.push(`lane ${query.get('db')} ${body.toString()}`);
         return taken;
@@ -115,6 +115,14 @@ test('results of a write are sent before its answer, and writes in one chunk get
   expect(setOff.mock.calls).toEqual([['one'], ['two']]);
   expect(answers).toHaveLength(1);
   expect(answers[0]).toBeGreaterThan(setOff.mock.invocationCallOrder[1] ?? Infinity);
+});
+
+test('each answer has its own request ID, which looks like a UUID', async () => {
+  const { port } = await scene();
+  const socket = connect(port, '127.0.0.1').end(write('a', 'm v=1').repeat(3));
+  const answers = Buffer.concat(await socket.toArray()).toString();
+  const ids = answers.match(/^Request-Id: [0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/gm);
+  expect(new Set(ids).size).toBe(3);
 });
 
 test('a write may be split in any way', async () => {

@@ -4,8 +4,9 @@
  * not 204, the full server takes over the connection permanently and reads that request from its first byte.
  */
 import type { Socket } from 'node:net';
-import type { ClientLimits } from './client-limits.ts';
+import { endUnread, type ClientLimits } from './client-limits.ts';
 import { LaneHeadReader, type LaneHead } from './lane-head.ts';
+import type { Query } from './query.ts';
 import { largestBody } from './read-body.ts';
 
 /**
@@ -13,6 +14,9 @@ import { largestBody } from './read-body.ts';
  * waits until it resolves. `declined` means that nothing was done and the full server must respond.
  */
 export type LaneOutcome = undefined | Promise<void> | 'declined';
+
+/** Processes one write on the fast path. */
+export type FastWrite = (query: Query, body: Buffer) => LaneOutcome;
 
 export interface WriteLaneOptions {
   /** Processes one write. The `Host` header is not checked, because writes may use any host name (rule D26). */
@@ -56,6 +60,7 @@ export class WriteLane {
     socket.on('error', this.onError);
     socket.on('close', this.forgetRest);
     socket.on('drain', this.onDrain);
+    socket.on('timeout', this.onTimeout);
     options.limits.expect(socket);
   }
 
@@ -107,7 +112,7 @@ export class WriteLane {
       const outcome = this.options.take(this.head.queryText, bytes.subarray(this.head.bodyStart, end));
       if (outcome === 'declined') return this.handOver();
       this.head = undefined;
-      this.keep(bytes.subarray(end));
+      this.keep(end === bytes.length ? noBytes : bytes.subarray(end));
       if (outcome === undefined) this.unanswered++;
       else this.wait(outcome);
     }
@@ -130,10 +135,17 @@ export class WriteLane {
   private readonly sendAnswers = (): void => {
     let text = '';
     for (; this.unanswered > 0; this.unanswered--) text += this.options.answer();
-    if (text === '' || this.socket.destroyed || this.socket.write(text, 'latin1')) return;
+    const { socket } = this;
+    if (text === '' || socket.destroyed) return;
+    const hasRoom = socket.write(text, 'latin1');
+    // Node restarts a socket's timeout on every read and write, so set one only when a response is stuck.
+    if (socket.writableLength > 0) socket.setTimeout(this.options.limits.patienceMs);
+    if (hasRoom) return;
     this.isUnread = true;
-    this.socket.pause();
+    socket.pause();
   };
+
+  private readonly onTimeout = (): void => endUnread(this.socket);
 
   private readonly onDrain = (): void => {
     this.isUnread = false;
@@ -182,6 +194,7 @@ export class WriteLane {
     this.socket.off('error', this.onError);
     this.socket.off('close', this.forgetRest);
     this.socket.off('drain', this.onDrain);
+    this.socket.off('timeout', this.onTimeout);
     const bytes = this.bytes();
     this.keep(noBytes);
     this.options.handOver(this.socket, bytes);

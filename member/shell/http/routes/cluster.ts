@@ -8,7 +8,7 @@ import { basePath } from '../api-server.ts';
 import { failure, json, noContent, replyOf, type Exchange, type OperationError, type PlainReply } from '../exchange.ts';
 import type { GoJson } from '../go-json.ts';
 import { readJson } from '../json-body.ts';
-import { lineBatcher } from '../line-batcher.ts';
+import { lineBatcher } from './line-batcher.ts';
 import type { Route } from '../router.ts';
 
 export interface ClusterApi {

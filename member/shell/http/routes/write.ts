@@ -8,9 +8,8 @@ import type { WriteBody } from '../../../influx/block.ts';
 import { basePath } from '../api-server.ts';
 import { noContent, type Exchange, type PlainReply } from '../exchange.ts';
 import { BodyError } from '../read-body.ts';
-import type { Query } from '../query.ts';
 import type { Route } from '../router.ts';
-import type { LaneOutcome } from '../write-lane.ts';
+import type { FastWrite } from '../write-lane.ts';
 
 export interface WriteApi {
   /**
@@ -60,14 +59,16 @@ async function write(exchange: Exchange, api: WriteApi): Promise<PlainReply> {
 }
 
 /** Fast path. On any error it declines, and the normal handler writes the response. */
-export function takeWrite(query: Query, body: Buffer, api: WriteApi): LaneOutcome {
-  const database = query.get('db');
-  if (database === '') return 'declined';
-  const policy = query.get('rp');
-  const retentionPolicy = policy === '' ? api.defaultRetentionPolicy : policy;
-  const precision = precisionOf(query.get('precision'));
-  const parsed = api.parser.parse(body, { database, retentionPolicy, precision, nowNs: api.nowNs() });
-  return parsed.ok ? api.accept(parsed.value, database, retentionPolicy) : 'declined';
+export function fastWriteOf(api: WriteApi): FastWrite {
+  return (query, body) => {
+    const database = query.get('db');
+    if (database === '') return 'declined';
+    const policy = query.get('rp');
+    const retentionPolicy = policy === '' ? api.defaultRetentionPolicy : policy;
+    const precision = precisionOf(query.get('precision'));
+    const parsed = api.parser.parse(body, { database, retentionPolicy, precision, nowNs: api.nowNs() });
+    return parsed.ok ? api.accept(parsed.value, database, retentionPolicy) : 'declined';
+  };
 }
 
 /** Returns the error as plain text. The content type is still JSON, like that of every other response. */
