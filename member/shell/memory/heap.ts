@@ -1,9 +1,14 @@
 /** Measures how full the heap is. V8 terminates the process when the heap reaches its limit. */
 import { constants, PerformanceObserver, type PerformanceEntry } from 'node:perf_hooks';
 import { getHeapSpaceStatistics, getHeapStatistics } from 'node:v8';
+import { oldGenerationLimit } from './heap-limit.ts';
 
-/** How much of the heap the program itself needs, including the young generation. */
-const programBytes = 60e6;
+const heapBytes = getHeapStatistics().heap_size_limit;
+const limitBytes = oldGenerationLimit(heapBytes, [process.env['NODE_OPTIONS'], ...process.execArgv].join(' '));
+
+/** How much of the heap the program itself needs. */
+const programBytes = 10e6;
+const leastTableBytes = 6e6;
 const tableShare = 0.1;
 
 /**
@@ -11,14 +16,14 @@ const tableShare = 0.1;
  * completed events, the ordinals of published events, and known series.
  */
 export function tableBytesLimit(): number {
-  return tableShare * Math.max(programBytes, getHeapStatistics().heap_size_limit - programBytes);
+  return Math.max(leastTableBytes, tableShare * (limitBytes - programBytes));
 }
 
-/** The default size of V8's young generation (where new objects are allocated). It counts towards the heap limit. */
-const youngBytes = 48 * 1024 * 1024;
-const limitBytes = getHeapStatistics().heap_size_limit - youngBytes;
-/** With less free space than this, V8 collects garbage almost continuously and eventually gives up. */
-const spareBytes = youngBytes / 3;
+/**
+ * One garbage collection may move a third of the young generation into the old one. With less free space than that, V8
+ * collects garbage almost continuously and eventually gives up.
+ */
+const spareBytes = (heapBytes - limitBytes) / 3;
 /** The heap counts as nearly full if usage exceeds this threshold after a garbage collection. */
 const nearlyFullBytes = Math.max(0.7 * limitBytes, 0.95 * limitBytes - spareBytes);
 /**
