@@ -13,8 +13,8 @@ const limitMs = 60_000;
 
 export interface ClusterSetup extends Definitions {
   /**
-   * The alert services in use, or an error if the member refuses to list them. The definitions can be copied either
-   * way.
+   * The alert services in use, or an error if the member refuses to list them. The definitions can be copied even
+   * if it refuses.
    */
   readonly services: Result<readonly AlertService[], string>;
 }

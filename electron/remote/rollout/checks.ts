@@ -64,8 +64,8 @@ const statistics = z.object({
 });
 
 /**
- * Reads from a `/debug/vars` response which databases and retention policies have received points, such as
- * `telegraf.autogen`. Null if the response has an unexpected format.
+ * Parses a `/debug/vars` response. Returns the databases and retention policies that have received points, written
+ * like `telegraf.autogen`. Null if the response has an unexpected format.
  */
 export function receivedPlaces(answer: unknown): readonly string[] | null {
   const read = statistics.safeParse(answer);

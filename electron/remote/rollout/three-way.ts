@@ -54,7 +54,7 @@ function mergedValue(copied: unknown, lab: unknown, there: unknown, clean: unkno
   return lab === undefined || lab === null ? ok(lab) : err('secret');
 }
 
-/** Replaces lines `start` (inclusive) to `end` (exclusive) of the script as it was first copied into the lab. */
+/** Replaces lines `start` (inclusive) to `end` (exclusive) of the original script, which the lab copied. */
 interface Edit {
   readonly start: number;
   readonly end: number;

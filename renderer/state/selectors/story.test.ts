@@ -121,7 +121,7 @@ describe('a split', () => {
   test('with all owners on one side', () => {
     expect(told({ members: apart([2, 3], [1]) })).toBe(
       'The cluster has split: members 2 and 3 on one side, member 1 on the other. ' +
-        'Both sides keep running. Only members 2 and 3 can deliver alerts from cpu-alerts; member 1 holds its alerts until the cut is healed.',
+        'Both sides keep running. Only members 2 and 3 can deliver alerts from cpu-alerts; member 1 holds its alerts until the connection is restored.',
     );
   });
 

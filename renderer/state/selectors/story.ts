@@ -245,7 +245,7 @@ function splitConsequence(host: HostState, topic: string | null): Consequence {
   return {
     follows: false,
     parts: [
-      `Only ${numbers(owning)} can deliver alerts from ${topic}; ${numbers(rest)} ${keeps} until the cut is healed.`,
+      `Only ${numbers(owning)} can deliver alerts from ${topic}; ${numbers(rest)} ${keeps} until the connection is restored.`,
     ],
     short: `Only ${numbers(owning)} can deliver alerts from ${topic}.`,
   };
