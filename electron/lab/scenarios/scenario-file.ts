@@ -20,8 +20,8 @@ const text = z.string().min(1);
 
 /**
  * The conditions that a scenario can check. A condition with an `event` refers to the newest alert with that event ID
- * and level. It ignores alerts raised before the last `incident` (a change in the sample data). `is: level` is the
- * exception and is described below.
+ * and level. It ignores alerts raised before the last `incident` (a change in the sample data). The `level` condition
+ * works differently; see below.
  */
 export const condition = z.discriminatedUnion('is', [
   /** Every member is running and lists all the others as alive. */

@@ -1,6 +1,6 @@
 /**
  * Reads and writes datagrams. From the outside in, their layers are the label header, encryption, the CRC header, and a
- * message. The message may be compressed, or may be a compound that bundles several messages.
+ * message. The message may be compressed, or may be a compound message that bundles several others.
  */
 import { encryptionOverhead, open, seal } from './encryption.ts';
 import { compoundHeaderOverhead, readCompound } from './compound.ts';
