@@ -15,6 +15,7 @@ import { err, ok, type Result } from '../../base/result.ts';
 import type { JsonValue, StoreBatch, StoreRows, StoreWrite } from '../../base/store.ts';
 import { makePrivateFolder, preparePrivateFile } from '../files/private-files.ts';
 import { locateStoreFile, type StoreFile } from './store-file.ts';
+import { migrateStore, storeFormat, type StoreFormat } from './store-format.ts';
 import { lockStore, type StoreLock } from './store-lock.ts';
 
 export interface DurableStore {
@@ -41,8 +42,11 @@ export interface DurableStore {
  */
 const groupDelayMs = 50;
 
-/** The `configured` argument is the path from `[storage] boltdb`. Fails if another process is using the store. */
-export function openStore(configured: string): Result<DurableStore, string> {
+/**
+ * The `configured` argument is the path from `[storage] boltdb`. Fails if another process is using the store, or
+ * if a newer version wrote it. An older store is migrated.
+ */
+export function openStore(configured: string, format: StoreFormat = storeFormat): Result<DurableStore, string> {
   try {
     const file = locateStoreFile(configured);
     const lock = lockStore(file.path);
@@ -50,7 +54,6 @@ export function openStore(configured: string): Result<DurableStore, string> {
       const holder = `process ${lock.error} already uses the store ${file.path}`;
       return err(`${holder}. Each member needs its own: set [storage] boltdb to another path, or stop that process`);
     }
-    rmSync(backupFolder(file.path), { recursive: true, force: true });
     preparePrivateFile(file.path);
     preparePrivateFile(`${file.path}-lock`);
     const database = open<JsonValue, string>(file.path, {
@@ -60,7 +63,14 @@ export function openStore(configured: string): Result<DurableStore, string> {
       // If this option were enabled, a failed commit would also reject a promise that no code can catch.
       eventTurnBatching: false,
     });
-    return ok(new LmdbStore(database, file, lock.value));
+    const store = new LmdbStore(database, file, lock.value);
+    const migrated = store.migrate(format);
+    if (!migrated.ok) {
+      void store.close();
+      return migrated;
+    }
+    rmSync(backupFolder(file.path), { recursive: true, force: true });
+    return ok(store);
   } catch (error) {
     return err(`cannot open the store ${configured}: ${errorText(error)}`);
   }
@@ -95,6 +105,22 @@ class LmdbStore implements DurableStore {
     this.lock = lock;
     this.path = file.path;
     this.boltPath = file.boltPath;
+  }
+
+  migrate(format: StoreFormat): Result<void, string> {
+    const write = ({ table, key, value }: StoreWrite): void => {
+      if (value === null) this.database.removeSync(rowKey(table, key));
+      else this.database.putSync(rowKey(table, key), value);
+    };
+    try {
+      return this.database.transactionSync(() =>
+        migrateStore({ path: this.path, rows: (table) => this.rows(table), write }, format),
+      );
+    } catch (error) {
+      return err(
+        `cannot update the store ${this.path} to format ${format.version}: ${errorText(error)}. It is unchanged`,
+      );
+    }
   }
 
   rows(table: string): StoreRows {
