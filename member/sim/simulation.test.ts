@@ -8,29 +8,28 @@ const regressions = [
   [215, 'a removal and a later membership in one message erased the newer record from the disk'],
 ] as const;
 
-const budgetMs = 50_000;
+/** The seeds are fixed, so that every machine runs the same clusters. `npm run sim` tries others. */
+const seeds = Array.from({ length: 100 }, (_, index) => index + 1);
+const batches = Array.from({ length: seeds.length / 10 }, (_, index) => seeds.slice(index * 10, index * 10 + 10));
 
-describe('simulated clusters keep the invariants in resources/docs/cluster.md', () => {
-  test('in up to a hundred short runs, as time allows', { timeout: 120_000 }, async () => {
-    const startMs = performance.now();
+describe('simulated clusters keep the invariants in resources/docs/cluster.md', { timeout: 300_000 }, () => {
+  test.for(batches)('in ten short runs from seed %i', async (batch) => {
     const reports: RunReport[] = [];
-    for (let seed = 1; seed <= 100 && performance.now() - startMs < budgetMs; seed++)
-      reports.push(await runSeed(seed, 'short'));
+    for (const seed of batch) reports.push(await runSeed(seed, 'short'));
     expect(reports.filter(({ violations }) => violations.length > 0).map(failureText)).toEqual([]);
     const total = (figure: keyof RunReport['done']): number => reports.reduce((sum, { done }) => sum + done[figure], 0);
     // A run without events or faults proves nothing.
-    expect(reports.length).toBeGreaterThanOrEqual(10);
     for (const figure of ['events', 'deliveries', 'faults', 'memberOperations', 'handlerChanges'] as const) {
       expect(`${figure} ${total(figure) > reports.length ? 'enough' : total(figure)}`).toBe(`${figure} enough`);
     }
   });
 
-  test.each(regressions)('seed %i: %s', { timeout: 60_000 }, async (seed) => {
+  test.each(regressions)('seed %i: %s', async (seed) => {
     const report = await runSeed(seed, 'short');
     expect(report.violations.length === 0 ? '' : failureText(report)).toBe('');
   });
 
-  test('the same seed always gives the same figures and the same trace', { timeout: 60_000 }, async () => {
+  test('the same seed always gives the same figures and the same trace', async () => {
     const traces: string[][] = [[], []];
     for (const trace of traces) await runSeed(3, 'short', (line) => trace.push(line));
     expect(traces[0]?.length).toBeGreaterThan(100);
