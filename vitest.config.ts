@@ -8,7 +8,7 @@ export default defineConfig({
   test: {
     projects: [
       { test: { name: 'member', include: ['member/**/*.test.ts'], environment: 'node', ...shared } },
-      { test: { name: 'electron', include: ['electron/**/*.test.ts'], environment: 'node', ...shared } },
+      { test: { name: 'electron', include: ['{electron,e2e}/**/*.test.ts'], environment: 'node', ...shared } },
       { test: { name: 'renderer', include: ['renderer/**/*.test.{ts,tsx}'], environment: 'jsdom', ...shared } },
     ],
     // With two cores, extra workers would only make timing less reliable in tests that use real processes.

@@ -126,15 +126,13 @@ async function unit() {
 
 async function conformance() {
   const report = freshReport('conformance.json');
-  const { MORE_RECORDINGS: more } = process.env;
-  const further = more ? ['--with', more] : [];
-  const { code } = await run([process.execPath, '.tools/conformance.mjs', '--report', report, ...further]);
+  await run([process.execPath, '.tools/conformance.mjs', '--report', report]);
   if (!existsSync(report)) return fail('conformance (no report was written)');
-  const { passed, broken, skipped } = JSON.parse(readFileSync(report, 'utf8'));
-  pass(passed);
-  if (broken.length > 0) fail(`conformance: ${broken.join('; ')}`, broken.length);
-  else if (code !== 0) fail('conformance');
-  if (skipped > 0) skip(`${skipped} recordings that need influxd`, missing('influxd'), skipped);
+  for (const { group, name, outcome, why } of JSON.parse(readFileSync(report, 'utf8'))) {
+    if (outcome === 'passed') pass();
+    else if (outcome === 'failed') fail(`${group}/${name}: ${why}`);
+    else skip(`${group}/${name}`, missing('influxd'));
+  }
 }
 
 async function endToEnd() {

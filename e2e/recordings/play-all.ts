@@ -48,6 +48,12 @@ export function playerOf(group: string): Player<unknown> {
   return kind.player;
 }
 
+/** Whether a recording belongs to `npm test`: it needs no InfluxDB, and a busy machine cannot change its result. */
+export function isQuick(group: string, recording: unknown): boolean {
+  const player = playerOf(group);
+  return !player.needs(recording).includes('influx') && player.isRealTime?.(recording) !== true;
+}
+
 /**
  * If servers are given, plays the recordings against them one at a time. Otherwise starts members and plays the
  * recordings in parallel.
@@ -69,18 +75,23 @@ export async function playAll(groups: ReadonlyMap<string, Group>, given: Servers
     await work(jobs, given);
     return results;
   }
-  const influxd = hasInfluxd ? await startInfluxd() : null;
+  const needsInflux = jobs.some(({ group, recording }) => playerOf(group).needs(recording).includes('influx'));
+  const influxd = needsInflux && hasInfluxd ? await startInfluxd() : null;
   const own = new OwnServers(influxd?.url ?? null);
+  const realTime = jobs.filter(({ group, recording }) => playerOf(group).isRealTime?.(recording) === true);
   const lanes: Promise<void>[] = [];
   try {
     for (const [name, kind] of Object.entries(kinds)) {
-      const queue = jobs.filter(({ group }) => kindOf(group) === name);
-      for (let member = 0; member < Math.min(kind.members, queue.length); member++) {
+      const queue = jobs.filter((job) => kindOf(job.group) === name && !realTime.includes(job));
+      const members = Math.min(kind.members, queue.length);
+      for (let member = 0; member < members; member++) {
         const servers = await own.start(name === 'cases');
         for (let lane = 0; lane < kind.lanes; lane++) lanes.push(work(queue, servers));
       }
     }
     await Promise.all(lanes);
+    // These play last and alone, so that the other recordings don't delay their timers.
+    if (realTime.length > 0) await work(realTime, await own.start(true));
   } finally {
     await own.stop();
     await influxd?.dispose();

@@ -4,7 +4,7 @@
  * complete member.
  */
 import { describe, expect, test } from 'vitest';
-import { readGroup } from '../../e2e/recordings/packs.ts';
+import { readAmended } from '../../e2e/recordings/intended-differences.ts';
 import { difference } from '../../e2e/recordings/play/difference.ts';
 import { needsMore, playCase } from './testing/play-case.ts';
 import type { CaseSpec, Recording } from './testing/play-case.ts';
@@ -34,7 +34,7 @@ interface Packed extends CaseSpec {
 }
 
 function casesOf(group: string) {
-  return Object.entries(readGroup<Packed>(`cases/${group}`)).map(([name, recording]) => ({
+  return Object.entries(readAmended<Packed>(`cases/${group}`)).map(([name, recording]) => ({
     name: `${group}/${name}`,
     recording,
   }));

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { groupNames, readGroup } from '../../e2e/recordings/packs.ts';
+import { readAmended } from '../../e2e/recordings/intended-differences.ts';
+import { groupNames } from '../../e2e/recordings/packs.ts';
 import { parseScript } from './syntax/parser.ts';
 import { formatProgram } from './syntax/printer.ts';
 
@@ -29,7 +30,7 @@ function readCases(): Case[] {
   return groupNames()
     .filter((group) => group.startsWith('cases/'))
     .flatMap((group) =>
-      Object.entries(readGroup<Packed>(group)).map(([name, { given, expected }]) => ({
+      Object.entries(readAmended<Packed>(group)).map(([name, { given, expected }]) => ({
         name: `${group}/${name}`,
         script: given['task.tick'] ?? '',
         recorded: expected,

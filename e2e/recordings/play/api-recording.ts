@@ -17,7 +17,7 @@ export interface ApiStep extends Partial<Call> {
   readonly target?: 'influx' | 'auth';
   readonly sleep?: number;
   /**
-   * Repeats the request for up to `pollMs`, until the response contains these values. The special key `status:` refers
+   * Repeats the request for 10 s, or for `pollMs` if that is longer, until the response contains these values. The special key `status:` refers
    * to the HTTP status.
    */
   readonly poll?: Readonly<Record<string, string>>;
@@ -56,7 +56,7 @@ export interface LogSession {
   readonly headers?: Readonly<Record<string, string>>;
   /** The requests to send during the session, to produce log lines. */
   readonly during?: readonly ApiStep[];
-  /** How long to keep reading the log stream. */
+  /** How long to read the log stream while recording. */
   readonly ms?: number;
   /**
    * Compares only lines that match the `where` filter, and only the fields listed in `keys`. The lines must be in the

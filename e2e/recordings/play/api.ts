@@ -4,7 +4,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { isObject } from '../../../member/base/shape.ts';
 import { recorded } from './api-expectation.ts';
 import type { ApiRecording, ApiStep, LogSession, Seen } from './api-recording.ts';
-import { Arrivals } from './arrivals.ts';
+import { Arrivals, patienceMs } from './arrivals.ts';
 import { comesTrue } from './comes-true.ts';
 import { difference, missingInOrder, shown } from './difference.ts';
 import { exchange, open, parsed, type Answer, type Call } from './exchange.ts';
@@ -98,7 +98,10 @@ async function playStep(stage: Stage, step: ApiStep): Promise<Seen> {
       wanted.every(([path, pattern]) =>
         pattern.test(String(path === 'status:' ? answer.status : at(answer.json, path))),
       );
-    await comesTrue(async () => holds() || ((answer = await exchange(base, call)), holds()), step.pollMs ?? 6000);
+    await comesTrue(
+      async () => holds() || ((answer = await exchange(base, call)), holds()),
+      Math.max(step.pollMs ?? 0, patienceMs),
+    );
   }
   for (const [name, path] of Object.entries(step.save ?? {})) {
     const value = path.startsWith('header:') ? answer.headers[path.slice('header:'.length)] : at(answer.json, path);
@@ -146,7 +149,10 @@ function webToken(claims: string, algorithm: string, secret: string): string {
   return `${signed}.${signature}`;
 }
 
-async function collect({ posts }: Stage, { label, count, ms = 6000 }: NonNullable<ApiStep['collect']>): Promise<Seen> {
+async function collect(
+  { posts }: Stage,
+  { label, count, ms = patienceMs }: NonNullable<ApiStep['collect']>,
+): Promise<Seen> {
   const mine = () => posts.all.filter((post) => post.label === label).map(({ body }) => body);
   await comesTrue(() => mine().length >= count, ms);
   await posts.settle(150);
@@ -179,7 +185,7 @@ async function listen(stage: Stage, step: ApiStep, session: LogSession): Promise
       .filter((line) => Object.entries(where).every(([key, value]) => line[key] === value))
       .map((line) => Object.fromEntries(keys.filter((key) => key in line).map((key) => [key, line[key]])));
   const wanted = step.expect?.lines === undefined ? undefined : fillAll(step.expect.lines, stage.names);
-  await comesTrue(() => wanted !== undefined && missingInOrder(wanted, chosen()) === null, ms);
+  await (wanted === undefined ? delay(ms) : comesTrue(() => missingInOrder(wanted, chosen()) === null, patienceMs));
   (await opening).destroy();
   return { status: answer.status, headers: shownHeaders(answer), during: seen, all: lines(), lines: chosen() };
 }

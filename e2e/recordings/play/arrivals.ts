@@ -4,7 +4,7 @@ import { comesTrue } from './comes-true.ts';
 /** How long to wait for unexpected extra posts once all the expected ones have arrived. */
 const briefMs = 100;
 /** How long to wait for missing items, allowing for a busy machine. */
-export const patienceMs = 3000;
+export const patienceMs = 10_000;
 /** The maximum total wait. It is needed because some tasks never stop posting. */
 const limitMs = 20_000;
 

@@ -22,14 +22,12 @@ const replayLimitMs = 20_000;
 
 export const casePlayer: Player<CaseRecording> = {
   needs: ({ replay, influx }) => (replay === undefined && influx === undefined ? [] : ['influx']),
+  isRealTime: ({ wallClock = false }) => wallClock,
 
   async check(recording, servers) {
     const { expected = {}, unordered = false } = recording;
     const differs = (outcome: Outcome) => compare(expected, outcome, unordered);
-    const playOnce = async () => differs(await play(recording, servers, (outcome) => differs(outcome) === null));
-    // A busy machine may miss wall-clock deadlines, so cases that depend on them are retried once.
-    if (recording.wallClock === true && (await playOnce()) === null) return null;
-    return await playOnce();
+    return differs(await play(recording, servers, (outcome) => differs(outcome) === null));
   },
 
   /** Runs the case three times. If the output order differs between the runs, the recording is marked as unordered. */
@@ -146,8 +144,7 @@ async function play(
     const isWallClock = recording.wallClock === true;
     const look = async () => comparable(blankAll(isFed ? await observe(stage, done) : done, names), isWallClock);
     let outcome = await look();
-    if (isFed && !isWallClock)
-      await comesTrue(async () => isEnough(outcome) || isEnough((outcome = await look())), patienceMs);
+    if (isFed) await comesTrue(async () => isEnough(outcome) || isEnough((outcome = await look())), patienceMs);
     return outcome;
   } finally {
     await clear(stage);

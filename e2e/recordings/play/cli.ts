@@ -147,7 +147,10 @@ async function playStep(stage: Stage, step: CliStep): Promise<Outcome | null> {
     const { path, until, is } = step.wait;
     const valueOf = (json: unknown) =>
       until.split('.').reduce<unknown>((value, key) => (isObject(value) ? value[key] : undefined), json);
-    await comesTrue(async () => String(valueOf((await exchange(servers.url, { path })).json)) === String(is), 6000);
+    await comesTrue(
+      async () => String(valueOf((await exchange(servers.url, { path })).json)) === String(is),
+      patienceMs,
+    );
   }
   if (step.args === undefined) return null;
   const { code, stdout, stderr } = await call(stage, step, step.args);

@@ -4,7 +4,8 @@
  * Other tests check that the second kind of run matches the recordings.
  */
 import { describe, expect, test } from 'vitest';
-import { groupNames, readGroup } from '../../../e2e/recordings/packs.ts';
+import { readAmended } from '../../../e2e/recordings/intended-differences.ts';
+import { groupNames } from '../../../e2e/recordings/packs.ts';
 import { LineProtocolParser } from '../../influx/line-protocol/parse.ts';
 import { definePipeline } from '../define.ts';
 import type { HttpPort } from '../environment.ts';
@@ -35,7 +36,7 @@ function cases() {
   return groupNames()
     .filter((group) => group.startsWith('cases/'))
     .flatMap((group) =>
-      Object.entries(readGroup<Recorded>(group)).map(([name, spec]) => ({ name: `${group}/${name}`, spec })),
+      Object.entries(readAmended<Recorded>(group)).map(([name, spec]) => ({ name: `${group}/${name}`, spec })),
     )
     .filter(isPlayable);
 }
