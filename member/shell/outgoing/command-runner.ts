@@ -1,8 +1,10 @@
 /** Runs a program with text on its standard input, for the `exec` handler. */
-import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
+import { execFile, spawn, type ChildProcess, type ChildProcessWithoutNullStreams } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { ExecAnswer } from '../../handlers/ports.ts';
+import { batchCall, findBatchFile } from './batch-file.ts';
 
 /** How much of a program's output to keep: enough for an error message. */
 const keptOutputBytes = 64 * 1024;
@@ -43,7 +45,7 @@ export function runCommand(command: {
     if (limitMs !== null) {
       timer = setTimeout(() => {
         finish(err(`took longer than ${limitMs} ms`));
-        child.kill('SIGKILL');
+        killProgram(child);
       }, limitMs);
     }
     // Ignore write errors, because a program may close the pipe without reading its input. The exit status shows
@@ -62,11 +64,26 @@ export function startProgram(
   args: readonly string[],
   env: NodeJS.ProcessEnv = process.env,
 ): Result<ChildProcessWithoutNullStreams, string> {
+  const options = { stdio: 'pipe', env, windowsHide: true } as const;
   try {
-    return ok(spawn(program, args, { stdio: 'pipe', env }));
+    const batch = process.platform === 'win32' ? findBatchFile(program, env, existsSync) : ok(null);
+    if (!batch.ok) return batch;
+    if (batch.value === null) return ok(spawn(program, args, options));
+    const call = batchCall(batch.value, args);
+    if (!call.ok) return call;
+    const verbatim = { ...options, env: { ...env, ...call.value.variables }, windowsVerbatimArguments: true };
+    return ok(spawn(process.env['ComSpec'] ?? 'cmd.exe', call.value.args, verbatim));
   } catch (error) {
     return err(errorText(error));
   }
+}
+
+/** On Windows, this also kills the program's children. Otherwise only the `cmd.exe` around a batch file would end. */
+export function killProgram(child: ChildProcess): void {
+  const isRunning = child.pid !== undefined && child.exitCode === null && child.signalCode === null;
+  if (process.platform === 'win32' && isRunning)
+    execFile('taskkill', ['/pid', String(child.pid), '/t', '/f'], { windowsHide: true }, () => child.kill('SIGKILL'));
+  else child.kill('SIGKILL');
 }
 
 /** Describes how a program exited, using the same messages as Go: `exit status 3`, `signal: killed`. */

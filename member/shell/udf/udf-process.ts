@@ -6,7 +6,7 @@ import type { ChildProcessWithoutNullStreams } from 'node:child_process';
 import { ok, type Result } from '../../base/result.ts';
 import type { UdfFunction } from '../../config/config.ts';
 import type { UdfReceiver } from '../../pipeline/nodes/udf/udf-port.ts';
-import { endText, startProgram } from '../outgoing/command-runner.ts';
+import { endText, killProgram, startProgram } from '../outgoing/command-runner.ts';
 import { LineSplitter } from './line-splitter.ts';
 import { goReason, OpenUdf, type UdfEnds } from './open-udf.ts';
 
@@ -43,7 +43,7 @@ export class UdfProcess extends OpenUdf {
   }
 
   kill(): void {
-    if (!this.isGone) this.#child.kill('SIGKILL');
+    if (!this.isGone) killProgram(this.#child);
   }
 
   #listen(program: string): void {
