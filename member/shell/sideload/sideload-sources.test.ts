@@ -92,5 +92,15 @@ test.each([
   [':x', err('parse :x: missing protocol scheme')],
   ['file:///%zz', err('parse file:///%zz: invalid URL escape "%zz"')],
 ])('the source %j', (url, wanted) => {
-  expect(sourceFolder(url)).toEqual(wanted);
+  expect(sourceFolder(url, 'linux')).toEqual(wanted);
+});
+
+test.each([
+  ['file:///C:/data', 'C:/data'],
+  ['file://d:/Jos%C3%A9', 'd:/José'],
+  ['file:///C:\\data', 'C:\\data'],
+  ['file:///data', '/data'],
+  ['file:////host/share', '//host/share'],
+])('on Windows, the source %j is the folder %j', (url, folder) => {
+  expect(sourceFolder(url, 'win32')).toEqual(ok(folder));
 });

@@ -4,7 +4,7 @@
  * keeps the previous values.
  */
 import { readdirSync, readFileSync } from 'node:fs';
-import { join, normalize } from 'node:path';
+import { join, resolve } from 'node:path';
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { SideloadFiles, SideloadPort } from '../../pipeline/node-ports.ts';
@@ -27,7 +27,8 @@ export function createSideloadSources(): SideloadSources {
     open(url) {
       const named = sourceFolder(url);
       if (!named.ok) return named;
-      const folder = cleanFolder(named.value);
+      // Different ways of writing a path must map to the same source.
+      const folder = resolve(named.value);
       let shared = open.get(folder);
       if (shared === undefined) {
         const files = readFolder(folder);
@@ -61,12 +62,6 @@ function sourceOf(shared: Shared, forget: () => void): { files(): SideloadFiles;
       if (shared.users === 0) forget();
     },
   };
-}
-
-/** Normalizes the path, so that different ways of writing it map to the same source. */
-function cleanFolder(path: string): string {
-  const clean = normalize(path);
-  return clean.length > 1 && clean.endsWith('/') ? clean.slice(0, -1) : clean;
 }
 
 function readFolder(folder: string): Result<SideloadFiles, string> {

@@ -2,20 +2,23 @@ import { err, ok, type Result } from '../../base/result.ts';
 
 /**
  * The folder that a sideload source refers to. As in 1.5.4, `file:///path/to/folder` is the only supported form, and
- * the host, query and fragment are ignored. Error messages also match those in 1.5.4.
+ * the host, query and fragment are ignored. Error messages also match those in 1.5.4. On Windows, the path may
+ * begin with a drive: `file:///C:/data`.
  */
-export function sourceFolder(url: string): Result<string, string> {
+export function sourceFolder(url: string, platform = process.platform): Result<string, string> {
   const [withoutFragment = ''] = url.split('#');
   if (withoutFragment.startsWith(':')) return err(`parse ${url}: missing protocol scheme`);
   const scheme = /^([A-Za-z][A-Za-z0-9+.-]*):/.exec(withoutFragment)?.[1] ?? '';
   if (scheme.toLowerCase() !== 'file')
     return err(`unsupported source scheme ${JSON.stringify(scheme.toLowerCase())}, must be 'file'`);
   const [rest = ''] = withoutFragment.slice(scheme.length + 1).split('?');
-  const path = rest.startsWith('//') ? rest.slice(2).replace(/^[^/]*/, '') : rest.startsWith('/') ? rest : '';
+  // In `file://C:/data`, the drive would be ignored as a host, and the folder would be looked for on another drive.
+  const whole = platform === 'win32' ? rest.replace(/^\/\/(?=[A-Za-z]:[/\\])/, '///') : rest;
+  const path = whole.startsWith('//') ? whole.slice(2).replace(/^[^/]*/, '') : whole.startsWith('/') ? whole : '';
   const decoded = unescaped(path);
   if (decoded === undefined) return err(`parse ${url}: invalid URL escape ${JSON.stringify(badEscape(path))}`);
   if (!decoded.startsWith('/')) return err(`sideload source path must be absolute ${JSON.stringify(decoded)}`);
-  return ok(decoded);
+  return ok(platform === 'win32' ? decoded.replace(/^\/(?=[A-Za-z]:[/\\])/, '') : decoded);
 }
 
 function unescaped(path: string): string | undefined {
