@@ -19,7 +19,7 @@ export function launchersFor(commands: readonly Command[], programs: Programs, i
   return commands.map((command) => {
     const script = scripts[command];
     return process.platform === 'win32'
-      ? { name: `${command}.cmd`, text: windowsText(script) }
+      ? { name: `${command}.cmd`, text: windowsText(process.execPath, script, process.env) }
       : { name: command, text: image === null ? shellText([process.execPath, script]) : imageText(image, script) };
   });
 }
@@ -38,8 +38,37 @@ export function isLauncher(text: string): boolean {
   return text.split(/\r?\n/)[1]?.endsWith(remark) === true;
 }
 
-function windowsText(script: string): string {
-  return `@setlocal & set ELECTRON_RUN_AS_NODE=1\r\n@rem ${remark}\r\n@"${process.execPath}" "${script}" %*\r\n`;
+/** The variables that name a user's folders on Windows, the innermost folder first. */
+const userFolders = ['LOCALAPPDATA', 'APPDATA', 'USERPROFILE'];
+
+/**
+ * `cmd.exe` reads a batch file in the console's code page, so it would misread `C:\Users\José` in UTF-8. The user's
+ * folder is therefore written as a variable. If other characters outside ASCII remain, the file switches to UTF-8 for
+ * the line that contains them.
+ */
+export function windowsText(program: string, script: string, environment: NodeJS.ProcessEnv): string {
+  const written = (path: string): string => {
+    for (const name of userFolders) {
+      const folder = environment[name];
+      if (folder !== undefined && path.toLowerCase().startsWith(`${folder.toLowerCase()}\\`))
+        return `"%${name}%${path.slice(folder.length).replaceAll('%', '%%')}"`;
+    }
+    return `"${path.replaceAll('%', '%%')}"`;
+  };
+  const call = `${written(program)} ${written(script)}`;
+  const lines = /^[ -~]*$/.test(call)
+    ? [`${call} %*`]
+    : [
+        // Without `<nul`, chcp would consume the input that is meant for the program.
+        `for /f "tokens=2 delims=:." %%p in ('chcp ^<nul') do @set LAUNCHER_CODE_PAGE=%%p`,
+        'chcp 65001 <nul >nul',
+        `set LAUNCHER_CALL=${call}`,
+        'chcp %LAUNCHER_CODE_PAGE% <nul >nul',
+        '%LAUNCHER_CALL% %*',
+      ];
+  return ['setlocal DisableDelayedExpansion', `rem ${remark}`, 'set ELECTRON_RUN_AS_NODE=1', ...lines]
+    .map((line) => `@${line}\r\n`)
+    .join('');
 }
 
 function shellText(words: readonly string[]): string {
