@@ -19,7 +19,7 @@ export const options: Readonly<Record<string, Option>> = {
     'generator: sample data (the default); none; spawn: its own influxd; or the URL of an InfluxDB 1.x',
   ),
   engine: option('PATH', 'run this kapacitord instead of the bundled one'),
-  set: option('MEMBER.KEY=VALUE', 'a setting in kapacitor.conf, for one member or for all; may be repeated'),
+  set: option('[MEMBER.]KEY=VALUE', 'a setting in kapacitor.conf, for one member or for all; may be repeated'),
   ui: option('browser|none', 'whether to serve the window to a browser (browser)'),
   detach: option(null, 'leave the lab running in the background'),
   'dry-run': option(null, 'only show what would happen'),

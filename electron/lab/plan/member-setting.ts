@@ -1,6 +1,7 @@
-/** `--set member.key=value`: sets one key in a member's kapacitor.conf, or in every member's with `all`. */
+/** `--set member.key=value`: sets one key in a member's kapacitor.conf, or in every member's with `all` or without a member. */
 import { z } from 'zod';
 import { err, ok, type Result } from '../../../member/base/result.ts';
+import { isSectionName, top } from '../../../member/config/schema.ts';
 
 export type SettingValue = string | number | boolean | string[];
 
@@ -15,14 +16,16 @@ export const memberSetting = z.object({
 export type MemberSetting = z.infer<typeof memberSetting>;
 
 export function parseMemberSetting(text: string): Result<MemberSetting, string> {
-  const match = /^([a-z0-9-]+)\.([A-Za-z0-9_.-]+)=(.*)$/s.exec(text);
-  if (match === null) {
+  const [, path = '', value = ''] = /^([\w.-]+)=(.*)$/s.exec(text) ?? [];
+  const [first = ''] = path.split('.');
+  const isForAll = isSectionName(first) || Object.hasOwn(top, first);
+  const key = isForAll ? path : path.slice(first.length + 1);
+  if (first === '' || key === '') {
     return err(
-      `--set ${text}: write MEMBER.KEY=VALUE, as in kapacitor-2.alert.redundancy=1 or all.logging.level=DEBUG`,
+      `--set ${text}: write KEY=VALUE or MEMBER.KEY=VALUE, as in logging.level=DEBUG or kapacitor-2.alert.redundancy=1`,
     );
   }
-  const [, member = '', key = '', value = ''] = match;
-  return ok({ member, key, value: settingValue(value) });
+  return ok({ member: isForAll ? 'all' : first, key, value: settingValue(value) });
 }
 
 function settingValue(text: string): SettingValue {

@@ -163,6 +163,13 @@ describe("a member's configuration", () => {
     expect(parsed(made, 1)).toMatchObject({ alert: { redundancy: 3 } });
   });
 
+  test('--set without a member changes all members', () => {
+    expect(set('alert.redundancy=3', 'influxdb.0.timeout=5s', 'hostname=here')).toEqual(
+      set('all.alert.redundancy=3', 'all.influxdb.0.timeout=5s', 'all.hostname=here'),
+    );
+    expect(parseMemberSetting('redundancy=3')).toMatchObject({ ok: false });
+  });
+
   test("refuses a wrong value with the member's own message, before any file is written", () => {
     expect(config(plan({ settings: set('all.cluster.roles=["cook"]') }))).toMatchObject({
       ok: false,
