@@ -3,20 +3,22 @@ import { join } from 'node:path';
 import { safeStorage } from 'electron';
 import { labHome } from '../lab/folder/lab-files.ts';
 import { encryptedSecrets } from '../remote/secrets/encrypted-secrets.ts';
-import { memorySecrets } from '../remote/secrets/memory-secrets.ts';
+import { onDemandSecrets } from '../remote/secrets/on-demand-secrets.ts';
 import type { SecretStore } from '../remote/secrets/secret-store.ts';
 
-/**
- * Call this when the app is ready. It checks for a system key store, because without one Electron encrypts with a fixed
- * key, which offers no protection.
- */
+/** Call this when the app is ready. */
 export function systemSecrets(): SecretStore {
-  const isSafe =
-    safeStorage.isEncryptionAvailable() &&
-    (process.platform !== 'linux' || safeStorage.getSelectedStorageBackend() !== 'basic_text');
-  if (!isSafe) return memorySecrets();
-  return encryptedSecrets(join(labHome(), 'secrets.json'), {
+  const stored = encryptedSecrets(join(labHome(), 'secrets.json'), {
     encrypt: (text) => safeStorage.encryptString(text),
     decrypt: (bytes) => safeStorage.decryptString(bytes),
   });
+  return onDemandSecrets(stored, hasKeyStore);
+}
+
+/** Without a key store, Electron on Linux encrypts with a fixed key, which offers no protection. */
+function hasKeyStore(): boolean {
+  return (
+    safeStorage.isEncryptionAvailable() &&
+    (process.platform !== 'linux' || safeStorage.getSelectedStorageBackend() !== 'basic_text')
+  );
 }

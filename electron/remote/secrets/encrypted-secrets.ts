@@ -14,7 +14,12 @@ export interface Cipher {
 
 const fileSchema = z.record(z.string(), z.base64());
 
-export function encryptedSecrets(file: string, cipher: Cipher): SecretStore {
+export interface EncryptedSecrets extends SecretStore {
+  /** Whether the file has a secret with this name. This does not use the key store. */
+  has(name: string): Promise<boolean>;
+}
+
+export function encryptedSecrets(file: string, cipher: Cipher): EncryptedSecrets {
   let writing: Promise<unknown> = Promise.resolve();
   const change = async (name: string, secret: string | null): Promise<Result<void, string>> => {
     try {
@@ -29,6 +34,10 @@ export function encryptedSecrets(file: string, cipher: Cipher): SecretStore {
   };
   return {
     kind: 'system',
+    async has(name) {
+      await writing;
+      return Object.hasOwn(await readAll(file), name);
+    },
     async get(name) {
       await writing;
       const encrypted = (await readAll(file))[name];
