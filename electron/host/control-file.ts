@@ -3,9 +3,10 @@
  * the lab can read this file.
  */
 import { createHash, randomBytes } from 'node:crypto';
-import { link, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { link, readFile, rm, writeFile } from 'node:fs/promises';
 import { z } from 'zod';
 import { foreignFolder, labFiles } from '../lab/folder/lab-files.ts';
+import { rename } from '../lab/folder/rename.ts';
 
 const controlFile = z.object({
   pid: z.number(),

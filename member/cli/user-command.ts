@@ -34,7 +34,7 @@ export async function changeUsers(
   const users = granted(readUserFile(path));
   const held = users.find((user) => user.name === name);
   const others = users.filter((user) => user !== held);
-  const save = (next: readonly KnownUser[]): void => granted(writeUserFile(path, next));
+  const save = async (next: readonly KnownUser[]): Promise<void> => granted(await writeUserFile(path, next));
   if (action === 'list') {
     for (const user of users) process.stdout.write(`${user.name}  ${shownPermissions(user)}\n`);
     return;
@@ -42,17 +42,17 @@ export async function changeUsers(
   if (action === 'add') {
     if (held !== undefined) throw new Failure(1, `the user ${name} already exists; see: kapacitord user password`);
     const user = { name: checkedName(name), permissions: readPermissions(permissions) };
-    save([...users, { ...user, hash: await newHash(await readPassword(name), config) }]);
+    await save([...users, { ...user, hash: await newHash(await readPassword(name), config) }]);
     process.stdout.write(`${name} may use the API: ${shownPermissions(user)}\n`);
     return;
   }
   if (held === undefined) throw new Failure(1, `there is no user ${name} in ${path}`);
   if (action === 'remove') {
-    save(others);
+    await save(others);
     process.stdout.write(`Removed ${name}.\n`);
     return;
   }
-  save([...others, { ...held, hash: await newHash(await readPassword(name), config) }]);
+  await save([...others, { ...held, hash: await newHash(await readPassword(name), config) }]);
   process.stdout.write(`Changed the password of ${name}.\n`);
 }
 

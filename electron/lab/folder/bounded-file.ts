@@ -7,6 +7,7 @@
 import { closeSync, fstatSync, mkdirSync, openSync, readSync, renameSync, writeSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { errorText } from '../../../member/base/error-text.ts';
+import { isHeld } from '../../../member/base/held-file.ts';
 
 export class BoundedFile {
   private readonly file: string;
@@ -31,7 +32,7 @@ export class BoundedFile {
       this.isFailing = false;
       if (this.size < this.limitBytes) return;
       this.close();
-      renameSync(this.file, `${this.file}.1`);
+      if (!this.rotate()) return;
       this.open();
       onFull?.();
     });
@@ -40,6 +41,20 @@ export class BoundedFile {
   close(): void {
     if (this.descriptor !== null) closeSync(this.descriptor);
     this.descriptor = null;
+  }
+
+  /**
+   * Returns false if another program holds the file. The next write then tries again, because waiting here would block
+   * the lab. It becomes an error once the file has grown to twice its limit.
+   */
+  private rotate(): boolean {
+    try {
+      renameSync(this.file, `${this.file}.1`);
+      return true;
+    } catch (error) {
+      if (isHeld(error, process.platform) && this.size < 2 * this.limitBytes) return false;
+      throw error;
+    }
   }
 
   private open(): number {

@@ -1,11 +1,12 @@
 /** A lab's folder and the files in it. Everything a lab writes goes under this folder. */
 import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { chmod, mkdir, readFile, rename, stat, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, readFile, stat, writeFile } from 'node:fs/promises';
 import { homedir, tmpdir } from 'node:os';
 import { join, resolve, sep } from 'node:path';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { planSchema, type Plan } from '../plan/plan.ts';
+import { rename } from './rename.ts';
 
 /** `~/.kapacitor-lab`, or the folder in KAPACITOR_LAB_HOME. */
 export function labHome(environment: NodeJS.ProcessEnv = process.env): string {

@@ -1,5 +1,5 @@
 /** Prepares each member's process from the plan: its folders, its configuration file, and the program to run. */
-import { chmod, mkdir, readdir, readFile, rename, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { err, ok, type Result } from '../../../member/base/result.ts';
@@ -12,6 +12,7 @@ import type { Plan, PlannedMember } from '../plan/plan.ts';
 import { launchersFor } from './launchers.ts';
 import type { Programs } from './programs.ts';
 import type { ProcessSpec } from './supervisor.ts';
+import { rename } from '../folder/rename.ts';
 
 /** Writes the lab's files. If any member's configuration is invalid, nothing is written. */
 export async function writeLabFiles(plan: Plan, programs: Programs): Promise<Result<void, string>> {
@@ -114,7 +115,7 @@ export function memberSpec(
  */
 export function foreignControl(plan: Plan): string | null {
   if (plan.engine.kind === 'bundled') return null;
-  const file = join(dirname(plan.engine.path), 'kapacitorctl');
+  const file = join(dirname(plan.engine.path), process.platform === 'win32' ? 'kapacitorctl.exe' : 'kapacitorctl');
   return existsSync(file) ? file : null;
 }
 

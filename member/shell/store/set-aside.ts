@@ -3,12 +3,13 @@
  * joining member's handlers whose IDs the cluster already uses (rule D9), and a removed member's copy of the shared
  * data (rule D11). The member continues only after the files are on disk.
  */
-import { open, readdir, rename } from 'node:fs/promises';
+import { open, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { JsonValue } from '../../base/store.ts';
 import { makePrivateFolder, privateFileMode } from '../files/private-files.ts';
+import { rename } from '../files/rename.ts';
 
 export function createSetAside(dataDir: string) {
   return {

@@ -3,11 +3,12 @@
  * file's owner can read. The format matches the meta service's user list, so that list can be used as is. Changes take
  * effect on the next request.
  */
-import { chownSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
+import { chownSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { makePrivateFolder } from '../files/private-files.ts';
+import { rename } from '../files/rename.ts';
 import type { Logger } from '../log/log.ts';
 import { costOf } from './bcrypt.ts';
 import { readUsers, type KnownUser, type UserSource } from './user-source.ts';
@@ -56,7 +57,7 @@ export function readUserFile(path: string): Result<readonly KnownUser[], string>
 }
 
 /** Replaces the file atomically, so that a member never reads a partial one. */
-export function writeUserFile(path: string, users: readonly KnownUser[]): Result<void, string> {
+export async function writeUserFile(path: string, users: readonly KnownUser[]): Promise<Result<void, string>> {
   const next = `${path}.${process.pid}`;
   try {
     makeFolder(dirname(path));
@@ -64,7 +65,7 @@ export function writeUserFile(path: string, users: readonly KnownUser[]): Result
     // This often runs as root, while the member runs under another account. That account must own the new file.
     const { uid, gid } = statSync(path, { throwIfNoEntry: false }) ?? statSync(dirname(path));
     if (process.getuid?.() === 0) chownSync(next, uid, gid);
-    renameSync(next, path);
+    await rename(next, path);
     return ok(undefined);
   } catch (error) {
     return err(`cannot write the users: ${errorText(error)}`);
