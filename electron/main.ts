@@ -12,6 +12,7 @@ import { findPrograms } from './lab/processes/programs.ts';
 import { registerAppScheme, servePage } from './window/app-scheme.ts';
 import { DesktopSettings } from './window/desktop-settings.ts';
 import { Desktop, linkAsked } from './window/desktop.ts';
+import { withMacPackages } from './window/search-path.ts';
 import { systemSecrets } from './window/system-secrets.ts';
 import { serveWire } from './window/wire-ipc.ts';
 
@@ -68,11 +69,13 @@ async function close(): Promise<void> {
 
 registerAppScheme();
 if (app.requestSingleInstanceLock()) {
-  // The Windows installer registers neither the URL scheme nor the app ID used for notifications, so register both
-  // here.
-  if (process.platform === 'win32' && app.isPackaged) {
-    app.setAsDefaultProtocolClient('kapacitor-lab');
-    app.setAppUserModelId('dev.kapacitor-lab');
+  if (process.platform === 'darwin') process.env['PATH'] = withMacPackages(process.env['PATH'] ?? '');
+  if (process.platform === 'win32') {
+    // Windows shows no notifications without this ID. The installer's shortcut carries the `appId` from
+    // electron-builder.yml. An app that was not installed is known by its program's path.
+    app.setAppUserModelId(app.isPackaged ? 'dev.kapacitor-lab' : process.execPath);
+    // The installer does not register the URL scheme.
+    if (app.isPackaged) app.setAsDefaultProtocolClient('kapacitor-lab');
   }
   app.on('second-instance', (_event, words, folder) => {
     const film = filmAsked(words, { INIT_CWD: folder });

@@ -41,6 +41,10 @@ export function systemParts(tell: (message: FromStandIn) => void): SystemParts {
   class Notification extends EventEmitter {
     private readonly text: { readonly title: string; readonly body: string };
 
+    static isSupported(): boolean {
+      return true;
+    }
+
     constructor(text: { readonly title: string; readonly body: string }) {
       super();
       this.text = text;

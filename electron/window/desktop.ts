@@ -2,7 +2,7 @@
  * The desktop-only features around the page: the window, the menu, links, notifications, and the tray icon for labs
  * that run without a window.
  */
-import { app, type BrowserWindow, dialog, Menu, Notification } from 'electron';
+import { app, type BrowserWindow, dialog, Menu } from 'electron';
 import { join } from 'node:path';
 import { errorText } from '../../member/base/error-text.ts';
 import { linkScheme, readAppLink, type Place } from '../contract/app-link.ts';
@@ -19,6 +19,7 @@ import type { DesktopSettings } from './desktop-settings.ts';
 import { hostLinks } from './host-links.ts';
 import { openMainWindow, placementOf } from './main-window.ts';
 import { menuTemplate } from './menu-template.ts';
+import { Notifier } from './notifier.ts';
 import { TrayIcon } from './tray-icon.ts';
 
 export interface DesktopOptions {
@@ -34,7 +35,7 @@ export class Desktop {
   private readonly tray: TrayIcon;
   private readonly links: ReturnType<typeof hostLinks>;
   private readonly launchers: ReturnType<typeof launchersFor>;
-  private readonly notifications = new Set<Notification>();
+  private readonly notifier = new Notifier((message, detail) => this.warn(message, detail));
   private window: BrowserWindow | null = null;
   private actions: readonly DesktopAction[] = [];
   private hasCommandLines = false;
@@ -52,7 +53,9 @@ export class Desktop {
     this.links.subscribe(windowLink, 'clusters', null, () => this.followLabs());
     watchAlerts(this.links, (cluster, alerts) => {
       const [worst] = alerts;
-      if (worst !== undefined) this.notify(newsText(cluster, alerts), cluster, worst.key);
+      if (worst === undefined) return;
+      const place = { cluster, alert: worst.key, at: null, screen: null, member: null };
+      this.notifier.show(newsText(cluster, alerts), () => this.open(place));
     });
     void this.lookForCommands();
   }
@@ -108,13 +111,10 @@ export class Desktop {
     if (this.window === null) this.closed();
   }
 
-  private notify(text: { readonly title: string; readonly body: string }, cluster: string, alert: string): void {
-    const notification = new Notification(text);
-    // Keep a reference, or the notification is garbage-collected and clicking it does nothing.
-    this.notifications.add(notification);
-    notification.once('close', () => this.notifications.delete(notification));
-    notification.once('click', () => this.open({ cluster, alert, at: null, screen: null, member: null }));
-    notification.show();
+  /** The message belongs to the window, because on macOS a message without a window would block the running labs. */
+  private warn(message: string, detail: string): void {
+    this.show();
+    if (this.window !== null) void dialog.showMessageBox(this.window, { type: 'warning', message, detail });
   }
 
   private showMenu(actions = this.actions): void {

@@ -2,7 +2,7 @@
  * Runs a real influxd 1.x as an additional lab process. This module generates its configuration and creates the
  * database, which must exist before members start.
  */
-import { join } from 'node:path';
+import { delimiter, join, resolve } from 'node:path';
 import { accessSync, constants } from 'node:fs';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { childEnvironment } from '../processes/child-environment.ts';
@@ -65,20 +65,28 @@ export async function createDatabase(ports: InfluxPorts): Promise<Result<void, s
     : err(`influxd did not create the database: ${answer.value.body.trim()}`);
 }
 
-/** Full path of a program on the PATH, or null. */
-export function onPath(program: string): string | null {
-  const separator = process.platform === 'win32' ? ';' : ':';
-  const names = process.platform === 'win32' ? [`${program}.exe`, `${program}.cmd`] : [program];
-  for (const folder of (process.env['PATH'] ?? '').split(separator)) {
-    for (const name of names) {
-      const file = join(folder, name);
-      try {
-        accessSync(file, constants.X_OK);
-        return file;
-      } catch {
-        continue;
-      }
-    }
+/** Homebrew keeps InfluxDB 1.x off the PATH. The `influxd` that it puts there is a later version. */
+const homebrewFolders = ['/opt/homebrew/opt/influxdb@1/bin', '/usr/local/opt/influxdb@1/bin'];
+
+const installHints: Partial<Record<NodeJS.Platform, string>> = {
+  darwin: 'brew install influxdb@1',
+  win32: 'download InfluxDB 1.x from influxdata.com, and add its folder to the PATH',
+};
+
+/** Returns the full path of `influxd`. The error says how to install it on this system. */
+export function findInfluxd(platform = process.platform, path = process.env['PATH'] ?? ''): Result<string, string> {
+  const name = platform === 'win32' ? 'influxd.exe' : 'influxd';
+  const folders = [...(platform === 'darwin' ? homebrewFolders : []), ...path.split(delimiter).filter(Boolean)];
+  const found = folders.map((folder) => resolve(folder, name)).find(isExecutable);
+  if (found !== undefined) return ok(found);
+  return err(`there is no influxd on the PATH (${installHints[platform] ?? 'Debian: apt install influxdb'})`);
+}
+
+function isExecutable(file: string): boolean {
+  try {
+    accessSync(file, constants.X_OK);
+    return true;
+  } catch {
+    return false;
   }
-  return null;
 }

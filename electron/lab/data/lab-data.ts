@@ -4,7 +4,7 @@ import type { RequestInput, RequestOutput } from '../../contract/requests.ts';
 import type { DataSource } from '../../contract/state.ts';
 import { hosts, type Incident, type Shape } from '../../contract/sample-data.ts';
 import { Generator, queueLimit, samplePlace, type DataTarget } from './generator.ts';
-import { createDatabase, influxSpec, onPath } from './influx-process.ts';
+import { createDatabase, findInfluxd, influxSpec } from './influx-process.ts';
 import { httpCall } from '../../clusters/http-call.ts';
 import { savePlan } from '../folder/lab-files.ts';
 import { apiOf, clientOf, planShown, updateLab, type LabContext } from '../lab-context.ts';
@@ -69,9 +69,9 @@ export class LabData {
   async startInflux(): Promise<Result<void, string>> {
     const { plan, supervisor } = this.context;
     if (plan.data.kind !== 'spawn' || plan.influx === null) return err('this lab has no influxd of its own');
-    const program = onPath('influxd');
-    if (program === null) return err('there is no influxd on the PATH (Debian: apt install influxdb)');
-    const started = await supervisor.start(influxSpec(plan.dir, plan.influx, program));
+    const program = findInfluxd();
+    if (!program.ok) return program;
+    const started = await supervisor.start(influxSpec(plan.dir, plan.influx, program.value));
     return started.ok ? started : err(`influxd did not start: ${started.error}`);
   }
 
