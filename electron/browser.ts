@@ -39,13 +39,12 @@ async function openPage({
 
 /** Opens the link in the user's browser. Failure is harmless, because the link is also printed. */
 function openInBrowser(link: string): void {
-  const [program, words] =
-    process.platform === 'darwin'
-      ? ['open', [link]]
-      : process.platform === 'win32'
-        ? ['cmd', ['/c', 'start', '', link]]
-        : ['xdg-open', [link]];
-  const opener = spawn(program, words, { detached: true, stdio: 'ignore' });
+  const options = { detached: true, stdio: 'ignore' } as const;
+  // On Windows the link is passed in a variable, so that cmd.exe does not interpret a & or % in the user's name.
+  const opener =
+    process.platform === 'win32'
+      ? spawn('start "" "%LAB_PAGE%"', { ...options, shell: true, env: { ...process.env, LAB_PAGE: link } })
+      : spawn(process.platform === 'darwin' ? 'open' : 'xdg-open', [link], options);
   opener.on('error', () => say('Could not open a browser. Open the link manually.'));
   opener.unref();
 }

@@ -126,6 +126,8 @@ function shellFor(request: TerminalRequest): { file: string; words: string[]; en
     PS1: prompt,
     TERM: 'xterm-256color',
     COLORTERM: 'truecolor',
+    // Otherwise bash on macOS begins with advice to switch to zsh.
+    BASH_SILENCE_DEPRECATION_WARNING: '1',
   });
   // The scripts that launch our command-line programs set this variable themselves. If it were set in the shell, every
   // Electron program started there would run as Node.

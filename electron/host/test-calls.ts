@@ -23,7 +23,7 @@ export function testCalls(lab: Lab): CallGroup<'tests'> {
 
 /** Runs the script tests in the lab's folder. These include the tests for the sample tasks. */
 function runTests(program: string, folder: string): Promise<TestResult[]> {
-  const options = { env: childEnvironment(), maxBuffer: 64 << 20 };
+  const options = { env: childEnvironment(), maxBuffer: 64 << 20, windowsHide: true };
   return new Promise((resolve, reject) => {
     execFile(process.execPath, [program, folder, '--json'], options, (error, stdout, stderr) => {
       const lines = stdout.split('\n').filter((line) => line !== '');

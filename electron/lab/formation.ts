@@ -81,7 +81,7 @@ async function formForeign(
 
 function run(program: string, words: readonly string[]): Promise<Result<void, string>> {
   return new Promise((resolve) => {
-    execFile(program, words, { timeout: 15_000 }, (error, _stdout, stderr) => {
+    execFile(program, words, { timeout: 15_000, windowsHide: true }, (error, _stdout, stderr) => {
       resolve(error === null ? ok(undefined) : err(stderr.trim() || error.message));
     });
   });

@@ -10,7 +10,7 @@ import { errorText } from '../../member/base/error-text.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import type { Arrived } from './run-installer.ts';
 
-const fileInDistribution =
+export const fileInDistribution =
   { darwin: 'Electron.app/Contents/MacOS/Electron', win32: 'electron.exe' }[process.platform as string] ?? 'electron';
 
 /**

@@ -51,8 +51,10 @@ function inLab(event: KeyboardEvent, actions: Actions, replay: Replay, host: () 
   const { screen } = session.getState();
   if (event.key === 'F11' || (isMod(event) && event.shiftKey && key === 'e'))
     return replay.isPast ? null : togglePresenter;
-  if (isMod(event) && event.altKey && /^[1-9]$/.test(key)) {
-    const name = host().members[Number(key) - 1]?.name;
+  // On a Mac, ⌥ turns a digit into another character, so use the key's position.
+  const digit = event.metaKey ? event.code.replace('Digit', '') : key;
+  if (isMod(event) && event.altKey && /^[1-9]$/.test(digit)) {
+    const name = host().members[Number(digit) - 1]?.name;
     return name === undefined ? null : () => openTerminal(name);
   }
   if (isInTerminal(event.target)) return null;

@@ -12,8 +12,8 @@ export async function portHolder(port: number, udp: boolean): Promise<string> {
   const found = await (process.platform === 'linux'
     ? fromProc(port, udp)
     : process.platform === 'win32'
-      ? fromNetstat(port)
-      : fromLsof(port));
+      ? fromNetstat(port, udp)
+      : fromLsof(port, udp));
   return found === null ? unknownHolder : `${found.name} (pid ${found.pid})`;
 }
 
@@ -73,15 +73,27 @@ function lastPart(path: string): string {
   return path.split('/').at(-1) ?? path;
 }
 
-async function fromLsof(port: number): Promise<Holder | null> {
-  const output = await run('lsof', ['-nP', `-i:${port}`, '-Fpc']);
+async function fromLsof(port: number, udp: boolean): Promise<Holder | null> {
+  // Without the state, lsof would also list the programs that are only connected to the port.
+  const listening = await run('lsof', ['-nP', `-iTCP:${port}`, '-sTCP:LISTEN', '-Fpc']);
+  const output = listening === '' && udp ? await run('lsof', ['-nP', `-iUDP:${port}`, '-Fpc']) : listening;
   const pid = /^p(\d+)$/m.exec(output)?.[1];
   return pid === undefined ? null : { pid: Number(pid), name: /^c(.+)$/m.exec(output)?.[1] ?? 'process' };
 }
 
-async function fromNetstat(port: number): Promise<Holder | null> {
-  const output = await run('netstat', ['-ano']);
-  const pid = new RegExp(`:${port}\\s.*?(\\d+)\\s*$`, 'm').exec(output)?.[1];
+/**
+ * The process that has bound the port, from the output of `netstat -ano`. The names of states are translated, so a
+ * listening socket is recognized by its remote port, which is 0.
+ */
+export function netstatPid(output: string, port: number, udp: boolean): string | undefined {
+  const rows = output.split('\n').map((line) => line.trim().split(/\s+/));
+  const isBound = ([protocol, local = '', remote = '']: readonly string[]): boolean =>
+    local.endsWith(`:${port}`) && (protocol === 'UDP' ? udp : remote.endsWith(':0'));
+  return rows.find(isBound)?.at(-1);
+}
+
+async function fromNetstat(port: number, udp: boolean): Promise<Holder | null> {
+  const pid = netstatPid(await run('netstat', ['-ano']), port, udp);
   if (pid === undefined) return null;
   const tasks = await run('tasklist', ['/FI', `PID eq ${pid}`, '/FO', 'CSV', '/NH']);
   return { pid: Number(pid), name: /^"([^"]+)"/.exec(tasks.trim())?.[1] ?? 'process' };
@@ -93,6 +105,8 @@ async function fromNetstat(port: number): Promise<Holder | null> {
  */
 function run(program: string, words: readonly string[]): Promise<string> {
   return new Promise((resolve) => {
-    execFile(program, words, { timeout: 3_000 }, (error, stdout) => resolve(error === null ? stdout : ''));
+    execFile(program, words, { timeout: 3_000, windowsHide: true }, (error, stdout) =>
+      resolve(error === null ? stdout : ''),
+    );
   });
 }

@@ -50,7 +50,7 @@ function compile(
 ): Promise<Result<readonly (readonly RolloutCheck[])[], string>> {
   const given = scripts.filter((script) => script !== null);
   if (given.length === 0) return Promise.resolve(ok([]));
-  const options = { env: childEnvironment(), maxBuffer: 64 << 20, timeout: compileLimitMs };
+  const options = { env: childEnvironment(), maxBuffer: 64 << 20, timeout: compileLimitMs, windowsHide: true };
   return new Promise((resolve) => {
     const child = execFile(process.execPath, [program], options, (error, stdout, stderr) => {
       if (error !== null) return resolve(err(`the scripts could not be checked: ${stderr.trim() || error.message}`));

@@ -84,7 +84,8 @@ function Body({
   };
   const keys = (event: KeyboardEvent): void => {
     if (event.key === 'F7') go(different, event.shiftKey ? -1 : 1);
-    else if (event.key === 'Enter' && event.ctrlKey && canChange && target?.isClear === true) void run(target);
+    else if (event.key === 'Enter' && (event.ctrlKey || event.metaKey) && canChange && target?.isClear === true)
+      void run(target);
     else return;
     event.preventDefault();
   };
