@@ -8,7 +8,10 @@ import { build } from 'esbuild';
 import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { tsImport } from 'tsx/esm/api';
 import { makeBytecode } from './bytecode.mjs';
+
+const { collectInputs, writeNotices } = await tsImport('./package/notices.ts', import.meta.url);
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..');
 /** The commit that the `version` command prints, or "unknown" if the source tree is not a git checkout. */
@@ -38,13 +41,13 @@ const besideTheProgram = {
 const parts = {
   member: {
     sources: ['member', 'package-lock.json'],
-    outputs: ['dist/member/kapacitord.js', 'dist/member/kapacitord-main.bytecode'],
+    outputs: ['dist/member/kapacitord.js', 'dist/member/NOTICES.txt'],
     build: async () => {
-      const bytecode = join(root, 'dist/member/kapacitord-main.bytecode');
-      // Delete the old bytecode. V8 checks only the length of the source, so it would run stale bytecode if the new
+      const bytecode = join(root, `dist/member/kapacitord-main.${process.platform}-${process.arch}.bytecode`);
+      // Old bytecode must go. V8 checks only the length of the source, so it would run stale bytecode if the new
       // source happened to be equally long.
-      rmSync(bytecode, { force: true });
-      await bundle({
+      removeBytecode();
+      const programs = await bundle({
         'member/kapacitord': 'member/cli/kapacitord.ts',
         'member/kapacitord-main': 'member/cli/kapacitord-main.ts',
         'member/kapacitor': 'member/cli/kapacitor.ts',
@@ -55,24 +58,30 @@ const parts = {
         'member/check-scripts': 'member/cli/check-scripts.ts',
       });
       requireNoZod(join(root, 'dist/member/kapacitord-main.js'));
-      await bundleProtocols();
-      await makeBytecode(join(root, 'dist/member/kapacitord.js'), bytecode);
+      writeNotices(join(root, 'dist/member'), [...programs, ...(await bundleProtocols())]);
+      await makeBytecode(join(root, 'dist/member/kapacitord.js'), bytecode).catch((error) => {
+        removeBytecode();
+        const cause = error.message.trim().split('\n').slice(0, 6).join('\n  ');
+        console.warn(`build: warning: members will start a little slower, because no bytecode was made: ${cause}`);
+      });
     },
   },
   lab: {
-    sources: ['electron', 'member/api', 'member/base', 'member/config', 'package-lock.json'],
-    outputs: ['dist/lab/kapacitor-lab.js', 'dist/electron/main.cjs'],
+    sources: ['electron', 'member/api', 'member/base', 'member/config', 'member/handlers', 'package-lock.json'],
+    outputs: ['dist/lab/kapacitor-lab.js', 'dist/electron/NOTICES.txt'],
     build: async () => {
-      await bundle({
+      const lab = await bundle({
         'lab/kapacitor-lab': 'electron/cli.ts',
         'lab/browser': 'electron/browser.ts',
         'lab/guard': 'electron/guard.ts',
         'lab/start': 'electron/start.ts',
         'lab/run-installer': 'electron/start/run-installer.ts',
       });
-      await bundle({ 'electron/main': 'electron/main.ts', 'electron/guard': 'electron/guard.ts' }, '.cjs');
+      writeNotices(join(root, 'dist/lab'), lab);
+      const main = await bundle({ 'electron/main': 'electron/main.ts', 'electron/guard': 'electron/guard.ts' }, '.cjs');
       // A sandboxed preload can load only electron, so everything else is bundled into it.
-      await bundle({ 'electron/preload': 'electron/preload.ts' }, '.cjs', false);
+      const preload = await bundle({ 'electron/preload': 'electron/preload.ts' }, '.cjs', false);
+      writeNotices(join(root, 'dist/electron'), [...main, ...preload]);
     },
   },
   renderer: {
@@ -86,16 +95,37 @@ const parts = {
       'vite.config.ts',
       'package-lock.json',
     ],
-    outputs: ['dist/renderer/index.html'],
+    outputs: ['dist/renderer/index.html', 'dist/renderer/NOTICES.txt'],
     build: async () => {
       const vite = await import('vite');
-      await vite.build({ root: join(root, 'renderer'), configFile: join(root, 'vite.config.ts'), logLevel: 'warn' });
+      // Tailwind copies its base styles into the page without telling the bundler.
+      const inputs = [join(root, 'node_modules/tailwindcss/preflight.css')];
+      const plugins = () => [collectInputs(inputs, join(root, 'renderer'))];
+      await vite.build({
+        root: join(root, 'renderer'),
+        configFile: join(root, 'vite.config.ts'),
+        logLevel: 'warn',
+        plugins: plugins(),
+        worker: { plugins },
+      });
+      writeNotices(join(root, 'dist/renderer'), inputs);
     },
   },
 };
 
+function removeBytecode() {
+  const folder = join(root, 'dist/member');
+  for (const name of existsSync(folder) ? readdirSync(folder) : [])
+    if (name.endsWith('.bytecode')) rmSync(join(folder, name));
+}
+
+/** The paths of the source files that esbuild has read. */
+const inputsOf = ({ inputs }) => Object.keys(inputs).map((input) => join(root, input));
+
+/** Returns the paths of the bundled source files. */
 async function bundle(entries, extension = '.js', locatesFiles = true) {
-  await build({
+  const { metafile } = await build({
+    metafile: true,
     absWorkingDir: root,
     entryPoints: Object.fromEntries(Object.entries(entries).map(([output, source]) => [output, source])),
     outdir: 'dist',
@@ -107,7 +137,8 @@ async function bundle(entries, extension = '.js', locatesFiles = true) {
     // Turn every import() into require(), even for built-in modules. A program that runs from bytecode can't use
     // import().
     supported: { 'dynamic-import': false },
-    external,
+    // The package ships `ws` as a dependency; .tools/package/prepare.mjs says why.
+    external: [...external, 'ws'],
     plugins: [besideTheProgram],
     sourcemap: 'linked',
     // Makes the program a third smaller, so that it is read and compiled faster at each start. Names are kept for stack
@@ -127,10 +158,12 @@ async function bundle(entries, extension = '.js', locatesFiles = true) {
     if (extension === '.js') chmodSync(file, 0o755);
     requireLatin1(file);
   }
+  return inputsOf(metafile);
 }
 
 async function bundleProtocols() {
-  await build({
+  const { metafile } = await build({
+    metafile: true,
     absWorkingDir: root,
     entryPoints: protocols,
     outdir: 'dist/member/protocols',
@@ -143,6 +176,7 @@ async function bundleProtocols() {
     keepNames: true,
     logLevel: 'error',
   });
+  return inputsOf(metafile);
 }
 
 /**

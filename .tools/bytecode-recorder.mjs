@@ -17,6 +17,10 @@ vm.Script = class extends vm.Script {
   }
 };
 
+// On Windows, sending SIGTERM kills a process without running its exit handlers. So the build closes standard input
+// instead, and the member is told to stop from the inside.
+process.stdin.once('end', () => process.emit('SIGTERM')).resume();
+
 process.once('exit', () => {
   if (program?.cachedDataRejected === true) process.exitCode = 3;
   else if (program?.cachedDataRejected === undefined)

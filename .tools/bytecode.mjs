@@ -2,12 +2,15 @@
 // bytecode-recorder.mjs, runs a typical workload using resources/samples, and stops the member. The cache contains
 // everything that V8 has compiled by then. Functions that were never called are still compiled from source.
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { tsImport } from 'tsx/esm/api';
 import { startMember } from './member.mjs';
+
+const { rename } = await tsImport('../member/shell/files/rename.ts', import.meta.url);
 
 const tools = dirname(fileURLToPath(import.meta.url));
 const samples = join(tools, '../resources/samples');
@@ -40,8 +43,9 @@ const everyday = `stream
  */
 export async function makeBytecode(program, bytecode) {
   const folder = mkdtempSync(join(tmpdir(), 'kapacitord-bytecode-'));
-  const recorded = join(folder, 'bytecode');
-  const recorder = ['--import', join(tools, 'bytecode-recorder.mjs'), program];
+  // A rename can't cross file systems, and the temporary folder is often on another one.
+  const recorded = `${bytecode}.part`;
+  const recorder = ['--import', pathToFileURL(join(tools, 'bytecode-recorder.mjs')).href, program];
   const environment = { BYTECODE_FILE: recorded };
   try {
     const member = await startMember(folder, recorder, environment);
@@ -52,18 +56,19 @@ export async function makeBytecode(program, bytecode) {
       console.error(member.log());
       throw error;
     } finally {
-      member.process.kill('SIGTERM');
+      member.process.stdin.end();
       await member.ended;
       clearTimeout(timer);
     }
-    renameSync(recorded, bytecode);
+    await rename(recorded, bytecode);
     const { status, stderr } = spawnSync(process.execPath, [...recorder, 'version'], {
       env: { ...process.env, ...environment },
       encoding: 'utf8',
     });
     if (status !== 0) throw new Error(`V8 refuses the bytecode it has just made (exit ${status}): ${stderr}`);
   } finally {
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(recorded, { force: true });
+    rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
   }
 }
 
@@ -106,7 +111,10 @@ async function liveADay(ask) {
 function streamSamples() {
   return readdirSync(samples, { withFileTypes: true }).flatMap((entry) => {
     if (!entry.isDirectory()) return [];
-    const read = (file) => readFileSync(join(samples, entry.name, file), 'utf8').trimEnd();
+    const read = (file) =>
+      readFileSync(join(samples, entry.name, file), 'utf8')
+        .replaceAll('\r\n', '\n')
+        .trimEnd();
     const script = read('script.tick');
     const [, topic] = /\.topic\('([^']*)'\)/.exec(script) ?? [];
     return topic === undefined ? [] : [{ name: entry.name, script, topic, data: read('data.lp') }];

@@ -21,13 +21,16 @@ const partOf = (path) => {
 let host = null;
 let closing = false;
 function startHost() {
-  host = spawn(process.execPath, [join(root, 'dist/lab/start.js'), '--browser', '--no-open'], { stdio: 'inherit' });
+  host = spawn(process.execPath, [join(root, 'dist/lab/browser.js'), '--no-open'], {
+    stdio: ['inherit', 'inherit', 'inherit', 'ipc'],
+  });
 }
 
 async function stopHost() {
-  if (host === null || host.exitCode !== null) return;
+  if (host === null || host.exitCode !== null || host.signalCode !== null) return;
   const gone = new Promise((resolve) => host.once('exit', resolve));
-  host.kill('SIGTERM');
+  // The host stops its labs when this channel closes. On Windows, a signal would kill it at once.
+  if (host.connected) host.disconnect();
   await gone;
 }
 
@@ -48,7 +51,7 @@ if (!build([])) process.exit(1);
 startHost();
 for (const folder of ['member', 'electron', 'renderer']) {
   watch(join(root, folder), { recursive: true }, (_event, file) => {
-    for (const part of partOf(`${folder}/${file}`)) pending.add(part);
+    for (const part of partOf(`${folder}/${file}`.replaceAll('\\', '/'))) pending.add(part);
     clearTimeout(timer);
     if (pending.size > 0) timer = setTimeout(() => void apply(), 200);
   });

@@ -16,7 +16,7 @@ export async function startMember(folder, args, environment = {}) {
   writeFileSync(config, configIn(folder));
   const child = spawn(process.execPath, [...args, '-config', config], {
     env: { ...process.env, ...environment },
-    stdio: ['ignore', 'ignore', 'pipe'],
+    stdio: ['pipe', 'ignore', 'pipe'],
   });
   let log = '';
   const ended = new Promise((resolve) => child.once('exit', resolve));

@@ -20,7 +20,8 @@ function run(source: string, bytecode?: Buffer): unknown[] {
   vi.stubGlobal('told', (value: unknown) => told.push(value));
   const file = join(folder, 'program.js');
   writeFileSync(file, source);
-  if (bytecode !== undefined) writeFileSync(join(folder, 'program.bytecode'), bytecode);
+  if (bytecode !== undefined)
+    writeFileSync(join(folder, `program.${process.platform}-${process.arch}.bytecode`), bytecode);
   runProgram(file);
   return told;
 }

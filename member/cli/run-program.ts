@@ -13,9 +13,12 @@ import { Script } from 'node:vm';
 const head = '(function (exports, require, module, __filename, __dirname) {';
 const tail = '\n})';
 
-/** `file` is CommonJS without a hashbang or `import()`. Its bytecode is next to it: `x.bytecode` for `x.js`. */
+/**
+ * `file` is CommonJS without a hashbang or `import()`. Its bytecode is next to it: `x.linux-x64.bytecode` for `x.js`.
+ * The name includes the system, because a package may be installed on another one, and V8 does not check that.
+ */
 export function runProgram(file: string): void {
-  const bytecode = readIfThere(file.replace(/\.js$/, '.bytecode'));
+  const bytecode = readIfThere(file.replace(/\.js$/, `.${process.platform}-${process.arch}.bytecode`));
   const script = new Script(head + readFileSync(file, 'utf8') + tail, {
     filename: file,
     // Keeps line and column numbers in errors aligned with the file.
