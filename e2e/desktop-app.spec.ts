@@ -116,7 +116,7 @@ test('the command lines can be put on the PATH and taken away again', async () =
   await choose('menu', /Add command-line tools to PATH$/);
   const file = join(home, '.local/bin/kapacitor-lab');
   await expect.poll(() => messages.join()).toContain('New terminals can run kapacitor, kapacitorctl, kapacitor-lab.');
-  expect(execFileSync(file, ['help'], { encoding: 'utf8' })).toContain('usage: kapacitor-lab');
+  expect(execFileSync(file, ['help'], { encoding: 'utf8' })).toContain('Usage: kapacitor-lab');
   await choose('menu', /Remove command-line tools from PATH$/);
   await expect.poll(() => existsSync(file)).toBe(false);
 });

@@ -1,7 +1,8 @@
 #!/usr/bin/env node
-/** `kapacitor-lab`: runs the lab without the UI. Exit codes: 0 success, 1 failure, 2 invalid command line. */
+/** `kapacitor-lab`: opens the window, or runs a lab without it. Exit codes: 0 success, 1 failure, 2 invalid command line. */
 import { fileURLToPath } from 'node:url';
 import { errorStack } from '../member/base/error-text.ts';
+import { standardAnswer } from '../member/base/standard-answer.ts';
 import { parseCommand } from './command/arguments.ts';
 import { runClient } from './command/clients.ts';
 import { runCopy, runRollout } from './command/connection-commands.ts';
@@ -12,9 +13,10 @@ import { runOpen } from './command/profile-commands.ts';
 import { runTests } from './command/test-command.ts';
 import { runReplay } from './command/replay-command.ts';
 import { up } from './command/up.ts';
-import { helpText } from './command/usage.ts';
+import { helpText, labHelp } from './command/usage.ts';
 import { labHome } from './lab/folder/lab-files.ts';
 import { findPrograms } from './lab/processes/programs.ts';
+import { openWindow } from './start/open-window.ts';
 
 /**
  * Resolves on the first signal, which requests a clean shutdown. A second signal terminates this process immediately,
@@ -30,7 +32,13 @@ function interruption(): Promise<void> {
 }
 
 async function main(): Promise<number> {
-  const command = parseCommand(process.argv.slice(2), process.env);
+  const args = process.argv.slice(2);
+  const answer = standardAnswer(labHelp, args, process.env);
+  if (answer?.ok === true) {
+    process.stdout.write(answer.value);
+    return 0;
+  }
+  const command = answer ?? parseCommand(args, process.env);
   if (!command.ok) {
     process.stderr.write(`kapacitor-lab: ${command.error}\n`);
     return 2;
@@ -39,6 +47,7 @@ async function main(): Promise<number> {
     process.stdout.write(helpText(command.value.command));
     return 0;
   }
+  if (command.value.kind === 'window') return openWindow(fileURLToPath(import.meta.url), command.value.words);
   if (command.value.kind === 'test')
     return runTests(command.value, findPrograms(fileURLToPath(import.meta.url)).scriptTests);
   const output = outputTo(process.stdout, process.stderr, command.value.isJson);

@@ -117,6 +117,8 @@ export type Command =
   | ListCommand
   | TestCommand
   | ReplayCommand
+  /** `words` are the arguments for the launcher of the window. */
+  | { readonly kind: 'window'; readonly words: readonly string[] }
   | { readonly kind: 'open'; readonly file: string; readonly isJson: boolean }
   | { readonly kind: 'help'; readonly command: CommandName | null };
 
@@ -148,6 +150,7 @@ export function parseCommand(
   if ((name === 'save' || name === 'open') && words.length !== 1)
     return err(`${name} needs one file, as in kapacitor-lab ${name} workshop.kaplab`);
   if (name === 'open') return ok({ kind: name, file: words[0] ?? '', isJson: values.has('json') });
+  if (name === 'window') return windowCommand(own);
   if (name === 'list') return listCommand(own);
   if (name === 'test') return testCommand(own);
   if (name === 'copy') return copyCommand(own);
@@ -205,6 +208,12 @@ function rolloutCommand({ values, words }: Flags): Result<Command, string> {
 }
 
 const isLabName = (name: string): boolean => /^\w[\w.-]*$/.test(name);
+
+function windowCommand({ values, words }: Flags): Result<Command, string> {
+  const surplus = words.find((word, index) => index > 0 || !/\.kapfilm$/i.test(word));
+  if (surplus !== undefined) return err(`window takes only one .kapfilm file, not ${quoted(surplus)}`);
+  return ok({ kind: 'window', words: [...words, ...[...values.keys()].map((name) => `--${name}`)] });
+}
 
 function listCommand({ values, words }: Flags): Result<Command, string> {
   const [surplus] = words;

@@ -134,12 +134,19 @@ describe('command line', () => {
     expect(parsed('fault')).toMatchObject({ error: expect.stringMatching(/^specify a fault; choose from crash, /) });
   });
 
+  test('window passes a film and its options to the launcher, and nothing else', () => {
+    expect(parsed('window -no-open a.kapfilm --browser')).toMatchObject({
+      value: { kind: 'window', words: ['a.kapfilm', '--no-open', '--browser'] },
+    });
+    expect(parsed('window a.txt')).toEqual({ ok: false, error: 'window takes only one .kapfilm file, not "a.txt"' });
+  });
+
   test('help lists the commands, and explains one with its options', () => {
     expect([parsed(''), parsed('help'), parsed('up --help'), parsed('help fault')]).toMatchObject(
       [null, null, 'up', 'fault'].map((command) => ({ value: { kind: 'help', command } })),
     );
     expect(helpText(null)).toMatch(/\n  import --from URL +Copy tasks, templates and topic handlers/);
-    expect(helpText('fault')).toMatch(/^usage: kapacitor-lab fault KIND … \[options\]\n/);
+    expect(helpText('fault')).toMatch(/^Usage: kapacitor-lab fault KIND … \[options\]\n/);
     expect(helpText('fault')).toContain('\n  delay A B MS [--jitter MS] [--one-way]');
     expect(helpText('import')).toContain('\n  --replace ');
   });

@@ -1,11 +1,14 @@
 /** Defines the commands of `kapacitor-lab`, their options, and the help text. Has no side effects. */
+import {
+  commandHelpText,
+  type CommandHelp,
+  type OptionHelp,
+  type ProgramHelp,
+} from '../../member/base/command-help.ts';
+import { completionCommand } from '../../member/base/completion.ts';
 import { table } from './human.ts';
 
-interface Option {
-  /** The placeholder for the option's value in the help text. Null for a boolean flag. */
-  readonly value: string | null;
-  readonly text: string;
-}
+type Option = Omit<OptionHelp, 'name'>;
 
 const option = (value: string | null, text: string): Option => ({ value, text });
 
@@ -37,16 +40,16 @@ export const options: Readonly<Record<string, Option>> = {
   pause: option('TIME', 'how long each member must stay healthy before the next one is changed (60s)'),
   task: option('TASK', 'the task to replay the recording into'),
   compare: option('FILE', 'another version of the script: shows which alerts are gained, lost or moved'),
+  browser: option(null, 'use the browser, even if a desktop window is possible'),
+  'no-open': option(null, 'in the browser, only print the link'),
   lab: option('NAME', 'the lab with this name, see kapacitor-lab list (default: the lab used last)'),
   dir: option('DIR', 'a lab in any other folder'),
   json: option(null, 'print one JSON object per line'),
 };
 
-export interface CommandUsage {
-  readonly words: string;
-  readonly text: string;
+interface CommandUsage extends Omit<CommandHelp, 'options'> {
+  /** Keys of `options`. */
   readonly options: readonly string[];
-  readonly more?: readonly string[];
 }
 
 /** Syntax of `fault`: the arguments for each kind, how many are allowed, and what the fault does. */
@@ -72,6 +75,12 @@ export const faultForms: Readonly<
 };
 
 export const commands = {
+  window: {
+    words: '[FILM]',
+    text: 'Open the window, or a saved film in it.',
+    options: ['browser', 'no-open'],
+    more: ['The first start downloads Electron. Without a display or a network, the window opens in your browser.'],
+  },
   up: {
     words: '[NAME]',
     text: 'Start a lab. Ctrl C stops it.',
@@ -102,6 +111,7 @@ export const commands = {
     words: 'KIND …',
     text: 'Crash a member, cut a link, or cause other faults.',
     options: ['one-way', 'jitter', 'lab', 'dir', 'json'],
+    choices: Object.keys(faultForms),
     more: Object.entries(faultForms).map(([kind, { words, text }]) => `${`${kind} ${words}`.padEnd(40)}  ${text}`),
   },
   data: {
@@ -143,6 +153,7 @@ export const commands = {
   },
   inbox: {
     words: 'on|off|empty|restore',
+    choices: ['on', 'off', 'empty', 'restore'],
     text: 'Choose whether alerts that would leave this computer go to the lab inbox instead.',
     options: ['lab', 'dir', 'json'],
     more: [
@@ -221,35 +232,40 @@ export function isCommand(word: string): word is CommandName {
   return Object.hasOwn(commands, word);
 }
 
+function helpFor({ options: names, ...command }: CommandUsage): CommandHelp {
+  return { ...command, options: names.map((name) => ({ name, value: null, text: '', ...options[name] })) };
+}
+
+export const labHelp: ProgramHelp = {
+  name: 'kapacitor-lab',
+  dashes: '--',
+  options: [],
+  commands: {
+    ...Object.fromEntries(Object.entries(commands).map(([name, command]) => [name, helpFor(command)])),
+    completion: {
+      ...completionCommand('kapacitor-lab'),
+      text: 'Print a script that makes Tab complete commands and options.',
+    },
+    help: { words: 'COMMAND', text: 'Explain a command and its options.' },
+  },
+};
+
 /** The help text for one command, or for all commands. */
 export function helpText(name: CommandName | null): string {
-  if (name !== null) return commandHelp(name, commands[name]);
-  const rows = Object.entries(commands).map(([command, { words, text }]) => [`  ${command} ${words}`, text]);
+  if (name !== null) {
+    const command = helpFor(commands[name]);
+    return commandHelpText(labHelp, name, { ...command, words: `${command.words} [options]`.trimStart() });
+  }
+  const rows = Object.entries(labHelp.commands).map(([command, { words, text }]) => [`  ${command} ${words}`, text]);
   return [
     'Runs a cluster of Kapacitor members on this computer, and breaks it on purpose.',
     '',
-    'usage: kapacitor-lab COMMAND [options]',
+    'Usage: kapacitor-lab COMMAND [options]',
     '',
-    table([...rows, ['  help COMMAND', 'Explain a command and its options.']]),
+    table([...rows, ['  --version', 'Print the version.']]),
     '',
     'Labs are kept in ~/.kapacitor-lab, or in the folder that KAPACITOR_LAB_HOME names.',
     'Commands use the lab that was used last. Choose another one with --lab NAME, or a lab in any other folder with --dir DIR.',
-    '',
-  ].join('\n');
-}
-
-function commandHelp(name: string, { words, text, options: names, more = [] }: CommandUsage): string {
-  const rows = names.map((option) => {
-    const { value, text: meaning } = options[option] ?? { value: null, text: '' };
-    return [`  --${option}${value === null ? '' : ` ${value}`}`, meaning];
-  });
-  return [
-    `usage: kapacitor-lab ${[name, words, '[options]'].filter((part) => part !== '').join(' ')}`,
-    '',
-    text,
-    ...(more.length === 0 ? [] : ['', ...more.map((line) => `  ${line}`)]),
-    '',
-    table(rows),
     '',
   ].join('\n');
 }

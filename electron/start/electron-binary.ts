@@ -3,11 +3,13 @@
  * own installer.
  */
 import { fork } from 'node:child_process';
-import { cpSync, existsSync, mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { accessSync, constants, cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { errorText } from '../../member/base/error-text.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
+import { labHome } from '../lab/folder/lab-files.ts';
+import { rename } from '../lab/folder/rename.ts';
 import type { Arrived } from './run-installer.ts';
 
 export const fileInDistribution =
@@ -29,11 +31,30 @@ export async function electronBinary(entry: string, output: NodeJS.WriteStream):
   } catch {
     return err('the npm package "electron" is not installed');
   }
-  if (!isInstalled(folder)) {
-    const problem = await install(folder, join(dirname(entry), 'run-installer.js'), output);
+  const place = isInstalled(folder) || isWritable(dirname(folder)) ? folder : ownFolder(folder);
+  if (!isInstalled(place)) {
+    const problem = await install(folder, place, join(dirname(entry), 'run-installer.js'), output);
     if (problem !== null) return err(`Electron could not be downloaded (${problem}); the next start tries again`);
   }
-  return ok(join(folder, 'dist', fileInDistribution));
+  return ok(join(place, 'dist', fileInDistribution));
+}
+
+function isWritable(folder: string): boolean {
+  try {
+    accessSync(folder, constants.W_OK);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** After `sudo npm install -g`, the package belongs to root. Each user then keeps the binary beside their labs. */
+function ownFolder(electronPackage: string): string {
+  return join(labHome(), '.electron', versionOf(electronPackage));
+}
+
+function versionOf(electronPackage: string): string {
+  return (JSON.parse(readFileSync(join(electronPackage, 'package.json'), 'utf8')) as { version: string }).version;
 }
 
 /** The installer writes `path.txt` last: without it, `dist` may be incomplete. */
@@ -42,21 +63,26 @@ function isInstalled(folder: string): boolean {
 }
 
 /**
- * Runs the installer in a copy of the `electron` package, and moves the result into the original only when it is
- * complete. This prevents partial installs and makes concurrent launches safe. Returns the error, or null on success.
+ * Runs the installer in a copy of the `electron` package, and moves the result to `place` only when it is complete.
+ * This prevents partial installs and makes concurrent launches safe. Returns the error, or null on success.
  */
-async function install(folder: string, runner: string, output: NodeJS.WriteStream): Promise<string | null> {
+async function install(
+  folder: string,
+  place: string,
+  runner: string,
+  output: NodeJS.WriteStream,
+): Promise<string | null> {
   let copy: string | null = null;
   try {
-    // Create the temporary copy next to the `electron` package, so that the installer finds the same dependencies and
-    // its output can be moved into place with a simple rename.
-    copy = mkdtempSync(join(dirname(folder), '.electron-'));
+    mkdirSync(place, { recursive: true, mode: 0o700 });
+    // The copy is on the same file system as `place`, so that a rename can move its output there.
+    copy = mkdtempSync(join(dirname(place), '.electron-'));
     cpSync(folder, copy, { recursive: true, filter: (path) => path !== join(folder, 'dist') });
-    const problem = await runInstaller(join(copy, 'install.js'), runner, output);
-    if (problem !== null || isInstalled(folder)) return problem;
-    rmSync(join(folder, 'dist'), { recursive: true, force: true });
-    renameSync(join(copy, 'dist'), join(folder, 'dist'));
-    renameSync(join(copy, 'path.txt'), join(folder, 'path.txt'));
+    const problem = await runInstaller(copy, dirname(folder), runner, output);
+    if (problem !== null || isInstalled(place)) return problem;
+    rmSync(join(place, 'dist'), { recursive: true, force: true });
+    await rename(join(copy, 'dist'), join(place, 'dist'));
+    await rename(join(copy, 'path.txt'), join(place, 'path.txt'));
     return null;
   } catch (error) {
     return errorText(error);
@@ -65,18 +91,22 @@ async function install(folder: string, runner: string, output: NodeJS.WriteStrea
   }
 }
 
-function runInstaller(installer: string, runner: string, output: NodeJS.WriteStream): Promise<string | null> {
-  const folder = dirname(installer);
-  const { version } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as { version: string };
-  const child = fork(runner, [installer], {
+/** `modules` is the folder in which the installer finds its dependencies. */
+function runInstaller(
+  folder: string,
+  modules: string,
+  runner: string,
+  output: NodeJS.WriteStream,
+): Promise<string | null> {
+  const child = fork(runner, [join(folder, 'install.js')], {
     // Use the temporary copy of the package as the installer's temp folder, so that a partial download is deleted along
     // with that copy.
-    env: { ...process.env, TMPDIR: folder, TEMP: folder, TMP: folder, NODE_NO_WARNINGS: '1' },
+    env: { ...process.env, TMPDIR: folder, TEMP: folder, TMP: folder, NODE_PATH: modules, NODE_NO_WARNINGS: '1' },
     stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
   });
   let errors = '';
   child.stderr?.setEncoding('utf8').on('data', (text: string) => (errors += text));
-  const progress = new Progress(output, version);
+  const progress = new Progress(output, versionOf(folder));
   child.on('message', (arrived) => progress.show(arrived as Arrived));
   return new Promise((resolve) => {
     child.on('error', (error) => resolve(error.message));

@@ -2,6 +2,8 @@
  * The command-line flags of gossip-peer. They match those of memberlist-peer, its counterpart built on the real
  * memberlist library, and follow the syntax of Go's `flag` package.
  */
+import { option, optionLines, type ProgramHelp } from '../base/command-help.ts';
+import { completionCommand } from '../base/completion.ts';
 import { parseGoDuration } from '../base/duration.ts';
 import { parseGoBool } from '../base/go-bool.ts';
 import { err, ok, type Result } from '../base/result.ts';
@@ -70,10 +72,14 @@ const flagTable: readonly (readonly [name: string, kind: FlagKind, help: string]
   ['dead-node-reclaim', 'duration', 'time after which a dead name may move to another address'],
 ];
 
-export const gossipPeerUsage = [
-  'usage: gossip-peer -name NAME [flags]',
-  ...flagTable.map(([name, kind, help]) => `  -${name}${kind === 'boolean' ? '' : ` ${kind}`}\n    \t${help}`),
-].join('\n');
+export const gossipPeerHelp: ProgramHelp = {
+  name: 'gossip-peer',
+  dashes: '-',
+  options: flagTable.map(([name, kind, help]) => option(name, kind === 'boolean' ? null : kind.toUpperCase(), help)),
+  commands: { completion: completionCommand('gossip-peer') },
+};
+
+export const gossipPeerUsage = `usage: gossip-peer -name NAME [flags]\n${optionLines(gossipPeerHelp, gossipPeerHelp.options)}`;
 
 const maxCount = 2 ** 31 - 1;
 

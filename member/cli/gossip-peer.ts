@@ -6,6 +6,8 @@
  */
 import { randomBytes } from 'node:crypto';
 import { createInterface } from 'node:readline';
+import { asksForHelp } from '../base/command-help.ts';
+import { standardAnswer } from '../base/standard-answer.ts';
 import { parseGoDuration } from '../base/duration.ts';
 import type { GossipObservation } from '../base/observation.ts';
 import { ownOf } from '../base/own-members.ts';
@@ -20,7 +22,13 @@ import { limits } from '../gossip/settings.ts';
 import { versionBytes } from '../gossip/versions.ts';
 import { openGossipSockets, type GossipSockets } from '../shell/gossip/gossip-sockets.ts';
 import { nodeAesGcm } from '../shell/gossip/node-aes-gcm.ts';
-import { gossipPeerUsage, parseGossipPeerFlags, splitList, type GossipPeerFlags } from './gossip-peer-flags.ts';
+import {
+  gossipPeerHelp,
+  gossipPeerUsage,
+  parseGossipPeerFlags,
+  splitList,
+  type GossipPeerFlags,
+} from './gossip-peer-flags.ts';
 import { healthyLink } from '../api/link-settings.ts';
 
 const defaultWaitMs = 5_000;
@@ -352,7 +360,11 @@ class GossipPeer {
 
 async function main(): Promise<void> {
   process.stdout.on('error', () => process.exit(1));
-  const flags = parseGossipPeerFlags(process.argv.slice(2));
+  const args = process.argv.slice(2);
+  const answer = standardAnswer(gossipPeerHelp, args, process.env);
+  if (answer?.ok === true) return void process.stdout.write(answer.value);
+  if (asksForHelp(args, gossipPeerHelp.options)) return void process.stderr.write(`${gossipPeerUsage}\n`);
+  const flags = answer ?? parseGossipPeerFlags(args);
   if (!flags.ok) {
     process.stderr.write(`${flags.error}\n${gossipPeerUsage}\n`);
     process.exitCode = 2;

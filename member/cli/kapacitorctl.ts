@@ -4,15 +4,6 @@
  * output of `member list` matches Kapacitor Enterprise's layout exactly, including spaces.
  */
 import { main } from './client/program.ts';
-import { exit } from './client/failure.ts';
-import { keyCommand } from './key-command.ts';
-import { memberCommand } from './member-command.ts';
+import { kapacitorctl } from './kapacitorctl-program.ts';
 
-void main({
-  name: 'kapacitorctl',
-  summary: 'Usage: kapacitorctl [command] [subcommand] [args] [-url URL] [-skipVerify]',
-  commands: { member: memberCommand, key: keyCommand },
-  exitCodeOf: () => exit.noCommand,
-  optionsAnywhere: true,
-  userAgent: 'KapacitorCtl',
-});
+void main(kapacitorctl);

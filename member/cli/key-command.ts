@@ -2,13 +2,13 @@ import type { Command } from './client/context.ts';
 import { badArguments } from './client/failure.ts';
 
 export const keyCommand: Command = {
-  usage: 'key rotate',
-  help: [
-    'Replaces the keys that secure calls and gossip between members.',
-    '',
-    '  key rotate    Creates new keys and sends them to all members. The cluster keeps working meanwhile. The old keys',
-    '                are accepted until every member uses the new ones. First remove members you do not know.',
-  ].join('\n'),
+  words: 'rotate',
+  text: 'Replaces the keys that secure calls and gossip between members.',
+  more: [
+    'key rotate    Creates new keys and sends them to all members. The cluster keeps working meanwhile. The old keys',
+    '              are accepted until every member uses the new ones. First remove members you do not know.',
+  ],
+  choices: ['rotate'],
   async run(context, args) {
     if (args.length !== 1 || args[0] !== 'rotate')
       throw badArguments(`unknown subcommand ${JSON.stringify(args.join(' '))}: it must be rotate`);

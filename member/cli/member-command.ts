@@ -4,15 +4,15 @@ import { fitted, table } from './client/format.ts';
 import { numberOf, objectsOf, textOf, textsOf, type JsonObject } from './client/shape.ts';
 
 export const memberCommand: Command = {
-  usage: 'member list | member add RPC-ADDRESS | member remove MEMBER-ID',
-  help: [
-    'Lists, adds and removes members of the cluster.',
-    '',
-    '  member list                 State, cluster ID, local member ID and every member as the called member sees them.',
-    "  member add RPC-ADDRESS      Adds the member at that RPC address (host:9091) to the called member's cluster.",
-    '  member remove MEMBER-ID     Removes it; it becomes uninitialized, with a new cluster ID, and keeps its tasks.',
-    '                              Before it goes, it sends the alerts it has queued, for up to 10 s.',
-  ].join('\n'),
+  words: 'list | add RPC-ADDRESS | remove MEMBER-ID',
+  text: 'Lists, adds and removes members of the cluster.',
+  more: [
+    'member list                 State, cluster ID, local member ID and every member as the called member sees them.',
+    "member add RPC-ADDRESS      Adds the member at that RPC address (host:9091) to the called member's cluster.",
+    'member remove MEMBER-ID     Removes it; it becomes uninitialized, with a new cluster ID, and keeps its tasks.',
+    '                            Before it goes, it sends the alerts it has queued, for up to 10 s.',
+  ],
+  choices: ['list', 'add', 'remove'],
   async run(context, args) {
     const [subcommand, operand, ...surplus] = args;
     if (surplus.length > 0) throw badArguments(`too many arguments: ${surplus.join(' ')}`);

@@ -1,3 +1,4 @@
+import type { CommandHelp } from '../../base/command-help.ts';
 import type { Connection } from './connection.ts';
 
 /** What the program passes to each command. */
@@ -9,9 +10,6 @@ export interface CommandContext {
   readonly interrupted: AbortSignal;
 }
 
-export interface Command {
-  /** First line of the help text: the arguments and flags. */
-  readonly usage: string;
-  readonly help: string;
+export interface Command extends CommandHelp {
   run(context: CommandContext, args: readonly string[]): Promise<void>;
 }

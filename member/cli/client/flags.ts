@@ -2,11 +2,17 @@
  * Go-style flags: `-name value` or `-name=value`, with one or two dashes. A boolean needs no value but accepts
  * `=false`. Parsing stops at the first argument that is not a flag, unless `interleaved` allows flags anywhere.
  */
+import type { OptionHelp } from '../../base/command-help.ts';
 import { parseGoBool } from '../../base/go-bool.ts';
 import { badArguments, failed } from './failure.ts';
 
 export type FlagKind = 'text' | 'texts' | 'bool';
 export type FlagSpec = Readonly<Record<string, FlagKind>>;
+
+/** The flags that a help table describes. */
+export function flagsOf(options: readonly OptionHelp[]): FlagSpec {
+  return Object.fromEntries(options.map(({ name, value }) => [name, value === null ? 'bool' : 'text']));
+}
 
 export interface ParsedFlags {
   /** The value of each text flag. If a flag is given more than once, the last value wins. */

@@ -2,13 +2,25 @@
  * Shared by both command-line programs: common options, environment variables, help, exit codes, and one-line error
  * messages.
  */
+import {
+  asksForHelp,
+  commandHelpText,
+  commandLines,
+  helpCommand,
+  option,
+  optionLines,
+  versionOption,
+  type ProgramHelp,
+} from '../../base/command-help.ts';
+import { completionCommand } from '../../base/completion.ts';
 import { errorText } from '../../base/error-text.ts';
 import { ownOf } from '../../base/own-members.ts';
+import { standardAnswer } from '../../base/standard-answer.ts';
 import { Connection } from './connection.ts';
 import type { Command } from './context.ts';
 import { endWhenCutOff } from './cut-off.ts';
-import { exit, Failure } from './failure.ts';
-import { parseBool, parseFlags } from './flags.ts';
+import { badArguments, exit, Failure } from './failure.ts';
+import { flagsOf, parseBool, parseFlags } from './flags.ts';
 
 export interface Program {
   readonly name: string;
@@ -24,7 +36,22 @@ export interface Program {
   readonly userAgent: string;
 }
 
-const clientFlags = { url: 'text', skipVerify: 'bool' } as const;
+const clientOptions = [
+  option('url', 'URL', 'URL of the member (http or https); default: KAPACITOR_URL, then http://localhost:9092'),
+  option('skipVerify', null, 'do not verify the certificate of an https URL; default: KAPACITOR_UNSAFE_SSL'),
+];
+
+export function helpOf({ name, commands, optionsAnywhere }: Program): ProgramHelp {
+  const own = Object.entries(commands).map(([word, { run: _, options = [], ...help }]) => {
+    return [word, { ...help, options: optionsAnywhere ? [...options, ...clientOptions] : options }] as const;
+  });
+  return {
+    name,
+    dashes: '-',
+    options: clientOptions,
+    commands: { ...Object.fromEntries(own), completion: completionCommand(name), help: helpCommand },
+  };
+}
 
 /** Runs one command line and exits with its exit code. */
 export async function main(program: Program): Promise<void> {
@@ -39,16 +66,19 @@ export async function main(program: Program): Promise<void> {
 }
 
 async function run(program: Program, args: readonly string[]): Promise<void> {
-  if (/^--?h(elp)?$/.test(args[0] ?? '')) {
-    process.stderr.write(`${usage(program)}\n`);
-    return;
-  }
-  const flags = parseFlags(args, clientFlags, { interleaved: program.optionsAnywhere });
+  const table = helpOf(program);
+  const answer = standardAnswer(table, args, process.env);
+  if (answer?.ok === false) throw badArguments(answer.error);
+  if (answer !== null) return void process.stdout.write(answer.value);
+  const named = args.find((word) => Object.hasOwn(table.commands, word));
+  if (asksForHelp(args, [...clientOptions, ...(table.commands[named ?? '']?.options ?? [])]))
+    return named === undefined ? void process.stderr.write(`${usage(program)}\n`) : help(program, [named]);
+  const flags = parseFlags(args, flagsOf(clientOptions), { interleaved: program.optionsAnywhere });
   const skipVerify = flags.bool.has('skipVerify') || unsafeSsl();
   const [name, ...rest] = flags.words;
   if (name === undefined) throw new Failure(exit.noCommand, usage(program));
   if (name === 'help') return help(program, rest);
-  const command = commandNamed(program, name);
+  const command = commandNamed(program, program.commands, name);
   const connection = new Connection({
     url: memberUrl(flags.text.get('url'), process.env),
     skipVerify,
@@ -59,8 +89,8 @@ async function run(program: Program, args: readonly string[]): Promise<void> {
   await command.run({ connection, out: (text) => process.stdout.write(text), interrupted: interrupt.signal }, rest);
 }
 
-function commandNamed(program: Program, name: string): Command {
-  const command = ownOf(program.commands, name);
+function commandNamed<T>(program: Program, commands: Readonly<Record<string, T>>, name: string): T {
+  const command = ownOf(commands, name);
   if (command === undefined)
     throw new Failure(exit.noCommand, `unknown command ${JSON.stringify(name)}\n${usage(program)}`);
   return command;
@@ -103,24 +133,11 @@ function unsafeSsl(): boolean {
 function help(program: Program, words: readonly string[]): void {
   const [name, ...more] = words;
   if (name === undefined || more.length > 0) throw new Failure(exit.noCommand, usage(program));
-  const command = name === 'help' ? undefined : commandNamed(program, name);
-  const text = command === undefined ? 'help [command]' : `${command.usage}\n\n${command.help}`;
-  process.stderr.write(`Usage: ${program.name} ${text}\n`);
+  const table = helpOf(program);
+  process.stderr.write(commandHelpText(table, name, commandNamed(program, table.commands, name)));
 }
 
 function usage(program: Program): string {
-  const width = Math.max(...Object.keys(program.commands).map((name) => name.length)) + 2;
-  const lines = Object.entries(program.commands).map(
-    ([name, { help }]) => `  ${name.padEnd(width)}${help.split('\n')[0]}`,
-  );
-  return [
-    program.summary,
-    '',
-    ...lines,
-    `  ${'help'.padEnd(width)}Shows help for a command.`,
-    '',
-    'Options:',
-    '  -url URL      URL of the member (http or https); default: KAPACITOR_URL, then http://localhost:9092',
-    '  -skipVerify   do not verify the certificate of an https URL; default: KAPACITOR_UNSAFE_SSL',
-  ].join('\n');
+  const table = helpOf(program);
+  return `${program.summary}\n\n${commandLines(table)}\n\nOptions:\n${optionLines(table, [...table.options, versionOption])}`;
 }

@@ -1,33 +1,30 @@
+import { option } from '../../base/command-help.ts';
 import { errorText } from '../../base/error-text.ts';
 import { isObject } from '../../base/shape.ts';
 import type { Command, CommandContext } from '../client/context.ts';
 import { badArguments, failed } from '../client/failure.ts';
-import { parseFlags, type ParsedFlags } from '../client/flags.ts';
+import { flagsOf, parseFlags, type ParsedFlags } from '../client/flags.ts';
 import { objectOf, selfOf, textOf, type JsonObject } from '../client/shape.ts';
 import { readObjectFile, readTextFile } from './files.ts';
 
-const taskFlags = {
-  tick: 'text',
-  type: 'text',
-  dbrp: 'texts',
-  template: 'text',
-  vars: 'text',
-  file: 'text',
-  'no-reload': 'bool',
-} as const;
+const scriptOptions = [
+  option('tick', 'FILE', 'the TICKscript'),
+  option('type', 'stream|batch', 'the type, if the script does not show it'),
+];
+const taskOptions = [
+  ...scriptOptions,
+  option('dbrp', 'DB.RP', 'database and retention policy to read; may be repeated. Quotes allow dots: "my.db"."rp"'),
+  option('template', 'ID', 'create the task from a template instead of a script'),
+  option('vars', 'FILE', "the template's variables, as JSON"),
+  option('file', 'FILE', 'a .json or .yaml task file with id, template-id, dbrps and vars; other flags are ignored'),
+  option('no-reload', null, 'do not restart an enabled task; the change takes effect at its next start'),
+];
+const taskFlags = { ...flagsOf(taskOptions), dbrp: 'texts' } as const;
 
 export const define: Command = {
-  usage:
-    'define ID [-tick FILE] [-type stream|batch] [-dbrp DB.RP]... [-template ID] [-vars FILE] [-file FILE] [-no-reload]',
-  help: [
-    'Creates or updates a task.',
-    '',
-    '  -tick FILE      TICKscript of the task.',
-    '  -dbrp DB.RP     Database and retention policy the task reads; repeat for several. Quotes allow dots: "my.db"."rp".',
-    '  -template ID    Creates the task from a template instead of a script; -vars FILE gives its variables as JSON.',
-    '  -file FILE      A .json or .yaml task file with id, template-id, dbrps and vars; other flags are ignored.',
-    '  -no-reload      Does not restart an enabled task; the change takes effect at its next start.',
-  ].join('\n'),
+  words: 'ID [flags]',
+  text: 'Creates or updates a task.',
+  options: taskOptions,
   async run(context, args) {
     const [id, ...rest] = args;
     if (id === undefined || id.startsWith('-')) throw badArguments('no task ID given: it must come right after define');
@@ -109,13 +106,14 @@ async function find(context: CommandContext, path: string): Promise<JsonObject |
 }
 
 export const defineTemplate: Command = {
-  usage: 'define-template ID -tick FILE [-type stream|batch]',
-  help: 'Creates or updates a template. Its tasks are updated immediately.',
+  words: 'ID -tick FILE [flags]',
+  text: 'Creates or updates a template. Its tasks are updated immediately.',
+  options: scriptOptions,
   async run(context, args) {
     const [id, ...rest] = args;
     if (id === undefined || id.startsWith('-'))
       throw badArguments('no template ID given: it must come right after define-template');
-    const wanted = fromFlags(parseFlags(rest, { tick: 'text', type: 'text' }));
+    const wanted = fromFlags(parseFlags(rest, flagsOf(scriptOptions)));
     const existing = await find(context, `/templates/${encodeURIComponent(id)}`);
     if (existing === null) await context.connection.json('POST', '/templates', { json: { id, ...wanted } });
     else await context.connection.json('PATCH', selfOf(existing), { json: wanted });
@@ -123,8 +121,8 @@ export const defineTemplate: Command = {
 };
 
 export const defineTopicHandler: Command = {
-  usage: 'define-topic-handler FILE',
-  help: 'Creates or replaces a handler of a topic from a .json or .yaml file with topic, id, kind, options and match.',
+  words: 'FILE',
+  text: 'Creates or replaces a handler of a topic from a .json or .yaml file with topic, id, kind, options and match.',
   async run(context, args) {
     const [path, ...surplus] = args;
     if (path === undefined) throw badArguments('no handler file given');

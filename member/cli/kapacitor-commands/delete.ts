@@ -18,12 +18,13 @@ const finders: Readonly<Record<string, Finder>> = {
 };
 
 export const deleteCommand: Command = {
-  usage: 'delete KIND PATTERN...',
-  help: [
-    'Deletes what matches the patterns.',
-    '',
-    `KIND: ${Object.keys(finders).join(', ')}. For topic-handlers, the topic comes first and can't be a pattern.`,
-  ].join('\n'),
+  words: 'KIND PATTERN...',
+  text: 'Deletes what matches the patterns.',
+  more: [
+    `KIND: ${Object.keys(finders).join(', ')}.`,
+    "For topic-handlers, the topic comes first and can't be a pattern.",
+  ],
+  choices: Object.keys(finders),
   async run(context, args) {
     const [kind, ...patterns] = args;
     if (kind === undefined) throw badArguments(`no kind given: it must be one of ${Object.keys(finders).join(', ')}`);

@@ -75,8 +75,10 @@ const kinds: Readonly<Record<string, Lister>> = {
 };
 
 export const list: Command = {
-  usage: 'list KIND [PATTERN]...',
-  help: `Lists what matches the patterns. KIND: ${Object.keys(kinds).join(', ')}. For topic-handlers, the first pattern selects topics.`,
+  words: 'KIND [PATTERN]...',
+  text: 'Lists what matches the patterns.',
+  more: [`KIND: ${Object.keys(kinds).join(', ')}.`, 'For topic-handlers, the first pattern selects topics.'],
+  choices: Object.keys(kinds),
   async run(context, args) {
     const [kind, ...patterns] = args;
     if (kind === undefined) throw badArguments(`no kind given: it must be one of ${Object.keys(kinds).join(', ')}`);

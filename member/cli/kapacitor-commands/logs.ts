@@ -26,8 +26,8 @@ async function follow(context: CommandContext, filters: readonly string[], task:
 }
 
 export const watch: Command = {
-  usage: 'watch TASK [KEY=VALUE]...',
-  help: 'Follows the log of a task. Shows only lines that match every key=value.',
+  words: 'TASK [KEY=VALUE]...',
+  text: 'Follows the log of a task. Shows only lines that match every key=value.',
   async run(context, args) {
     const [task, ...filters] = args;
     if (task === undefined) throw failed('no task ID given');
@@ -36,7 +36,7 @@ export const watch: Command = {
 };
 
 export const logs: Command = {
-  usage: 'logs [KEY=VALUE]...',
-  help: 'Follows the log of the member. lvl=info+ shows that level and above.',
+  words: '[KEY=VALUE]...',
+  text: 'Follows the log of the member. lvl=info+ shows that level and above.',
   run: (context, args) => follow(context, args, null),
 };

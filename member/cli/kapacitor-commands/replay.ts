@@ -1,39 +1,39 @@
+import { option } from '../../base/command-help.ts';
 import type { Command, CommandContext } from '../client/context.ts';
 import { badArguments, failed } from '../client/failure.ts';
-import { parseFlags, requiredFlag, type ParsedFlags } from '../client/flags.ts';
+import { flagsOf, parseFlags, requiredFlag, type ParsedFlags } from '../client/flags.ts';
 import type { JsonObject } from '../client/shape.ts';
-import { rangeFlags, rangeOf, startWork } from './work.ts';
+import { noWaitOption, queryOptions, rangeFlags, rangeOf, rangeOptions, startWork } from './work.ts';
 
-const shared = {
-  'real-clock': 'bool',
-  'rec-time': 'bool',
-  'no-wait': 'bool',
-  'replay-id': 'text',
-  task: 'text',
-} as const;
+const sharedOptions = [
+  option('task', 'ID', 'the task to play the data into'),
+  option('real-clock', null, 'replay at the recorded pace (default: as fast as possible)'),
+  option('rec-time', null, 'keep the recorded times (default: shift them so that the first point is now)'),
+  option('replay-id', 'ID', 'the ID for the replay'),
+  noWaitOption,
+];
+const shared = flagsOf(sharedOptions);
+const replayOptions = [option('recording', 'ID', 'the recording to play'), ...sharedOptions];
 
 export const replay: Command = {
-  usage: 'replay -recording ID -task ID [-real-clock] [-rec-time] [-no-wait] [-replay-id ID]',
-  help: [
-    'Plays a recording into a private copy of a task, and prints the ID of the replay.',
-    '',
-    '  -real-clock   replay at the recorded pace (default: as fast as possible)',
-    '  -rec-time     keep the recorded times (default: shift them so that the first point is now)',
-  ].join('\n'),
+  words: '-recording ID -task ID [flags]',
+  text: 'Plays a recording into a private copy of a task, and prints the ID of the replay.',
+  options: replayOptions,
   async run(context, args) {
-    const flags = parseFlags(args, { ...shared, recording: 'text' });
+    const flags = parseFlags(args, flagsOf(replayOptions));
     await startWork(context, '/replays', flags, { ...common(flags), recording: requiredFlag(flags, 'recording') });
   },
 };
 
 export const replayLive: Command = {
-  usage: 'replay-live batch|query FLAGS',
-  help: [
-    'Plays data straight from InfluxDB into a private copy of a task, without a recording.',
-    '',
-    "  replay-live batch -task ID -start T|-past D [-stop T]   the task's queries for a time range",
-    '  replay-live query -task ID -query Q [-cluster NAME]     the result of one query',
-  ].join('\n'),
+  words: 'batch|query FLAGS',
+  text: 'Plays data straight from InfluxDB into a private copy of a task, without a recording.',
+  more: [
+    "replay-live batch -task ID -start T|-past D [-stop T]   the task's queries for a time range",
+    'replay-live query -task ID -query Q [-cluster NAME]     the result of one query',
+  ],
+  options: [...sharedOptions, ...rangeOptions, ...queryOptions],
+  choices: ['batch', 'query'],
   async run(context, args) {
     const [kind, ...rest] = args;
     if (kind === undefined) throw badArguments('no kind given: it must be batch or query');
@@ -49,7 +49,7 @@ async function batch(context: CommandContext, args: readonly string[]): Promise<
 }
 
 async function query(context: CommandContext, args: readonly string[]): Promise<void> {
-  const flags = parseFlags(args, { ...shared, query: 'text', cluster: 'text' });
+  const flags = parseFlags(args, { ...shared, ...flagsOf(queryOptions) });
   const body = { ...common(flags), query: requiredFlag(flags, 'query'), cluster: flags.text.get('cluster') };
   await startWork(context, '/replays/query', flags, body);
 }

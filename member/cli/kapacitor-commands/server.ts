@@ -8,8 +8,9 @@ import { numberOf, objectOf, selfOf, textOf, textsOf, type JsonObject } from '..
 import { servicesOf } from './pages.ts';
 
 export const level: Command = {
-  usage: 'level debug|info|error',
-  help: 'Sets the log level of the member.',
+  words: 'debug|info|error',
+  text: 'Sets the log level of the member.',
+  choices: ['debug', 'info', 'error'],
   async run(context, args) {
     const [word] = args;
     if (word === undefined) throw badArguments('no level given: it must be debug, info or error');
@@ -18,8 +19,9 @@ export const level: Command = {
 };
 
 export const stats: Command = {
-  usage: 'stats general|ingress',
-  help: "Prints the member's statistics: general ones, or points received per database and measurement.",
+  words: 'general|ingress',
+  text: "Prints the member's statistics: general ones, or points received per database and measurement.",
+  choices: ['general', 'ingress'],
   async run(context, args) {
     const [kind] = args;
     if (kind === undefined) throw failed('no kind given: it must be general or ingress');
@@ -56,8 +58,8 @@ function ingress(vars: JsonObject): string {
 }
 
 export const vars: Command = {
-  usage: 'vars',
-  help: 'Prints the debug variables of the member as JSON.',
+  words: '',
+  text: 'Prints the debug variables of the member as JSON.',
   async run(context) {
     const reply = await context.connection.call({ method: 'GET', path: '/kapacitor/v1/debug/vars' });
     refuse(reply);
@@ -66,8 +68,8 @@ export const vars: Command = {
 };
 
 export const backup: Command = {
-  usage: 'backup FILE',
-  help: "Writes a consistent copy of the member's store to a file.",
+  words: 'FILE',
+  text: "Writes a consistent copy of the member's store to a file.",
   async run(context, args) {
     const [path] = args;
     if (path === undefined) throw failed('no file given');
@@ -86,8 +88,8 @@ export const backup: Command = {
 };
 
 export const serviceTests: Command = {
-  usage: 'service-tests NAME...',
-  help: 'Tests services with their default options; names may be patterns.',
+  words: 'NAME...',
+  text: 'Tests services with their default options; names may be patterns.',
   async run(context, args) {
     if (args.length === 0) throw failed('no service given');
     const widths = [20, 10];

@@ -1,3 +1,4 @@
+import { option } from '../../base/command-help.ts';
 import { formatGoDuration } from '../../base/duration.ts';
 import type { Command } from '../client/context.ts';
 import { badArguments } from '../client/failure.ts';
@@ -7,8 +8,9 @@ import { numberOf, objectOf, objectsOf, textOf, textsOf, type JsonObject } from 
 import { handlersOf } from './pages.ts';
 
 export const show: Command = {
-  usage: 'show [-replay REPLAY-ID] ID',
-  help: 'Prints a task: its state, script, variables and graph.\n\n  -replay ID   the task as it runs inside that replay',
+  words: '[-replay REPLAY-ID] ID',
+  text: 'Prints a task: its state, script, variables and graph.',
+  options: [option('replay', 'REPLAY-ID', 'the task as it runs inside that replay')],
   async run(context, args) {
     const flags = parseFlags(args, { replay: 'text' });
     const id = onlyWord(flags.words, 'task ID');
@@ -68,8 +70,8 @@ function varText(variable: JsonObject): string {
 }
 
 export const showTemplate: Command = {
-  usage: 'show-template ID',
-  help: 'Prints a template: its script, variables with defaults and descriptions, and graph.',
+  words: 'ID',
+  text: 'Prints a template: its script, variables with defaults and descriptions, and graph.',
   async run(context, args) {
     const id = onlyWord(args, 'template ID');
     const template = await context.connection.json('GET', `/templates/${encodeURIComponent(id)}`);
@@ -94,8 +96,8 @@ export const showTemplate: Command = {
 };
 
 export const showTopicHandler: Command = {
-  usage: 'show-topic-handler TOPIC ID',
-  help: 'Prints a topic handler.',
+  words: 'TOPIC ID',
+  text: 'Prints a topic handler.',
   async run(context, args) {
     const [topic, id, ...surplus] = args;
     if (topic === undefined || id === undefined) throw badArguments('a topic and a handler ID are required');
@@ -125,8 +127,8 @@ function sortedKeys(value: unknown): unknown {
 }
 
 export const showTopic: Command = {
-  usage: 'show-topic TOPIC',
-  help: 'Prints a topic: its level, handlers and events.',
+  words: 'TOPIC',
+  text: 'Prints a topic: its level, handlers and events.',
   async run(context, args) {
     const id = onlyWord(args, 'topic');
     const path = `/alerts/topics/${encodeURIComponent(id)}`;

@@ -7,10 +7,10 @@ import { allOf } from './pages.ts';
  * Builds the `enable`, `disable` or `reload` command, which accepts patterns and sends one PATCH per task. It is not an
  * error if no task matches.
  */
-function statusCommand(name: string, statuses: readonly ('enabled' | 'disabled')[], help: string): Command {
+function statusCommand(statuses: readonly ('enabled' | 'disabled')[], text: string): Command {
   return {
-    usage: `${name} PATTERN...`,
-    help,
+    words: 'PATTERN...',
+    text,
     async run(context, args) {
       if (args.length === 0) throw badArguments('no task ID or pattern given');
       const tasks = (await allOf(context, 'tasks', args)).map(selfOf);
@@ -21,10 +21,9 @@ function statusCommand(name: string, statuses: readonly ('enabled' | 'disabled')
   };
 }
 
-export const enable = statusCommand('enable', ['enabled'], 'Starts every task whose ID matches one of the patterns.');
-export const disable = statusCommand('disable', ['disabled'], 'Stops every task whose ID matches one of the patterns.');
+export const enable = statusCommand(['enabled'], 'Starts every task whose ID matches one of the patterns.');
+export const disable = statusCommand(['disabled'], 'Stops every task whose ID matches one of the patterns.');
 export const reload = statusCommand(
-  'reload',
   ['disabled', 'enabled'],
   'Stops, then starts every task whose ID matches one of the patterns.',
 );

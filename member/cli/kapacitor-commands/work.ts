@@ -1,7 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import { option } from '../../base/command-help.ts';
 import type { CommandContext } from '../client/context.ts';
 import { failed } from '../client/failure.ts';
-import type { ParsedFlags } from '../client/flags.ts';
+import { flagsOf, type ParsedFlags } from '../client/flags.ts';
 import { selfOf, textOf, type JsonObject } from '../client/shape.ts';
 
 const pollMs = 500;
@@ -64,7 +65,19 @@ export function influxDurationMs(text: string, flag: string): number {
   return total;
 }
 
-export const rangeFlags = { start: 'text', past: 'text', stop: 'text' } as const;
+export const rangeOptions = [
+  option('start', 'TIME', 'the start of the time range, as in 2026-11-25T14:00:00Z'),
+  option('past', 'DURATION', 'instead of -start: how far back the range begins, as in 20m'),
+  option('stop', 'TIME', 'the end of the time range (default: now)'),
+];
+export const rangeFlags = flagsOf(rangeOptions);
+
+export const queryOptions = [
+  option('query', 'QUERY', 'an InfluxQL query'),
+  option('cluster', 'NAME', 'the [[influxdb]] section to query (default: the default one)'),
+];
+
+export const noWaitOption = option('no-wait', null, 'print the ID without waiting');
 
 /** Reads `-start` or `-past` (but not both), and `-stop`, which defaults to now. */
 export function rangeOf(flags: ParsedFlags): { readonly start: string; readonly stop: string } {
