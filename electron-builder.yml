@@ -8,9 +8,18 @@ files:
   - resources/samples/**
   - resources/icons/icon-32.png
   - package.json
+  - LICENSE
+# People can read the licence without opening the archive. Each folder in dist/ has the notices of what it bundles.
+extraResources:
+  - LICENSE
+  - from: dist
+    to: notices
+    filter: ['*/NOTICES.txt']
 asarUnpack:
   - '**/*.node'
   - node_modules/lmdb/**
+  # Terminals need helper programs, which can't run from inside an archive.
+  - node_modules/@lydell/**
 npmRebuild: false
 icon: resources/icons/icon.png
 extraMetadata:
@@ -29,6 +38,7 @@ appImage:
   executableArgs: []
 mac:
   target: dmg
+  artifactName: kapacitor-lab-${version}-${arch}.${ext}
   category: public.app-category.developer-tools
 win:
   target: nsis

@@ -6,8 +6,10 @@
 //   npm run dist -- files DIR only copies the files that the app consists of, without Electron
 //
 // Building installers downloads files. To avoid this, set ELECTRON_OVERRIDE_DIST_PATH to the folder of an Electron
-// distribution on this machine. The app is then packed into a folder instead, and only electron-builder itself is
-// downloaded, once.
+// distribution on this machine. The app is then packed into a folder instead.
+//
+// The installers are signed if CSC_LINK (macOS) or WIN_CSC_LINK (Windows) names a certificate; see
+// resources/docs/desktop.md.
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
@@ -19,14 +21,14 @@ const release = join(root, 'release');
 const wanted = process.argv.slice(2);
 const makes = (part) => wanted.length === 0 || wanted.includes(part);
 
-/** On Windows, npm and npx are batch files. They need a shell, so their arguments need quotes. */
+/** On Windows, npm is a batch file. It needs a shell, so its arguments need quotes. */
 function spawn(command, args, options) {
-  const shell = process.platform === 'win32' && /^np[mx]$/.test(command);
+  const shell = process.platform === 'win32' && command === 'npm';
   return spawnSync(command, shell ? args.map((word) => `"${word}"`) : args, { cwd: root, shell, ...options });
 }
 
-function run(command, args) {
-  const { status, error } = spawn(command, args, { stdio: 'inherit' });
+function run(command, args, options = {}) {
+  const { status, error } = spawn(command, args, { stdio: 'inherit', ...options });
   if (error) console.error(`dist: ${command}: ${error.message}`);
   if (status !== 0) process.exit(status ?? 1);
 }
@@ -57,29 +59,38 @@ function makeServerArchive() {
   const name = `kapacitor-${version}-${process.platform}-${process.arch}`;
   const folder = join(release, name);
   rmSync(folder, { recursive: true, force: true });
-  // The server archive leaves out node-pty, which only a lab's terminals need.
-  const needed = packages().filter((path) => !path.includes('node-pty'));
-  const parts = ['dist/package.json', 'dist/member', 'resources/server', 'resources/monitoring', ...needed];
+  // The server archive leaves out node-pty and ws, which only a lab needs.
+  const needed = packages().filter((path) => !/node-pty|[\\/]ws$/.test(path));
+  const parts = ['LICENSE', 'dist/package.json', 'dist/member', 'resources/server', 'resources/monitoring', ...needed];
   copyParts(parts, folder, (file) => !file.endsWith('.map'));
-  run('tar', ['-czf', `${folder}.tar.gz`, '-C', release, name]);
+  // The paths are relative, because GNU tar takes the C: of a Windows path for a host name.
+  run('tar', ['-czf', `${name}.tar.gz`, name], { cwd: release });
   rmSync(folder, { recursive: true });
   console.log(`release/${name}.tar.gz: kapacitord, kapacitor and kapacitorctl for servers`);
 }
 
 function makeApp() {
-  const builder = ['--yes', '--prefer-offline', 'electron-builder@26.17.0'];
+  // CI sets a secret that is missing to an empty string, which electron-builder would take for a certificate's path.
+  for (const [name, value] of Object.entries(process.env))
+    if (value === '' && /^(WIN_)?CSC_|^APPLE_/.test(name)) delete process.env[name];
+  const builder = [join(root, 'node_modules/electron-builder/cli.js')];
   // Apple Silicon only runs signed apps. Without a certificate, the app gets an ad hoc signature.
   if (process.platform === 'darwin' && !process.env.CSC_LINK && !process.env.CSC_NAME)
     builder.push('-c.mac.identity=-', '-c.mac.hardenedRuntime=false');
   const distribution = process.env.ELECTRON_OVERRIDE_DIST_PATH;
-  if (!distribution) return run('npx', [...builder, '--publish', 'never']);
+  if (!distribution) return run(process.execPath, [...builder, '--publish', 'never']);
   if (!existsSync(distribution)) {
     console.error(`dist: ELECTRON_OVERRIDE_DIST_PATH: there is no folder ${distribution}`);
     process.exit(2);
   }
   const versionFile = join(distribution, 'version');
   const version = existsSync(versionFile) ? readFileSync(versionFile, 'utf8').trim().replace(/^v/, '') : '45.4.1';
-  return run('npx', [...builder, '--dir', `-c.electronDist=${distribution}`, `-c.electronVersion=${version}`]);
+  return run(process.execPath, [
+    ...builder,
+    '--dir',
+    `-c.electronDist=${distribution}`,
+    `-c.electronVersion=${version}`,
+  ]);
 }
 
 run(process.execPath, [join(root, '.tools/build.mjs'), '--stale']);
