@@ -1,5 +1,7 @@
 /** Runs the terminal commands from the README exactly as printed. */
 import { spawn } from 'node:child_process';
+import { symlinkSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { until } from '../member/shell/testing/until.ts';
 import { freshHome, removeHome } from './fixtures/app-host.ts';
@@ -8,8 +10,11 @@ import { readmeSection } from './fixtures/readme.ts';
 
 test('the commands in the README raise a first alert and show a failover', async () => {
   const home = freshHome();
+  // `npm install -g` makes the same link.
+  symlinkSync(join(root, 'dist/lab/kapacitor-lab.js'), join(home, 'kapacitor-lab'));
+  const env = { ...process.env, KAPACITOR_LAB_HOME: home, PATH: `${home}:${process.env['PATH']}` };
   const shell = (line: string): { output: () => string; ended: Promise<number | null>; interrupt: () => void } => {
-    const child = spawn('sh', ['-c', `exec ${line}`], { cwd: root, env: { ...process.env, KAPACITOR_LAB_HOME: home } });
+    const child = spawn('sh', ['-c', `exec ${line}`], { cwd: home, env });
     let output = '';
     for (const stream of [child.stdout, child.stderr])
       stream.setEncoding('utf8').on('data', (text) => (output += text));
@@ -19,9 +24,8 @@ test('the commands in the README raise a first alert and show a failover', async
       interrupt: () => child.kill('SIGINT'),
     };
   };
-  const [build, up, incident, scenario, ...more] = readmeSection('Your first alert, and a failover').commands;
-  // The build command is not run, because the test suite has already built the project.
-  expect([build, more]).toEqual(['npm run build', []]);
+  const [up, incident, scenario, ...more] = readmeSection('Your first alert, and a failover').commands;
+  expect(more).toEqual([]);
   const lab = shell(up ?? '');
   try {
     await until(() => lab.output().includes('\nOpen http'), 30_000, lab.output);

@@ -52,7 +52,7 @@ for (const [title, file] of [
     await lab.terminals.front('kapacitor-1');
     await lab.terminals.expectPrompt('kapacitor-1');
     let printed: readonly string[] = [];
-    for (const command of readmeSection(title, file).commands.filter((line) => !line.startsWith('node '))) {
+    for (const command of readmeSection(title, file).commands.filter((line) => !line.includes(' import '))) {
       printed = await lab.terminals.type('kapacitor-1', command);
       if (!command.startsWith('kapacitor show-topic')) expect(printed, command).toEqual([]);
     }
