@@ -42,8 +42,9 @@ const clientOptions = [
 ];
 
 export function helpOf({ name, commands, optionsAnywhere }: Program): ProgramHelp {
-  const own = Object.entries(commands).map(([word, { run: _, options = [], ...help }]) => {
-    return [word, { ...help, options: optionsAnywhere ? [...options, ...clientOptions] : options }] as const;
+  const common = optionsAnywhere ? clientOptions : [];
+  const own = Object.entries(commands).map(([word, { words, text, more = [], options = [], choices = [] }]) => {
+    return [word, { words, text, more, options: [...options, ...common], choices }] as const;
   });
   return {
     name,
