@@ -1,4 +1,4 @@
-// Runs the shared benchmark against the built member, and against a real kapacitord if one is given.
+// Runs the benchmark in `bench/` against the built member, and against a real kapacitord if one is given.
 //
 //   npm run bench -- [--anchor PATH-TO-KAPACITORD] [--workload W1,W2,W3,W4b] [--runs 3] [--points N] [--json FILE]
 //                    [--member BUILT-KAPACITORD.JS] [--node-flags FLAGS] [--doc resources/docs/performance.md]
@@ -12,12 +12,12 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { reportOf } from './bench-report.mjs';
+import { reportOf } from './bench/report.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..');
-const bench = join(root, '../shared/bench/bench.mjs');
-if (!existsSync(bench)) {
-  console.error('bench: the shared benchmark is not here (../shared/bench/bench.mjs)');
+const bench = join(root, '.tools/bench/compare.mjs');
+if (process.platform !== 'linux') {
+  console.error('bench: the benchmark runs only on Linux, because it reads CPU time and memory from /proc');
   process.exit(2);
 }
 const args = process.argv.slice(2);
@@ -34,6 +34,10 @@ const [begin, end] = ['<!-- measured: begin -->\n', '<!-- measured: end -->'];
 // Check the document before starting, because the benchmark takes a long time.
 if (document !== null && !hasMarks(document)) {
   console.error(`bench: ${document} does not exist, or lacks the markers ${begin.trim()} and ${end}`);
+  process.exit(2);
+}
+if (!existsSync(program)) {
+  console.error(`bench: ${program} does not exist; run "npm run build" first`);
   process.exit(2);
 }
 const all = args.indexOf('--all');
@@ -80,7 +84,8 @@ writeFileSync(anchorConfig, config(19192, {}));
 
 const folders =
   'KAPACITOR_DATA_DIR={dir} KAPACITOR_REPLAY_DIR={dir}/replay KAPACITOR_STORAGE_BOLTDB={dir}/k.db KAPACITOR_LOAD_DIR={dir}/load';
-const member = `${folders} ${process.execPath} ${nodeFlags} ${program} -config ${memberConfig}`;
+const quoted = (word) => `'${word.replaceAll("'", `'\\''`)}'`;
+const member = `${folders} ${quoted(process.execPath)} ${nodeFlags} ${quoted(program)} -config ${quoted(memberConfig)}`;
 const sides =
   anchor === null
     ? ['--a', 'member=http://127.0.0.1:19292', '--a-cmd', member]
