@@ -11,6 +11,7 @@ import { mkdir, readFile } from 'node:fs/promises';
 import { dirname, extname, join, normalize, sep } from 'node:path';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer, type WebSocket } from 'ws';
+import { portOffset } from '../lab/plan/port-offset.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { writeWhole } from '../lab/folder/lab-files.ts';
 import { isOwnCall } from '../lab/access/own-call.ts';
@@ -110,7 +111,8 @@ export class BrowserServer {
 
   static async open(options: BrowserServerOptions): Promise<Result<BrowserServer, string>> {
     const { port, home } = options;
-    const ports = port === undefined ? [...Array.from({ length: portsTried }, (_, i) => firstPort + i), 0] : [port];
+    const ports =
+      port === undefined ? [...Array.from({ length: portsTried }, (_, i) => firstPort + portOffset() + i), 0] : [port];
     let reason = '';
     for (const wanted of ports) {
       const server = createServer();

@@ -101,6 +101,7 @@ export function makePlan(
   saved: Plan | null,
   taken: TakenPorts,
   secret: string,
+  portOffset = 0,
 ): Result<Plan, string> {
   const count = options.members ?? saved?.members.length ?? 3;
   if (saved !== null && count < saved.members.length) {
@@ -110,7 +111,7 @@ export function makePlan(
     );
   }
   if (count < 1 || count > 20) return err(`a lab has 1 to 20 members, not ${count}`);
-  const ports = portAllocator(saved, taken);
+  const ports = portAllocator(saved, taken, portOffset);
   const members = (saved?.members ?? []).map((member) => ({ ...member, ...ports.forMember(member) }));
   while (members.length < count) members.push({ name: nextName(members), ...ports.forMember(null) });
   const data = options.data ?? saved?.data ?? { kind: 'generator' };
@@ -159,9 +160,13 @@ export const foreignEngineCatchesNothing =
   'only the bundled member can send its alerts to the inbox instead; another program always sends them to the real targets';
 
 /** Returns the updated plan and the new member. */
-export function addMember(plan: Plan, taken: TakenPorts): Result<{ plan: Plan; member: PlannedMember }, string> {
+export function addMember(
+  plan: Plan,
+  taken: TakenPorts,
+  portOffset = 0,
+): Result<{ plan: Plan; member: PlannedMember }, string> {
   if (plan.members.length >= 20) return err('a lab has at most 20 members');
-  const ports = portAllocator(plan, taken);
+  const ports = portAllocator(plan, taken, portOffset);
   const member = { name: nextName(plan.members), ...ports.forMember(null) };
   return ok({ plan: { ...plan, members: [...plan.members, member] }, member });
 }
@@ -197,16 +202,16 @@ interface MemberPorts {
   api: number;
 }
 
-function portAllocator(saved: Plan | null, taken: TakenPorts) {
+function portAllocator(saved: Plan | null, taken: TakenPorts, offset: number) {
   const notes: Plan['portNotes'] = [];
   const used = new Set<number>(saved === null ? [] : portsOf(saved).map(({ port }) => port));
   /**
-   * Returns the first free port, starting at `first`. Adds a note for each port that was skipped because another
+   * Returns the first free port, starting at `first` plus the offset. Adds a note for each port that was skipped because another
    * program uses it.
    */
   const choose = (first: number): number => {
     const inTheWay: number[] = [];
-    let candidate = first;
+    let candidate = first + offset;
     while (used.has(candidate) || taken.has(candidate)) {
       if (!used.has(candidate)) inTheWay.push(candidate);
       candidate++;

@@ -5,6 +5,7 @@ import { type Result } from '../../../member/base/result.ts';
 import { addMember, makePlan, portsOf, type Plan, type PlannedMember, type PlanOptions } from './plan.ts';
 import { reservedPorts } from './port-book.ts';
 import { portHolder } from './port-holder.ts';
+import { portOffset } from './port-offset.ts';
 import { freshSecret } from '../access/secret.ts';
 
 /** Whether this port is free on 127.0.0.1. A port that is bound on all addresses counts as in use. */
@@ -37,7 +38,7 @@ export function planOnFreePorts(options: PlanOptions, saved: Plan | null): Promi
   return settle(
     options.dir,
     saved === null ? [] : portsOf(saved),
-    (taken) => makePlan(options, saved, taken, secret),
+    (taken) => makePlan(options, saved, taken, secret, portOffset()),
     portsOf,
   );
 }
@@ -50,7 +51,7 @@ export function memberOnFreePorts(plan: Plan): Promise<Result<{ plan: Plan; memb
   return settle(
     plan.dir,
     [],
-    (taken) => addMember(plan, taken),
+    (taken) => addMember(plan, taken, portOffset()),
     ({ member }) => portsOf({ ...plan, members: [member], influx: null }).filter(({ port }) => port !== plan.inboxPort),
   );
 }
