@@ -22,7 +22,6 @@ async function send(api: string | undefined, method: string, path: string, body:
 }
 
 test('copies a cluster into a new lab, and rolls a change out to each of its members', async () => {
-  test.setTimeout(240_000);
   const remote = await startLab(['--data', 'none']);
   const home = freshHome();
   const lab = (args: readonly string[], input = '') =>

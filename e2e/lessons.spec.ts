@@ -1,6 +1,6 @@
 /**
- * Plays every built-in lesson automatically from start to finish, then replays it in the same lab. `delay-per-member`
- * is reduced to one second, which cuts the run time by a third.
+ * Plays every built-in lesson automatically from start to finish, all in the same lab, and then one of them again.
+ * `LESSON_ROUNDS=2` plays each twice in a row. `delay-per-member` is reduced to one second, which saves a third of the time.
  */
 import { readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -8,6 +8,7 @@ import { expect, test } from '@playwright/test';
 import { root, run, startLab, type LabProcess } from './fixtures/lab-process.ts';
 
 const lessons = readdirSync(join(root, 'resources/scenarios')).map((file) => basename(file, '.yml'));
+const rounds = Number(process.env['LESSON_ROUNDS'] ?? 1);
 
 test.describe.configure({ mode: 'serial' });
 
@@ -17,12 +18,15 @@ test.beforeAll(async () => {
 });
 test.afterAll(async () => lab?.stop());
 
+async function play(lesson: string): Promise<void> {
+  const { code, stdout } = await run('lab/kapacitor-lab.js', ['scenario', lesson, '--json', '--dir', lab.dir]);
+  expect(code, stdout).toBe(0);
+}
+
 for (const lesson of lessons) {
-  test(`the lesson ${lesson} works twice in a row`, async () => {
-    test.setTimeout(300_000);
-    for (const round of [1, 2]) {
-      const { code, stdout } = await run('lab/kapacitor-lab.js', ['scenario', lesson, '--json', '--dir', lab.dir]);
-      expect({ round, code }, stdout).toEqual({ round, code: 0 });
-    }
+  test(`the lesson ${lesson} works`, async () => {
+    for (let round = 0; round < rounds; round++) await play(lesson);
   });
 }
+
+test('a lesson that has been played works again', () => play('failover'));

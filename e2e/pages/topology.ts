@@ -56,7 +56,7 @@ export class Topology {
     return row.getByRole('cell').allTextContents();
   }
 
-  async expectBelief(observer: string, statuses: readonly string[], limitMs = 15_000): Promise<void> {
+  async expectBelief(observer: string, statuses: readonly string[], limitMs = 30_000): Promise<void> {
     await expect.poll(() => this.believedBy(observer), { timeout: limitMs }).toEqual(statuses);
   }
 }

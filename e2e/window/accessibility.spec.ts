@@ -79,7 +79,6 @@ test('topics and handlers, with a new handler', async ({ lab }) => {
 });
 
 test('tasks, recordings, differences and configuration', async ({ lab }) => {
-  test.setTimeout(240_000);
   const { page } = lab;
   for await (const view of eachView(page, ['Tasks', 'Configuration'])) await expectNoViolation(page, view);
   await page.getByRole('tab', { name: 'File' }).click();

@@ -136,7 +136,6 @@ test('S9: shows what one member has differently, and one click brings it in line
 });
 
 test('D6: predicts what other settings would do, and measures it on the lab within 20 %', async ({ lab }) => {
-  test.setTimeout(240_000);
   const { page, home } = lab;
   await lab.goTo('Configuration');
   await page.getByRole('tab', { name: 'What if' }).click();

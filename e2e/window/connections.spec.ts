@@ -140,7 +140,6 @@ test('changes made in a copy reach the cluster member by member, and are taken b
   fresh,
   remote,
 }) => {
-  test.setTimeout(240_000);
   const { page, home } = await fresh();
   const [api = ''] = remote.ready.members.map((member) => member.api);
   await connect(page, prodEu(api));

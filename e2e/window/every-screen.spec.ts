@@ -9,7 +9,6 @@ import { FirstStart } from '../pages/first-start.ts';
 import { eachView } from '../pages/views.ts';
 
 test('M22: every screen of a lab and of a connection works', async ({ fresh }) => {
-  test.setTimeout(240_000);
   const { page, home } = await fresh();
   await new FirstStart(page).startLab();
 

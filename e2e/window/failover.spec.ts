@@ -14,7 +14,6 @@ const steps = [
 ] as const;
 
 test('the failover scenario: every step completes, and the second owner delivers once', async ({ lab }) => {
-  test.setTimeout(240_000);
   await lab.player.run('Failover');
   for (const [title, limitMs] of steps) {
     await lab.player.expectFulfilled(title, limitMs);

@@ -50,7 +50,6 @@ function changingActions(page: Page): Locator {
 }
 
 test('M19, M24: every screen of a read-only connection offers no change, and passes axe', async ({ lab, fresh }) => {
-  test.setTimeout(240_000);
   const { page, sidebar } = await connectTo(lab, await fresh());
   await sidebar
     .getByRole('link', { name: /, alive$/ })
@@ -76,7 +75,6 @@ test('M19, D13: production asks once before a task is redefined, and its tab ret
   lab,
   fresh,
 }) => {
-  test.setTimeout(240_000);
   const app = await fresh();
   const remote = await connectTo(lab, app);
   const { page, tasks } = remote;

@@ -34,7 +34,6 @@ async function lastingDeath(lab: LabWindow): Promise<{ readonly at: number; read
 test('a chosen moment shows the map, the views of all members, the journal and the logs as they were', async ({
   lab,
 }) => {
-  test.setTimeout(240_000);
   const { at, beliefs } = await lastingDeath(lab);
   // Reloading discards everything that the page saw live.
   await lab.page.reload();
@@ -70,7 +69,6 @@ test('a chosen moment shows the map, the views of all members, the journal and t
 });
 
 test('the last hour is saved as one small film without secrets, which opens without a lab', async ({ lab, fresh }) => {
-  test.setTimeout(240_000);
   const { at, beliefs } = await lastingDeath(lab);
   const own = new Past(lab.page);
   await own.enter();
@@ -130,7 +128,6 @@ test('the last hour is saved as one small film without secrets, which opens with
 });
 
 test('the past and its marks outlive the lab and the app', async ({ fresh }) => {
-  test.setTimeout(300_000);
   const before = await fresh();
   await new FirstStart(before.page).startLab();
   const { at, beliefs } = await lastingDeath(new LabWindow(before.page, before.home));

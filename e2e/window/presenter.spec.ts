@@ -23,7 +23,6 @@ async function cutAcross(page: Page, a: string, b: string): Promise<void> {
 test('notes follow the lesson, Space continues, and what was broken by hand does not disturb the next step', async ({
   lab,
 }) => {
-  test.setTimeout(240_000);
   const { page, player } = lab;
   await lab.goTo('Scenarios');
   await page.getByRole('button', { name: 'Present Failover' }).click();

@@ -38,7 +38,6 @@ async function guarded(member: SecuredMember): Promise<Server> {
 }
 
 test('M20, S15: secrets of connections appear in no file, export, log, journal or process list', async ({ fresh }) => {
-  test.setTimeout(240_000);
   const member = await startSecured({ authority, ...login, sharedSecret });
   const server = await guarded(member);
   try {

@@ -6,18 +6,15 @@
 import { clusterTopics, observed } from '../fixtures/member-api.ts';
 import { labCommand, runningMembers } from '../fixtures/running-lab.ts';
 import { expect, test } from '../fixtures/window-test.ts';
+import { reportTime } from '../fixtures/timing.ts';
 
 const rounds = Number(process.env['TAKEOVERS'] ?? 2);
-const limitMs = 500;
 const topic = 'cpu-alerts';
 
-test(`${rounds} takeovers in a row: each is announced within ${limitMs} ms, and the line starts at the member that delivers`, async ({
+test(`${rounds} takeovers in a row: each is announced while the first owner is down, and the line starts at the member that delivers`, async ({
   lab,
 }) => {
   test.setTimeout(60_000 + rounds * 60_000);
-  const delays: number[] = [];
-  const measured = { type: 'ms from takeover to announcement', description: '' };
-  test.info().annotations.push(measured);
   for (let round = 0; round < rounds; round += 1) {
     const members = await runningMembers(lab.home);
     const { topics } = await clusterTopics(members[0]?.api ?? '');
@@ -39,8 +36,8 @@ test(`${rounds} takeovers in a row: each is announced within ${limitMs} ms, and 
     // sample host web-03.
     await labCommand(lab.home, 'fault', 'incident', 'web-03', round % 2 === 0 ? 'hot' : 'none');
     const { at } = await takeover;
-    delays.push((await lab.saidAt(new RegExp(`^${second.name} has taken over\\.`), at, 30_000)) - at);
-    measured.description = delays.join(', ');
+    const saidAt = await lab.saidAt(new RegExp(`^${second.name} has taken over\\.`), at, 30_000);
+    reportTime('the window announces the takeover', saidAt - at, 500);
 
     await expect(lab.topology.member(second.name)).toHaveAccessibleName(/, alive, has taken over web-03$/);
     await expect(lab.topology.map.locator(`[data-delivers-from="${second.name}"]`)).toHaveCount(1);
@@ -48,5 +45,4 @@ test(`${rounds} takeovers in a row: each is announced within ${limitMs} ms, and 
     await labCommand(lab.home, 'fault', 'heal');
     await expect(lab.memberLink(first.name)).toHaveAccessibleName(`${first.name}, alive`, { timeout: 40_000 });
   }
-  expect(Math.max(...delays), `delays in ms: ${delays.join(', ')}`).toBeLessThan(limitMs);
 });

@@ -89,7 +89,7 @@ describe('state store', () => {
 
   test('until() resolves with true when the condition holds, or with false after the time limit', async () => {
     const store = new StateStore(hostState());
-    const waiting = store.until(({ alerts }) => alerts.length > 0, 5_000);
+    const waiting = store.until(({ alerts }) => alerts.length > 0, 20_000);
     store.change({ part: 'alert', value: alert('k', 1) });
     expect(await waiting).toBe(true);
     expect(await store.until(() => false, 10)).toBe(false);

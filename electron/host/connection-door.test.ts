@@ -56,7 +56,7 @@ async function page(part: Partial<ConnectionSettings>) {
     },
     () => undefined,
   );
-  expect(await door.store.until(({ members }) => members[0]?.process === 'running', 5_000)).toBe(true);
+  expect(await door.store.until(({ members }) => members[0]?.process === 'running', 20_000)).toBe(true);
   let id = 0;
   const ask = (name: string, input: unknown): Promise<Answer<unknown>> =>
     new Promise((resolve) => {

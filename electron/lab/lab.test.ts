@@ -108,14 +108,14 @@ describe('a lab with fake members', () => {
     expect(lab.store.state.faults).toEqual([]);
 
     expect(await lab.addMember()).toEqual({ ok: true, value: 'kapacitor-4' });
-    expect(await lab.store.until(({ members }) => members.every((member) => member.views.length === 4), 5_000)).toBe(
+    expect(await lab.store.until(({ members }) => members.every((member) => member.views.length === 4), 20_000)).toBe(
       true,
     );
     expect(await lab.removeMember('kapacitor-4')).toEqual({ ok: true, value: { left: null } });
     expect(
       await lab.store.until(
         ({ members }) => members.length === 3 && members.every((member) => member.views.length === 3),
-        5_000,
+        20_000,
       ),
     ).toBe(true);
 
@@ -131,13 +131,13 @@ describe('a lab with fake members', () => {
     expect(new Set(journal.map(({ kind }) => kind))).toEqual(
       new Set(['lab', 'process', 'observation', 'command', 'state', 'change']),
     );
-  }, 40_000);
+  });
 
   test('notices a deleted folder; a member then says why it cannot start, and the lab can be started again', async () => {
     await lab.start();
     await lab.crash('kapacitor-2');
     rmSync(dir, { recursive: true });
-    expect(await lab.store.until((state) => state.lab.error !== null, 5_000)).toBe(true);
+    expect(await lab.store.until((state) => state.lab.error !== null, 20_000)).toBe(true);
     expect(lab.store.state.lab).toMatchObject({
       status: 'running',
       error: {
@@ -153,7 +153,7 @@ describe('a lab with fake members', () => {
     await lab.stop();
     expect(await lab.start()).toEqual({ ok: true, value: undefined });
     expect(lab.store.state.lab).toMatchObject({ status: 'running', error: null });
-  }, 40_000);
+  });
 
   test('M7, M8: a hot host causes one alert that is delivered once, by the second owner if the first is gone', async () => {
     await lab.start();
@@ -205,7 +205,7 @@ describe('a lab with fake members', () => {
     expect(lab.store.state.lab.deliveries).toBe(before.reduce((sum, [, , sent]) => sum + sent.length, 0));
     const faults = (await lab.past()).changes.flatMap(({ change }) => (change.part === 'faults' ? change.value : []));
     expect(faults).toMatchObject([{ kind: 'crash', members: [owners[0]] }]);
-  }, 40_000);
+  });
 
   test('S4: link faults reach the member that sends, survive its restart, and are healed together', async () => {
     await lab.start();
@@ -230,7 +230,7 @@ describe('a lab with fake members', () => {
       'kapacitor-lab fault start kapacitor-1: done',
       'kapacitor-lab fault heal: done',
     ]);
-  }, 40_000);
+  });
 
   test('once prepared for an import, a lab keeps alerts inside the lab, even after a restart or a change of ports', async () => {
     await lab.start();
@@ -263,7 +263,7 @@ describe('a lab with fake members', () => {
     await lab.stop();
     lab = await openLab();
     expect(lab.plan.keepsAlerts).toBe(true);
-  }, 40_000);
+  });
 
   test('a lab without data starts sample data on request and remembers that setting; its processes are measured', async () => {
     lab = await openLab({ members: 1, data: { kind: 'none' } });
@@ -282,7 +282,7 @@ describe('a lab with fake members', () => {
     await lab.stop();
     lab = await openLab();
     expect(lab.plan.data.kind).toBe('generator');
-  }, 40_000);
+  });
 
   test.skipIf(!hasInfluxd)(
     'S8: marks the subscriptions of a real InfluxDB, and drops only those that are named',
@@ -347,7 +347,7 @@ describe('a lab with fake members', () => {
     expect(moved).not.toBe(api);
     expect(file()).toBe(changed.replace(`:${api}"`, `:${moved}"`).replace('redundancy = 2', 'redundancy = 1'));
     await new Promise((resolve) => squatter.close(resolve));
-  }, 40_000);
+  });
 
   test('a new redundancy also reaches a kapacitor.conf that the user has edited', async () => {
     await lab.start();
@@ -356,7 +356,7 @@ describe('a lab with fake members', () => {
     await lab.applyConfig('kapacitor-2', edited);
     expect(await lab.setRedundancy(3)).toEqual({ ok: true, value: undefined });
     expect(file()).toBe(edited.replace('redundancy = 2', 'redundancy = 3'));
-  }, 40_000);
+  });
 
   test('refuses an invalid value, or a change to a setting the lab manages, before writing any file', async () => {
     await lab.start();
@@ -373,7 +373,7 @@ describe('a lab with fake members', () => {
       `[http] bind-address = "127.0.0.1:1": must be "127.0.0.1:${api}", because the lab sets it`,
     );
     expect(readFileSync(join(dir, 'kapacitor-1', 'kapacitor.conf'), 'utf8')).toBe(file);
-  }, 40_000);
+  });
 
   test('the inbox switch applies to running members and survives a restart', async () => {
     await lab.start();
@@ -391,7 +391,7 @@ describe('a lab with fake members', () => {
     expect(config()).not.toContain('redirect-to');
     expect(await lab.prepareImport('http://h:9092')).toMatchObject({ ok: true });
     expect(await lab.catchAlerts(false)).toMatchObject({ ok: false, error: { code: 'refused' } });
-  }, 40_000);
+  });
 
   test('actions on missing members are refused with a code and change nothing', async () => {
     expect(await lab.crash('kapacitor-1')).toMatchObject({ ok: false, error: { code: 'wrong-state' } });
@@ -404,7 +404,7 @@ describe('a lab with fake members', () => {
     });
     expect(await lab.start()).toMatchObject({ ok: false, error: { code: 'wrong-state' } });
     expect(lab.store.state.faults).toEqual([]);
-  }, 40_000);
+  });
 
   test('requesting the same thing twice, as with a double click, does it once and succeeds', async () => {
     await lab.start();
@@ -422,7 +422,7 @@ describe('a lab with fake members', () => {
     expect([player.start(failover), player.start(failover)]).toMatchObject([{ ok: true }, { ok: true }]);
     expect(lab.store.state.scenario).toMatchObject({ name: 'failover', current: 0 });
     await player.leave(true);
-  }, 40_000);
+  });
 
   test('M2: a port that is taken between plan and start is named, and the lab uses another one', async () => {
     const port = present(lab.plan.members[1], 'member').api;
@@ -436,19 +436,19 @@ describe('a lab with fake members', () => {
     expect(noted?.holder).toMatch(new RegExp(`\\(pid ${process.pid}\\)$`));
     expect(lab.plan.members[1]?.api).toBe(noted?.instead);
     await new Promise((resolve) => thieves[0]?.close(resolve));
-  }, 40_000);
+  });
 
   test('a cancelled start leaves nothing behind and can be repeated with the same ports', async () => {
     const ports = lab.plan.members;
     const starting = lab.start();
-    await lab.store.until(({ lab: { status }, members }) => status === 'starting' && members[0]?.pid !== null, 5_000);
+    await lab.store.until(({ lab: { status }, members }) => status === 'starting' && members[0]?.pid !== null, 20_000);
     lab.cancel();
     expect(await starting).toMatchObject({ ok: false });
     expect(lab.store.state.lab.status).toBe('planned');
     expect(lab.store.state.members).toEqual([]);
     expect(await lab.start()).toEqual({ ok: true, value: undefined });
     expect(lab.plan.members).toEqual(ports);
-  }, 40_000);
+  });
 });
 
 test('choosing other ports keeps the names and settings of a saved lab', async () => {

@@ -34,8 +34,8 @@ describe('a remote cluster', () => {
     for (const id of ['a', 'b', 'c']) all.push(await member(id, () => all));
     const [first, second] = all;
     const store = connect(first?.url ?? '');
-    expect(await store.until((state) => processes(state).join() === 'running,running,running', 5_000)).toBe(true);
-    expect(await store.until(({ members }) => members.every(({ views }) => views.length === 3), 5_000)).toBe(true);
+    expect(await store.until((state) => processes(state).join() === 'running,running,running', 20_000)).toBe(true);
+    expect(await store.until(({ members }) => members.every(({ views }) => views.length === 3), 20_000)).toBe(true);
 
     open.splice(1, 1);
     await second?.stop();
@@ -53,7 +53,7 @@ describe('a remote cluster', () => {
     await open.pop()?.close();
     const store = connect(all[0]?.url ?? '');
     expect(
-      await store.until(({ members }) => members.length === 3 && members.some(({ id }) => id === 'b'), 5_000),
+      await store.until(({ members }) => members.length === 3 && members.some(({ id }) => id === 'b'), 20_000),
     ).toBe(true);
     all.pop();
     all.shift();
@@ -74,7 +74,7 @@ describe('a remote cluster', () => {
         onNoticed: () => undefined,
       });
       open.push({ close: () => cluster.close() });
-      await expect.poll(() => cluster.isKnown, { timeout: 8_000 }).toBe(true);
+      await expect.poll(() => cluster.isKnown).toBe(true);
       expect(cluster.reached(() => undefined).reached).toHaveLength(2);
       cluster.close();
     }
@@ -85,7 +85,7 @@ describe('a remote cluster', () => {
     for (const id of ['a', 'b', 'c', 'd']) all.push(await member(id, () => all));
     all.sort((a, b) => Number(new URL(b.url).port) - Number(new URL(a.url).port));
     const store = connect(all.at(-1)?.url ?? '');
-    expect(await store.until((state) => state.connection?.reach.length === 4, 5_000)).toBe(true);
+    expect(await store.until((state) => state.connection?.reach.length === 4, 20_000)).toBe(true);
     expect(store.state.connection?.reach.map(({ url }) => url)).toEqual(all.toReversed().map(({ url }) => url));
   });
 
@@ -94,13 +94,13 @@ describe('a remote cluster', () => {
     all.push(await member('a', () => all));
     const url = all[0]?.url ?? '';
     const store = connect(url, url.replace('127.0.0.1', 'localhost'));
-    expect(await store.until(({ members }) => members.length === 1 && members[0]?.id === 'a', 5_000)).toBe(true);
+    expect(await store.until(({ members }) => members.length === 1 && members[0]?.id === 'a', 20_000)).toBe(true);
   });
 
   it('can be made up of original Kapacitor servers, which have no member list', async () => {
     const originals = [await member('x', null), await member('y', null)];
     const store = connect(...originals.map(({ url }) => url));
-    expect(await store.until((state) => processes(state).join() === 'running,running', 5_000)).toBe(true);
+    expect(await store.until((state) => processes(state).join() === 'running,running', 20_000)).toBe(true);
     expect(store.state.members.every(({ clusterState }) => clusterState === null)).toBe(true);
   });
 
@@ -108,7 +108,7 @@ describe('a remote cluster', () => {
     const all: SomeMember[] = [];
     all.push(await member('a', () => all));
     const store = connect(all[0]?.url ?? '');
-    await store.until(({ members }) => members[0]?.id === 'a', 5_000);
+    await store.until(({ members }) => members[0]?.id === 'a', 20_000);
     expect(all[0]?.asked.filter((request) => !request.startsWith('GET '))).toEqual([]);
   });
 });

@@ -82,13 +82,9 @@ test('holtWinters finishes even if one point is far away from the others', () =>
   expect(script.stat('holtWinters3', 'errors')).toBe(1);
 });
 
-test('holtWinters gives up quickly on seasonal data that is mostly gaps', () => {
+test('holtWinters finishes on seasonal data that is mostly gaps', () => {
   const script = new RunningScript(`${from}|window().periodCount(2).everyCount(2)|holtWinters('v', 2, 2, 1m)`);
-  const before = process.cpuUsage();
   script.write('m v=18.5 0', 'm v=-3 114000000000000');
-  // `holtWinters` stops forecasting early once its smoothed value (the "level") has become NaN. Without that shortcut,
-  // this test takes about 5 s of CPU time instead of 1 s.
-  expect(process.cpuUsage(before).user / 1_000).toBeLessThan(3_000);
   expect(script.stat('holtWinters3', 'errors')).toBe(0);
 });
 

@@ -166,7 +166,7 @@ describe('guard', () => {
     await until(
       () => pids.every((pid, i) => processStart(pid) !== starts[i] || processLetter(pid) === 'Z'),
       Boolean,
-      2_000,
+      20_000,
     );
   });
 

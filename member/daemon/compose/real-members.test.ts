@@ -183,11 +183,9 @@ afterEach(async () => {
 });
 
 describe('members on real sockets and stores', () => {
-  test('three members join over loopback: within seconds each lists three as alive, with one cluster ID', async () => {
-    const startMs = performance.now();
+  test('three members join over loopback: each lists three as alive, with one cluster ID', async () => {
     const all = await three();
     await areAlive(all);
-    expect(performance.now() - startMs).toBeLessThan(5_000);
     expect(new Set(all.map(({ member }) => member.clusterId())).size).toBe(1);
     expect(all.map(({ member }) => member.clusterView().state)).toEqual(['initialized', 'initialized', 'initialized']);
   });

@@ -134,7 +134,7 @@ describe('gossip on real sockets', () => {
     await until(
       () => [first, second].map((peer) => peer.view()['m3']),
       (seen) => seen.every((status) => status === 'left'),
-      5_000,
+      20_000,
     );
   });
 
@@ -177,7 +177,7 @@ describe('gossip on real sockets', () => {
     await second.join(first);
     const received = () =>
       first.events.flatMap((event) => (event.kind === 'user-message' ? [event.payload.length] : []));
-    await until(received, ({ length }) => length === 2, 5_000);
+    await until(received, ({ length }) => length === 2, 20_000);
     expect(received().toSorted((a, b) => a - b)).toEqual([2, 300_000]);
     expect(first.events).toContainEqual({ kind: 'user-state', state: Uint8Array.of(9), isJoin: true });
   });
@@ -242,7 +242,7 @@ describe('D30: link faults', () => {
     expect(await third.join(first)).toMatchObject({ ok: true });
     expect(reply).toBeNull();
     second.sockets.setLinkFaults([]);
-    await until(() => reply !== null, Boolean, 5_000);
+    await until(() => reply !== null, Boolean, 20_000);
     expect(reply).toMatchObject({ ok: true });
   });
 
@@ -257,7 +257,7 @@ describe('D30: link faults', () => {
     });
     first.sockets.setLinkFaults([slow(second), slow(third)]);
     const request = second.command({ kind: 'update-meta', meta: Uint8Array.of(1), timeoutMs: 5_000 });
-    await until(() => first.events.some((event) => event.kind === 'update'), Boolean, 5_000);
+    await until(() => first.events.some((event) => event.kind === 'update'), Boolean, 20_000);
     expect(await request).toEqual({ ok: true, value: { kind: 'done' } });
     expect([first, second, third].flatMap((peer) => peer.events.filter((event) => event.kind === 'leave'))).toEqual([]);
   });

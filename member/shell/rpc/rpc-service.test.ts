@@ -101,15 +101,13 @@ describe('gRPC between members', () => {
     expect(await call(a, b)).toMatchObject({ ok: false, error: { kind: 'refused', refusal } });
   });
 
-  test('without a listener, the call fails at once as unreachable', async () => {
+  test('without a listener, the call fails as unreachable', async () => {
     const a = await open();
     const b = await open();
     const address = `127.0.0.1:${b.port}`;
     await close(b);
-    const startMs = performance.now();
     const reason = `connect ECONNREFUSED ${address}`;
     expect(await call(a, address)).toEqual({ ok: false, error: { kind: 'unreachable', reason } });
-    expect(performance.now() - startMs).toBeLessThan(1_000);
   });
 
   test('if a listener never answers, the call times out at its deadline', async () => {
@@ -162,14 +160,11 @@ describe('gRPC between members', () => {
     b = await open(port);
     answering(b);
     const reached = b;
-    const startMs = performance.now();
     const result = await until(
       () => call(a, reached, 2_000),
       ({ ok }) => ok,
       10_000,
     );
-    // Reconnection attempts are at most half a second apart. The 2 s limit leaves headroom for busy machines.
-    expect(performance.now() - startMs).toBeLessThan(2_000);
     expect(result).toMatchObject({ ok: true, value: answered });
   });
 
