@@ -4,6 +4,8 @@ import type { HostOptions } from './e2e/fixtures/window-test.ts';
 // Playwright sets FORCE_COLOR. If NO_COLOR is set too, Node adds a warning to the output that tests compare.
 delete process.env['NO_COLOR'];
 
+/** Only these belong to `npm test`. All others belong to `npm run test:system`. */
+const quick = '**/e2e/quick/*.spec.ts';
 const inWindow = '**/window/*.spec.ts';
 /**
  * These tests check only the page, which is the same in a browser and in Electron, so they are not repeated in
@@ -27,36 +29,32 @@ const ofTheHost = [
   'two-labs',
 ].map((name) => `**/window/${name}.spec.ts`);
 
-// These end-to-end tests start real members and real browsers. On two cores, running one at a time is faster and gives
-// more reliable results.
+// These end-to-end tests start real members and real browsers. Each project runs one test at a time, and the test
+// command runs two projects side by side.
 export default defineConfig<object, HostOptions>({
   testDir: 'e2e',
   testMatch: '**/*.spec.ts',
   workers: 1,
   fullyParallel: false,
-  // Retries are counted and listed in the results; see .tools/test.mjs.
-  retries: 1,
-  timeout: 120_000,
-  expect: { timeout: 15_000 },
+  // A test that needs a second try has a bug.
+  retries: 0,
+  // A busy machine must not fail a test. Only a test that hangs should reach these limits.
+  timeout: 300_000,
+  expect: { timeout: 30_000 },
   outputDir: '.cache/e2e',
-  use: { trace: 'retain-on-failure', screenshot: 'only-on-failure' },
+  // Tracing films every test, which takes much CPU. Repeat a failed test with `--trace on`.
+  use: { screenshot: 'only-on-failure' },
   projects: [
-    { name: 'processes', testIgnore: inWindow },
+    { name: 'quick', testMatch: quick },
+    { name: 'processes', testIgnore: [inWindow, quick] },
     { name: 'browser host', testMatch: inWindow, use: { hostKind: 'browser' } },
     { name: 'stand-in', testMatch: ofTheHost, use: { hostKind: 'stand-in' } },
     { name: 'electron', testMatch: inWindow, testIgnore: ofThePage, use: { hostKind: 'electron' } },
     // Not part of the suite: records the README video and takes screenshots of every screen.
     ...(process.env['PICTURES'] === undefined ? [] : [{ name: 'pictures', testMatch: '**/window/{film,pictures}.ts' }]),
-    // Not part of the suite: measures the UI's performance under load. Tracing is off, because it would slow the UI
-    // down.
+    // Not part of the suite: measures the UI's performance under load.
     ...(process.env['MEASUREMENTS'] === undefined
       ? []
-      : [
-          {
-            name: 'measurements',
-            testMatch: '**/window/{load,long-log,many-members,start-up}.ts',
-            use: { trace: 'off' as const },
-          },
-        ]),
+      : [{ name: 'measurements', testMatch: '**/window/{load,long-log,many-members,start-up}.ts' }]),
   ],
 });

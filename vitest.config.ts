@@ -1,18 +1,32 @@
-import { defineConfig } from 'vitest/config';
+import { availableParallelism } from 'node:os';
+import { defaultExclude, defineConfig } from 'vitest/config';
+import { pureTests, systemTests } from './.tools/test/test-files.ts';
 
-// Tests should not fail just because the machine is busy. Only a test that hangs should hit this timeout.
-const testTimeout = 30_000;
-const shared = { testTimeout, setupFiles: process.env['CI'] === undefined ? [] : ['.tools/property-seed.mjs'] };
+const system = systemTests();
+const screens = system.filter((file) => file.startsWith('renderer/'));
+const programs = system.filter((file) => !screens.includes(file));
+const pure = pureTests();
+const exclude = [...defaultExclude, ...system, ...pure];
+const shared = {
+  // A busy machine must not fail a test. Only a test that hangs should reach these limits.
+  testTimeout: 120_000,
+  hookTimeout: 120_000,
+  expect: { poll: { timeout: 20_000 } },
+  setupFiles: process.env['CI'] === undefined ? [] : ['.tools/property-seed.mjs'],
+};
 
+// `npm test` runs the projects `pure`, `node` and `dom`, and `npm run test:system` runs `programs` and `screens`.
 export default defineConfig({
   test: {
     projects: [
-      { test: { name: 'member', include: ['member/**/*.test.ts'], environment: 'node', ...shared } },
-      { test: { name: 'electron', include: ['{electron,e2e}/**/*.test.ts'], environment: 'node', ...shared } },
-      { test: { name: 'renderer', include: ['renderer/**/*.test.{ts,tsx}'], environment: 'jsdom', ...shared } },
+      { test: { name: 'pure', include: pure, isolate: false, ...shared } },
+      // If one of these files needs a DOM, it says so in its first line: `// @vitest-environment jsdom`.
+      { test: { name: 'node', include: ['{member,electron,renderer,e2e,.tools}/**/*.test.ts'], exclude, ...shared } },
+      { test: { name: 'dom', include: ['renderer/**/*.test.tsx'], exclude, environment: 'jsdom', ...shared } },
+      { test: { name: 'programs', include: programs, globalSetup: 'member/daemon/testing/bundle-once.ts', ...shared } },
+      { test: { name: 'screens', include: screens, environment: 'jsdom', ...shared } },
     ],
-    // With two cores, extra workers would only make timing less reliable in tests that use real processes.
-    maxWorkers: 2,
+    maxWorkers: Math.max(2, availableParallelism() >> 1),
     reporters: ['default'],
   },
 });

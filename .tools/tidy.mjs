@@ -4,9 +4,8 @@
 //   node .tools/tidy.mjs            exits with 1 if anything is found
 //
 // Files and functions listed in tidy-ratchet.json may be longer than the limit, but must not grow.
-import { execFileSync } from 'node:child_process';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join, posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import ts from 'typescript';
 
@@ -51,14 +50,22 @@ const bannedNames = /(^|\/)(utils?|helpers?|common|misc|manager)(\.|\/)/;
 const contract = 'resources/docs/cluster.md';
 const rules = new Set(readFileSync(join(root, contract), 'utf8').match(/(?<=\*\*)D\d+(?=\. )/g));
 
+/** All files except generated ones. Git is not asked, because `npm test` needs only Node. */
+function filesIn(folder) {
+  return readdirSync(join(root, folder), { withFileTypes: true })
+    .filter(
+      ({ name }) => !/^(node_modules|\.git|\.cache|dist|release|coverage|test-results|playwright-report)$/.test(name),
+    )
+    .flatMap((entry) =>
+      entry.isDirectory() ? filesIn(posix.join(folder, entry.name)) : posix.join(folder, entry.name),
+    );
+}
+const files = filesIn('');
+
 /** Documents that comments may cite by name, with their heading anchors. */
 const documents = new Map(
-  execFileSync('git', ['ls-files', '--cached', '--others', '--exclude-standard', '*.md'], {
-    cwd: root,
-    encoding: 'utf8',
-  })
-    .split('\n')
-    .filter((file) => file !== '' && existsSync(join(root, file)))
+  files
+    .filter((file) => file.endsWith('.md'))
     .map((file) => [basename(file), anchors(readFileSync(join(root, file), 'utf8'))]),
 );
 
@@ -77,13 +84,7 @@ function anchors(text) {
 
 const findings = [];
 const say = (file, line, text) => findings.push(`${file}:${line}: ${text}`);
-const tracked = execFileSync(
-  'git',
-  ['ls-files', '--cached', '--others', '--exclude-standard', '*.ts', '*.tsx', '*.mjs'],
-  { cwd: root, encoding: 'utf8' },
-)
-  .split('\n')
-  .filter((file) => file !== '' && !generated.test(file) && existsSync(join(root, file)));
+const tracked = files.filter((file) => /\.(tsx?|mjs)$/.test(file) && !generated.test(file));
 const ratchet = existsSync(ratchetFile) ? JSON.parse(readFileSync(ratchetFile, 'utf8')) : { files: {}, functions: {} };
 const measured = { files: {}, functions: {} };
 

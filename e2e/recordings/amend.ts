@@ -40,7 +40,7 @@ export function amend<Recording>(
   for (const difference of differences)
     for (const [name, recording] of Object.entries(amended))
       if (`${group}/${name}`.startsWith(difference.recordings ?? ''))
-        for (const { object, path } of [...objectsIn(recording)]) apply(difference, object, path);
+        for (const { object, path } of objectsIn(recording)) apply(difference, object, path);
   return amended;
 }
 
@@ -65,8 +65,9 @@ function* objectsIn(
   path: readonly string[] = [],
 ): Generator<{ object: Container; path: readonly string[] }> {
   if (!isContainer(value)) return;
-  if (!Array.isArray(value)) yield { object: value, path };
   for (const [key, inner] of Object.entries(value)) yield* objectsIn(inner, [...path, key]);
+  // Inner objects come first, so that a value that an entry has just added is not searched again.
+  if (!Array.isArray(value)) yield { object: value, path };
 }
 
 function at(value: unknown, path: readonly string[]): unknown {

@@ -1,3 +1,4 @@
+// @vitest-environment jsdom
 import { afterEach, expect, test, vi } from 'vitest';
 import { openBridge, wireAddress } from './open-bridge.ts';
 

@@ -1,3 +1,4 @@
+// @vitest-environment jsdom
 import { afterEach, expect, test } from 'vitest';
 import { followHistory } from './browser-history.ts';
 import { freshSession, goTo, select, session } from '../shared/session.ts';

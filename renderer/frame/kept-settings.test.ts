@@ -1,3 +1,4 @@
+// @vitest-environment jsdom
 import { afterEach, expect, test, vi } from 'vitest';
 import { aHost, aPlannedHost } from '../../electron/contract/testing/states.ts';
 import { FakeHost } from '../testing/fake-host.ts';

@@ -1,4 +1,3 @@
-// @vitest-environment node
 import { expect, test } from 'vitest';
 import { filmLine, type FilmTitle } from '../../electron/contract/film.ts';
 import { aHost } from '../../electron/contract/testing/states.ts';

@@ -1,12 +1,12 @@
 /**
- * Provides real members for a test file. The program is bundled only once. Folders created in a test or in `beforeEach`
+ * Provides real members for a test file. Folders created in a test or in `beforeEach`
  * are removed after the test, and folders created in `beforeAll` after the whole file. Any members still running in
  * them are killed first.
  */
 import { spawnSync } from 'node:child_process';
-import { afterAll, afterEach, beforeAll, onTestFinished, TestRunner, vi } from 'vitest';
+import { afterAll, afterEach, inject, onTestFinished, TestRunner } from 'vitest';
 import type { MemberApi } from './member-api.ts';
-import { bundleMember, memberFolder, startMember, type MemberFolder, type MemberProcess } from './member-process.ts';
+import { memberFolder, startMember, type MemberFolder, type MemberProcess } from './member-process.ts';
 
 export interface Members {
   /** Path to the bundled kapacitord. */
@@ -39,9 +39,7 @@ interface Ended {
 
 /** Call this once at the top of the file. */
 export function useMembers(): Members {
-  // Processes are slow on a busy machine, so the timeout is long enough that only a hung test exceeds it.
-  vi.setConfig({ testTimeout: 60_000, hookTimeout: 60_000 });
-  let program = '';
+  const program = inject('memberProgram');
   const open = new Map<MemberFolder, MemberProcess[]>();
   const ofTheFile: MemberFolder[] = [];
 
@@ -51,11 +49,6 @@ export function useMembers(): Members {
     folder.dispose();
   };
 
-  beforeAll(async () => {
-    const bundle = await bundleMember();
-    program = bundle.program;
-    return () => bundle.dispose();
-  });
   afterEach(({ task }) => {
     if (task.result?.state !== 'fail') return;
     for (const member of [...open.values()].flat())
@@ -79,9 +72,7 @@ export function useMembers(): Members {
   };
 
   return {
-    get program() {
-      return program;
-    },
+    program,
     folder: openFolder,
     start,
     async startNew(extra) {

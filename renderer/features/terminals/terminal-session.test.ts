@@ -1,3 +1,4 @@
+// @vitest-environment jsdom
 import { afterEach, expect, test, vi } from 'vitest';
 import { openScene } from '../../testing/scenes.ts';
 import { TerminalSession } from './terminal-session.ts';

@@ -1,0 +1,50 @@
+/** Finds and runs the programs that the suites need, on any operating system. */
+import { spawn } from 'node:child_process';
+import { existsSync, readFileSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { root } from './test-files.ts';
+
+export type Command = readonly [program: string, ...args: string[]];
+
+export interface Ended {
+  readonly code: number;
+  readonly stdout: string;
+}
+
+/** Runs a package's script with Node itself. On Windows, the shims in `node_modules/.bin` start only in a shell. */
+export function tool(packageName: string, name: string, ...args: string[]): Command {
+  const folder = join(root, 'node_modules', packageName);
+  const { bin }: { bin: string | Record<string, string> } = JSON.parse(
+    readFileSync(join(folder, 'package.json'), 'utf8'),
+  );
+  const script = typeof bin === 'string' ? bin : bin[name];
+  if (script === undefined) throw new Error(`The package ${packageName} has no program ${name}.`);
+  return [process.execPath, join(folder, script), ...args];
+}
+
+export function run(
+  [program, ...args]: Command,
+  environment: Readonly<Record<string, string>>,
+  onLine: (line: string) => void,
+): Promise<Ended> {
+  return new Promise((resolve, reject) => {
+    const child = spawn(program, args, {
+      cwd: root,
+      env: { ...process.env, ...environment },
+      stdio: ['ignore', 'pipe', 'pipe'],
+    });
+    let stdout = '';
+    child.stdout.setEncoding('utf8').on('data', (chunk: string) => (stdout += chunk));
+    for (const input of [child.stdout, child.stderr]) createInterface({ input }).on('line', onLine);
+    child.on('error', reject);
+    child.on('close', (code) => resolve({ code: code ?? 1, stdout }));
+  });
+}
+
+export function findChromium(): string | undefined {
+  const folders = (process.env['PATH'] ?? '').split(delimiter);
+  const names = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'];
+  const candidates = names.flatMap((name) => folders.map((folder) => join(folder, name)));
+  return process.env['CHROMIUM'] || candidates.find((file) => existsSync(file));
+}

@@ -1,0 +1,77 @@
+/** Reads the JSON reports of the test runners into one form. */
+import { relative } from 'node:path';
+import { root } from './test-files.ts';
+
+export interface Result {
+  readonly name: string;
+  readonly outcome: 'passed' | 'failed' | 'skipped';
+  /** The error message, or the reason for skipping. */
+  readonly why?: string | undefined;
+}
+
+export interface VitestReport {
+  readonly testResults: readonly {
+    readonly name: string;
+    readonly status: string;
+    readonly message: string;
+    readonly assertionResults: readonly { fullName: string; status: string; failureMessages: readonly string[] }[];
+  }[];
+}
+
+export function fromVitest({ testResults }: VitestReport): readonly Result[] {
+  return testResults.flatMap(({ name, status, message, assertionResults }) => {
+    const file = relative(root, name);
+    const results = assertionResults.map((test): Result => ({
+      name: `${file} › ${test.fullName}`,
+      outcome: test.status === 'passed' || test.status === 'failed' ? test.status : 'skipped',
+      why: test.failureMessages[0],
+    }));
+    // A file that fails to load, or fails in a hook, has no failed test.
+    const isBroken = status === 'failed' && results.every(({ outcome }) => outcome !== 'failed');
+    return isBroken ? [...results, { name: file, outcome: 'failed', why: message }] : results;
+  });
+}
+
+/** Playwright nests tests in files and groups. */
+export interface PlaywrightReport {
+  readonly suites?: readonly PlaywrightReport[];
+  readonly specs?: readonly PlaywrightSpec[];
+}
+
+interface PlaywrightSpec {
+  readonly file: string;
+  readonly title: string;
+  readonly tests: readonly {
+    readonly projectName: string;
+    readonly status: string;
+    readonly annotations: readonly { type: string; description?: string }[];
+    readonly results: readonly { error?: { message?: string } }[];
+  }[];
+}
+
+export function specsOf({ suites = [], specs = [] }: PlaywrightReport): readonly PlaywrightSpec[] {
+  return [...specs, ...suites.flatMap(specsOf)];
+}
+
+export function fromPlaywright(report: PlaywrightReport): readonly Result[] {
+  return specsOf(report).flatMap(({ file, title, tests }) =>
+    tests.map(({ status, annotations, results }): Result => {
+      const name = `e2e/${file} › ${title}`;
+      if (status === 'expected') return { name, outcome: 'passed' };
+      // This includes a test that passed only when it was retried.
+      if (status !== 'skipped') return { name, outcome: 'failed', why: results[0]?.error?.message };
+      const why = annotations.find(({ type }) => type === 'skip')?.description ?? 'another test of its file failed';
+      return { name, outcome: 'skipped', why };
+    }),
+  );
+}
+
+export type RecordingsReport = readonly (Result & { readonly group: string })[];
+
+export function fromRecordings(report: RecordingsReport): readonly Result[] {
+  return report.map(({ group, name, outcome, why }) => ({
+    name: `${group}/${name}`,
+    outcome,
+    why: outcome === 'skipped' ? `needs ${why}` : why,
+  }));
+}

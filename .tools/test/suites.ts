@@ -1,0 +1,175 @@
+/** The suites of `npm test` and `npm run test:system`. */
+import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { findChromium, tool, type Command, type Ended } from './programs.ts';
+import { fromPlaywright, fromRecordings, fromVitest, specsOf, type Result } from './reports.ts';
+import { root, testFiles } from './test-files.ts';
+
+export interface Shell {
+  /** The name of the suite. */
+  readonly name: string;
+  /** Runs a command and prints its output. */
+  run(command: Command, environment?: Readonly<Record<string, string>>): Promise<Ended>;
+  /** Returns what a command prints. Throws if it fails. */
+  read(command: Command): Promise<string>;
+}
+
+export interface Suite {
+  readonly name: string;
+  readonly about: string;
+  readonly needsBuild?: true;
+  /** Nothing runs beside this suite, because it has several workers of its own or depends on real time. */
+  readonly isAlone?: true;
+  run(shell: Shell): Promise<readonly Result[]>;
+}
+
+const script = (file: string, ...args: string[]): Command => [process.execPath, join(root, '.tools', file), ...args];
+const vitest = (...args: string[]): Command => tool('vitest', 'vitest', ...args);
+const playwright = (...args: string[]): Command => tool('@playwright/test', 'playwright', 'test', ...args);
+const quickProjects = ['--project=pure', '--project=node', '--project=dom'];
+
+export const build: Suite = {
+  name: 'build',
+  about: 'builds what has changed',
+  run: check(script('build.mjs', '--stale')),
+};
+
+/** In both lists, the longest suites come first, so that those that share the machine end at about the same time. */
+export const quick: readonly Suite[] = [
+  { name: 'types', about: 'the type checker, on the source', run: check(tool('typescript', 'tsc', '-b')) },
+  { name: 'recordings', about: 'recordings of the original', needsBuild: true, run: recordings('quick') },
+  {
+    name: 'lint',
+    about: 'the linter, on all code',
+    run: check(tool('oxlint', 'oxlint', '--type-aware', '--deny-warnings')),
+  },
+  {
+    name: 'format',
+    about: 'the formatting',
+    run: check(tool('prettier', 'prettier', '--check', '--cache', '--log-level', 'warn', '.')),
+  },
+  { name: 'failover', about: 'a real lab with a failover', needsBuild: true, run: endToEnd('quick') },
+  { name: 'layers', about: 'who imports whom', run: layers },
+  { name: 'dead-code', about: 'unused files and exports', run: check(tool('knip', 'knip', '--no-progress')) },
+  { name: 'tidy', about: 'sizes, names and banned code', run: check(script('tidy.mjs')) },
+  { name: 'test-files', about: 'every test file belongs to exactly one command', run: eachFileOnce },
+  { name: 'unit', about: 'tests that start no program, and the simulation', isAlone: true, run: unit(quickProjects) },
+];
+
+export const system: readonly Suite[] = [
+  { name: 'window', about: 'the window in Chromium', needsBuild: true, run: inChromium('browser host') },
+  { name: 'processes', about: 'labs, lessons, commands and packaging', needsBuild: true, run: endToEnd('processes') },
+  { name: 'stand-in', about: 'the window in a stand-in for Electron', needsBuild: true, run: inChromium('stand-in') },
+  {
+    name: 'screens',
+    about: 'the whole window in jsdom, with a fake host',
+    run: unit(['--project=screens', '--maxWorkers=1']),
+  },
+  { name: 'electron', about: 'the window in a real Electron', needsBuild: true, run: inElectron },
+  {
+    name: 'programs',
+    about: 'tests with real members, InfluxDB, memberlist, SSH and alert receivers',
+    needsBuild: true,
+    isAlone: true,
+    run: unit(['--project=programs']),
+  },
+  {
+    name: 'system-recordings',
+    about: 'recordings that need InfluxDB or real time',
+    needsBuild: true,
+    isAlone: true,
+    run: recordings('system'),
+  },
+];
+
+function verdict(name: string, why: string | undefined): readonly Result[] {
+  return [{ name, outcome: why === undefined ? 'passed' : 'failed', why }];
+}
+
+function check(command: Command): Suite['run'] {
+  return async (shell) => {
+    const { code, stdout } = await shell.run(command);
+    return verdict(shell.name, code === 0 ? undefined : stdout);
+  };
+}
+
+/** Also fails if hardly any files were read, because every rule would then pass. */
+async function layers(shell: Shell): Promise<readonly Result[]> {
+  const args = ['member', 'electron', 'renderer', '--config', '.dependency-cruiser.cjs'];
+  const { code, stdout } = await shell.run(tool('dependency-cruiser', 'depcruise', ...args));
+  const modules = Number(/\((\d+) modules/.exec(stdout)?.[1] ?? 0);
+  return verdict(shell.name, code === 0 && modules >= 100 ? undefined : stdout);
+}
+
+/** Asks the runners themselves which files they would run. */
+async function eachFileOnce(shell: Shell): Promise<readonly Result[]> {
+  const ofVitest: { file: string }[] = JSON.parse(await shell.read(vitest('list', '--filesOnly', '--json')));
+  const specs = specsOf(JSON.parse(await shell.read(playwright('--list', '--reporter=json'))));
+  // Several system projects run the same window tests, each in another host.
+  const ofPlaywright = [true, false].flatMap((isQuick) => {
+    const chosen = specs.filter(({ tests }) => tests.some(({ projectName }) => (projectName === 'quick') === isQuick));
+    return [...new Set(chosen.map(({ file }) => join(root, 'e2e', file)))];
+  });
+  const listed = [...ofVitest.map(({ file }) => file), ...ofPlaywright].map((file) =>
+    relative(root, file).replaceAll('\\', '/'),
+  );
+  const wrong = testFiles().flatMap((file) => {
+    const count = listed.filter((other) => other === file).length;
+    return count === 1 ? [] : [`${file} would run ${count} times. See vitest.config.ts and playwright.config.ts.`];
+  });
+  return verdict(shell.name, wrong.length === 0 ? undefined : wrong.join('\n'));
+}
+
+/** Runs a test runner that writes a JSON report. The reports stay in `.cache/test`, with the time of every test. */
+async function reported(
+  { name }: Shell,
+  start: (file: string) => Promise<Ended>,
+  read: (report: never) => readonly Result[],
+): Promise<readonly Result[]> {
+  mkdirSync(join(root, '.cache/test'), { recursive: true });
+  const file = join(root, '.cache/test', `${name}.json`);
+  rmSync(file, { force: true });
+  const { code } = await start(file);
+  const results = existsSync(file) ? read(JSON.parse(readFileSync(file, 'utf8')) as never) : [];
+  if (results.length === 0) return verdict(name, 'No test was run.');
+  // An unhandled rejection, for example, fails the runner but none of its tests.
+  const isUnexplained = code !== 0 && results.every(({ outcome }) => outcome !== 'failed');
+  return isUnexplained
+    ? [...results, ...verdict(name, `The runner exited with ${code}. See its output above.`)]
+    : results;
+}
+
+function unit(args: readonly string[]): Suite['run'] {
+  const command = (file: string) =>
+    vitest('run', ...args, '--reporter=default', '--reporter=json', `--outputFile.json=${file}`);
+  return (shell) => reported(shell, (file) => shell.run(command(file)), fromVitest);
+}
+
+function recordings(part: 'quick' | 'system'): Suite['run'] {
+  return (shell) =>
+    reported(shell, (file) => shell.run(script('conformance.mjs', '--part', part, '--report', file)), fromRecordings);
+}
+
+function endToEnd(project: string): Suite['run'] {
+  return (shell) => {
+    const command = playwright(`--project=${project}`, `--output=.cache/e2e-${shell.name}`, '--reporter=list,json');
+    const environment = { CHROMIUM: findChromium() ?? '' };
+    return reported(
+      shell,
+      (file) => shell.run(command, { ...environment, PLAYWRIGHT_JSON_OUTPUT_FILE: file }),
+      fromPlaywright,
+    );
+  };
+}
+
+function inChromium(project: string): Suite['run'] {
+  return async (shell) => {
+    if (findChromium() !== undefined) return endToEnd(project)(shell);
+    return [{ name: shell.name, outcome: 'skipped', why: 'install Chromium, or set CHROMIUM to its program' }];
+  };
+}
+
+async function inElectron(shell: Shell): Promise<readonly Result[]> {
+  if (process.env['ELECTRON_OVERRIDE_DIST_PATH'] !== undefined) return endToEnd('electron')(shell);
+  return [{ name: shell.name, outcome: 'skipped', why: 'set ELECTRON_OVERRIDE_DIST_PATH to the folder of its binary' }];
+}
