@@ -195,6 +195,11 @@ export class Cluster implements Core<ClusterEvent, ClusterOutput> {
     return [...warnings, ...this.#namesake.warnings(), ...this.#peerHealth.warnings()];
   }
 
+  /** The members that this one can't work with (rule D7). */
+  versionMismatches(): readonly string[] {
+    return this.#peerHealth.versionMismatches();
+  }
+
   /**
    * Returns the reason to refuse a call, or null if it may be accepted (rules D28, D10). `request` is null if the call
    * is meant for another core, such as the alerts core. Only members may make such calls.
@@ -228,7 +233,9 @@ export class Cluster implements Core<ClusterEvent, ClusterOutput> {
     if (!isUuid(offered.name) || metadata === undefined) return 'it has no member metadata';
     if (metadata.clusterId !== identity.clusterId) return `it belongs to cluster ${metadata.clusterId}`;
     if (metadata.epoch <= membership.removedEpoch(memberId(offered.name))) return 'it was removed';
-    return findVersionMismatch(options.versions, metadata.profile.versions);
+    const mismatch = findVersionMismatch(options.versions, metadata.profile.versions);
+    this.#peerHealth.versionsSeen(memberId(offered.name), 'gossip', mismatch);
+    return mismatch;
   }
 
   #take(input: ClusterEvent): void {

@@ -1,6 +1,7 @@
 /**
  * Detects problems that gossip can't see but that delay or duplicate alerts: members that can't be called, addresses
- * that point to a different member, and clock skew. Each problem is reported when it starts and when it clears.
+ * that point to a different member, clock skew, and versions that don't match. Each problem is reported when it starts
+ * and when it clears.
  */
 import { formatGoDuration } from '../base/duration.ts';
 import type { Millis } from '../base/deadline.ts';
@@ -8,8 +9,9 @@ import type { MemberId } from '../base/ids.ts';
 import type { CallPurpose } from './call-purpose.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import type { CallResult } from './cluster-io.ts';
+import { describeVersionMismatch } from './versions.ts';
 
-type Trouble = 'calls' | 'address' | 'clock';
+type Trouble = 'calls' | 'address' | 'clock' | 'versions';
 
 const checkTimeoutMs = 2_000;
 /**
@@ -29,6 +31,8 @@ const checkIntervalMs = 15_000;
 interface Peer {
   silentSinceMs: Millis | null;
   checkedMs: Millis;
+  /** The version mismatch that each of the two sources has shown last, or null. */
+  readonly mismatch: Record<'gossip' | 'calls', string | null>;
   readonly warnings: Map<Trouble, string>;
 }
 
@@ -41,9 +45,28 @@ export class PeerHealth {
   }
 
   warnings(): readonly string[] {
+    return this.#warningsAbout(['calls', 'address', 'clock']);
+  }
+
+  /** One message for each member that has no version in common with this one (rule D7). */
+  versionMismatches(): readonly string[] {
+    return this.#warningsAbout(['versions']);
+  }
+
+  #warningsAbout(troubles: readonly Trouble[]): readonly string[] {
     return [...this.#peers].flatMap(([member, { warnings }]) =>
-      this.#context.membership.get(member) === undefined ? [] : [...warnings.values()],
+      this.#context.membership.get(member) === undefined ? [] : troubles.flatMap((one) => warnings.get(one) ?? []),
     );
+  }
+
+  /** Records whether a member's versions match ours. A null `mismatch` means that they do. */
+  versionsSeen(member: MemberId, source: keyof Peer['mismatch'], mismatch: string | null): void {
+    const record = this.#context.membership.get(member);
+    if (record === undefined) return;
+    const peer = this.#peerOf(member);
+    peer.mismatch[source] = mismatch;
+    const known = peer.mismatch.gossip ?? peer.mismatch.calls;
+    this.#tell(peer, 'versions', known === null ? null : describeVersions(record.rpc, known));
   }
 
   /**
@@ -58,6 +81,12 @@ export class PeerHealth {
     }
     const { nowMs, statuses } = this.#context;
     const peer = this.#peerOf(member);
+    const failure = result.ok ? null : result.error;
+    const refusal = failure?.kind === 'refused' ? failure.refusal : null;
+    // A member that has stopped may come back with any version.
+    if (failure?.kind === 'unreachable' && failure.isRejected !== true) peer.mismatch.gossip = null;
+    if (failure?.kind !== 'timeout')
+      this.versionsSeen(member, 'calls', refusal?.kind === 'versions' ? describeVersionMismatch(refusal) : null);
     if (result.ok) {
       peer.silentSinceMs = null;
       this.#tell(peer, 'calls', null);
@@ -123,7 +152,12 @@ export class PeerHealth {
   #peerOf(member: MemberId): Peer {
     const known = this.#peers.get(member);
     if (known !== undefined) return known;
-    const peer: Peer = { silentSinceMs: null, checkedMs: Number.NEGATIVE_INFINITY, warnings: new Map() };
+    const peer: Peer = {
+      silentSinceMs: null,
+      checkedMs: Number.NEGATIVE_INFINITY,
+      mismatch: { gossip: null, calls: null },
+      warnings: new Map(),
+    };
     this.#peers.set(member, peer);
     return peer;
   }
@@ -146,6 +180,10 @@ function describeSilence(rpc: string): string {
     `the RPC service at ${rpc} can't be reached from here, although gossip reaches that member: alerts may arrive late or twice; ` +
     'let members connect to this port over TCP'
   );
+}
+
+function describeVersions(rpc: string, mismatch: string): string {
+  return `cannot work with the member at ${rpc}: ${mismatch}. Alerts may arrive twice; upgrade the older member`;
 }
 
 function describeAddress(rpc: string, member: MemberId, who: string): string {

@@ -40,8 +40,12 @@ export function warningsOf(parts: WarningParts): readonly string[] {
 }
 
 /** Reasons why this member can't be relied on right now. */
-export function healthProblems({ enduring, memory }: Pick<WarningParts, 'enduring' | 'memory'>): readonly string[] {
-  return [...enduring.warnings(), ...memory.warnings()];
+export function healthProblems({
+  enduring,
+  memory,
+  member,
+}: Pick<WarningParts, 'enduring' | 'memory' | 'member'>): readonly string[] {
+  return [...enduring.warnings(), ...memory.warnings(), ...member.versionMismatches()];
 }
 
 /**

@@ -131,6 +131,8 @@ export interface Member {
    * check and the log.
    */
   warnings(): readonly string[];
+  /** One message for each member that has no version in common with this one (rule D7). */
+  versionMismatches(): readonly string[];
   /** `rpcAddress` is the `host:port` of the new member's RPC service. */
   addMember(rpcAddress: string): Promise<Result<AddedMember, OperationError>>;
   removeMember(id: string): Promise<Result<RemovedMember, OperationError>>;

@@ -112,6 +112,10 @@ export class RunningMember implements Member {
     this.#prepareJoining = prepare;
   }
 
+  versionMismatches(): readonly string[] {
+    return this.#cluster.core.versionMismatches();
+  }
+
   warnings(): readonly string[] {
     return [...this.#cluster.core.warnings(), ...(this.#alerts.state.hasForgottenStates ? [tooManyStates] : [])];
   }
