@@ -18,7 +18,7 @@ export function configCommand(
 ): string {
   const words = changes.map((change) =>
     change.value !== null && (isSecret(change.path) || hidePasswords(change.value) !== change.value)
-      ? `${change.path}="$${change.path.replace(/[^A-Za-z0-9]+/g, '_').toUpperCase()}"`
+      ? `${shellWord(change.path)}="$${change.path.replace(/[^A-Za-z0-9]+/g, '_').toUpperCase()}"`
       : shellWord(settingWord(change)),
   );
   return ['kapacitor-lab config', member, ...words].join(' ');

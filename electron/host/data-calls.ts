@@ -1,6 +1,7 @@
 /** Host calls for the lab's data: generated sample data, data that the user writes, and InfluxDB subscriptions. */
 import { ok, type Result } from '../../member/base/result.ts';
 import type { RecentWrite, RequestInput, RequestOutput } from '../contract/requests.ts';
+import { shellWord, commandLine, curl } from '../contract/shell-word.ts';
 import { dropSubscriptions, readSubscriptions } from '../lab/data/influx-subscriptions.ts';
 import { recentInInflux } from '../lab/data/influx-recent.ts';
 import type { Lab } from '../lab/lab.ts';
@@ -17,7 +18,7 @@ export function dataCalls(lab: Lab): CallGroup<'data'> {
     },
     'data.shape': async ({ host, shape, afterSeconds }) => {
       const after = afterSeconds === 0 ? '' : ` --after ${afterSeconds}`;
-      const line = `kapacitor-lab data ${host} ${shape}${after}`;
+      const line = `kapacitor-lab data ${shellWord(host)} ${shape}${after}`;
       valueOf(await lab.act(line, async ({ data }) => data.shape(host, shape, afterSeconds)));
       return null;
     },
@@ -51,10 +52,10 @@ const shownLineLength = 2_000;
 async function write(lab: Lab, input: RequestInput<'data.write'>): Promise<RequestOutput<'data.write'>> {
   const { members, db, rp, lines } = input;
   const place = new URLSearchParams({ db, rp }).toString();
-  const body = lines.length > shownLineLength ? '@lines.txt' : `'${lines.trimEnd().replaceAll("'", String.raw`'\''`)}'`;
+  const body = lines.length > shownLineLength ? '@lines.txt' : lines.trimEnd();
   const command = lab.plan.members
     .filter(({ name }) => members.includes(name))
-    .map((member) => `curl "${apiOf(member)}/kapacitor/v1/write?${place}" --data-binary ${body}`)
+    .map((member) => commandLine(curl, `${apiOf(member)}/kapacitor/v1/write?${place}`, '--data-binary', body))
     .join(' && ');
   const sent = await lab.act(
     command,

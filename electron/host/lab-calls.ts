@@ -1,5 +1,6 @@
 import { ok } from '../../member/base/result.ts';
 import { markCommand, withMark } from '../contract/marks.ts';
+import { commandLine } from '../contract/shell-word.ts';
 import type { Lab } from '../lab/lab.ts';
 import { folderFor } from '../lab/folder/lab-folder.ts';
 import type { PlanOptions } from '../lab/plan/plan.ts';
@@ -35,7 +36,8 @@ export function labCalls(lab: Lab, home: string | null): CallGroup<'lab'> {
       void lab.stop();
       return null;
     },
-    'lab.profile': async () => valueOf(await lab.act(`kapacitor-lab save ${lab.plan.name}.kaplab`, saveProfile)),
+    'lab.profile': async () =>
+      valueOf(await lab.act(commandLine('kapacitor-lab', 'save', `${lab.plan.name}.kaplab`), saveProfile)),
     'lab.mark': async (mark) => {
       const marked = await lab.act(markCommand(mark), async ({ context }) => {
         context.journal.write({ kind: 'mark', mark });

@@ -4,6 +4,7 @@
  * equivalent command line.
  */
 import { ok, type Result } from '../../member/base/result.ts';
+import { shellWord } from '../contract/shell-word.ts';
 import type { LabMember, ScenarioResult } from '../contract/state.ts';
 import type { LogLine } from '../contract/notices.ts';
 import type { InboxPage } from '../contract/inbox.ts';
@@ -326,7 +327,7 @@ export class Lab {
   }
 
   incident(host: string, incident: Incident | null): Promise<Result<void, LabError>> {
-    return this.act(`kapacitor-lab fault incident ${host} ${incident ?? 'none'}`, (running) =>
+    return this.act(`kapacitor-lab fault incident ${shellWord(host)} ${incident ?? 'none'}`, (running) =>
       Promise.resolve(running.data.incident(host, incident)),
     );
   }
@@ -354,7 +355,7 @@ export class Lab {
     const found = await subscriptionsTo(influx, destination);
     if (!found.ok) return failure('unreachable', found.error);
     for (const subscription of found.value) {
-      const dropped = await this.act(`influx -execute '${dropStatement(subscription)}'`, async () => {
+      const dropped = await this.act(`influx -execute ${shellWord(dropStatement(subscription))}`, async () => {
         const done = await dropSubscription(influx, subscription);
         return done.ok ? done : failure('refused', done.error);
       });
@@ -369,7 +370,7 @@ export class Lab {
    * running, because each one receives the tasks. `from` is the source's URL, without credentials.
    */
   async prepareImport(from: string): Promise<Result<ImportTarget, LabError>> {
-    return this.act(`kapacitor-lab import --from ${from}`, async (running) => {
+    return this.act(`kapacitor-lab import --from ${shellWord(from)}`, async (running) => {
       const { plan } = running.context;
       if (plan.engine.kind === 'path') return failure('refused', foreignEngineSends(plan.dir));
       const away = this.store.state.members.find(({ process }) => process !== 'running');
@@ -485,7 +486,7 @@ export class Lab {
   }
 
   testAlert(topic: string, name: string): Promise<Result<void, LabError>> {
-    return this.act(`kapacitor-lab fault alert ${topic} ${name}`, async (running) => {
+    return this.act(`kapacitor-lab fault alert ${shellWord(topic)} ${name}`, async (running) => {
       const member = running.context.plan.members.find((one) => one.name === name);
       if (member === undefined) return failure('not-found', `there is no ${name} in this lab`);
       const sent = await sendTestAlert(clientOf(running.context.plan, member), topic, BigInt(Date.now()) * 1_000_000n);

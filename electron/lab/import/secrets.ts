@@ -18,8 +18,8 @@ export const placeholder = 'removed';
 const tellingName = new RegExp(`(?:${secretNames})$`, 'i');
 /** `name=value` in a URL or a program argument, or a header such as `Authorization: Bearer value`. */
 const assignment = new RegExp(String.raw`((?:${secretNames})=|authorization: *\w+ +)([^\s'"&\\]+)`, 'gi');
-/** Matches a secret in JSON text, such as `"token": "…"` in the template for a request body. */
-const jsonValue = new RegExp(String.raw`((?:${secretNames})"\s*:\s*")(?:\\.|[^"{\\])+(?=")`, 'gi');
+/** Matches a secret in JSON text, such as `"token": "…"` in a request body. Commands for Windows double its quotes. */
+const jsonValue = new RegExp(String.raw`((?:${secretNames})(?:"\s*:\s*"|""\s*:\s*""))(?:\\.|[^"{\\])+(?=")`, 'gi');
 /** Matches secrets in a script: `.token('…')`, `.header('Authorization', '…')`, `var token = '…'`. */
 const scriptValue = new RegExp(
   String.raw`((?:\b[\w-]*(?:${secretNames})(?:'\s*,|\()\s*|\bvar\s+\w*(?:${secretNames})\s*=\s*)'(?:'')?)((?<=''')[^]*?(?=''')|(?:\\'|[^'])+(?='))`,

@@ -3,6 +3,7 @@ import { healthyLink } from '../../../member/api/link-settings.ts';
 import { ok, type Result } from '../../../member/base/result.ts';
 import { isObject } from '../../../member/base/shape.ts';
 import { jsonOf } from '../../clusters/http-call.ts';
+import { shellWord } from '../../contract/shell-word.ts';
 import type { Direction } from '../faults/fault-book.ts';
 import type { Lab } from '../lab.ts';
 import { failure, type LabError } from '../lab-error.ts';
@@ -121,7 +122,7 @@ export class ScenarioDeeds {
       const before = isObject(read.value) ? read.value['status'] : null;
       if (!this.tasks.has(task)) this.tasks.set(task, before === 'enabled');
       if (before === status) continue;
-      const command = `kapacitor ${isEnabled ? 'enable' : 'disable'} ${task}`;
+      const command = `kapacitor ${isEnabled ? 'enable' : 'disable'} ${shellWord(task)}`;
       const call = { method: 'PATCH', body: JSON.stringify({ status }) } as const;
       const changed = await this.lab.changeApi(name, path, call, command);
       if (!changed.ok) return changed;

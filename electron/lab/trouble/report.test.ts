@@ -19,6 +19,7 @@ test('finds secrets in configurations and in JSON, and removes them however they
 test.each([
   ['POST https://hooks.slack.com/services/T02/B02/xPnQJ4s9TzRkWc2LmV7bYh3D failed', /xPnQJ/],
   [`curl -d '{"options":{"token":"abc12345"}}' http://h/`, /abc12345/],
+  ['curl.exe -d "{""token"":""abc12345""}" http://h/', /abc12345/],
   ['Authorization: Bearer abcdefgh12345', /abcdefgh/],
 ])('removes anything that looks like a secret, even an unknown one: %s', (text, secret) => {
   expect(secretRemover([])(text)).not.toMatch(secret);

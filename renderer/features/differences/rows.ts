@@ -1,6 +1,7 @@
 /** The data for the member comparison: groups of rows, the member that differs most, and the steps to align it. */
 import { cellsOf, itemsToAlign, type Cell } from '../../../electron/contract/alignment.ts';
 import type { ComparedItem, Comparison } from '../../../electron/contract/configuration.ts';
+import { commandLine, curl, shellWord } from '../../../electron/contract/shell-word.ts';
 import type { LabMember } from '../../../electron/contract/state.ts';
 import { defineCommand } from '../../shared/api/define-command.ts';
 import { optionSecrets } from '../../shared/secrets.ts';
@@ -79,8 +80,10 @@ export interface Step {
 
 /** The command line that updates one item on a member of a remote cluster. */
 export function itemCommand(member: LabMember | undefined, { kind, id }: Pick<ComparedItem, 'kind' | 'id'>): string {
-  if (kind === 'option')
-    return `curl -X POST "${member?.api ?? '$KAPACITOR_URL'}/kapacitor/v1/config/${id.split('.')[0] ?? ''}" # ${id}`;
+  if (kind === 'option') {
+    const url = `${member?.api ?? 'URL'}/kapacitor/v1/config/${id.split('.')[0] ?? ''}`;
+    return `${commandLine(curl, '-X', 'POST', url)} # ${shellWord(id.replaceAll(/\s/g, ' '))}`;
+  }
   const slash = kind === 'handler' ? id.lastIndexOf('/') : -1;
   return defineCommand(member, { kind, id: id.slice(slash + 1), topic: slash < 0 ? null : id.slice(0, slash) });
 }

@@ -1,5 +1,6 @@
 import { Trash2 } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
+import { commandLine, curl } from '../../../electron/contract/shell-word.ts';
 import { useMemberApi } from '../../shared/api/member-api.ts';
 import { useHost } from '../../shared/lab-context.tsx';
 import { kapacitorCommand, withoutSecret } from '../../state/selectors/commands.ts';
@@ -19,7 +20,12 @@ export function DeleteRecording({ recorded }: { readonly recorded: Recorded }): 
   const [isAsking, setAsking] = useState(false);
   const title = titleOf(id);
   const restore = async (writes: unknown): Promise<void> => {
-    const command = `curl --data-binary @${id}.json ${withoutSecret(target?.api ?? '')}/kapacitor/v1/recordings/points`;
+    const command = commandLine(
+      curl,
+      '--data-binary',
+      `@${id}.json`,
+      `${withoutSecret(target?.api ?? '')}/kapacitor/v1/recordings/points`,
+    );
     const restored = await api.change(member, {
       method: 'POST',
       path: '/recordings/points',

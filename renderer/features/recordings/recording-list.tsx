@@ -1,5 +1,6 @@
 import { Activity, Database } from 'lucide-react';
 import type { KeyboardEvent, ReactElement } from 'react';
+import { commandLine, curl } from '../../../electron/contract/shell-word.ts';
 import { useMemberApi } from '../../shared/api/member-api.ts';
 import { useFrame } from '../../shared/frame-context.tsx';
 import { useCanChange, useHost } from '../../shared/lab-context.tsx';
@@ -126,7 +127,7 @@ function Stop({ recorded: { member, id } }: { readonly recorded: Recorded }): Re
       className="mt-1"
       aria-label={`Stop recording ${titleOf(id)}`}
       onClick={async () => {
-        const command = `curl -d '{"id":"${id}"}' ${url}/kapacitor/v1/recordings/stop`;
+        const command = commandLine(curl, '-d', JSON.stringify({ id }), `${url}/kapacitor/v1/recordings/stop`);
         await api.change(member, { method: 'POST', path: '/recordings/stop', json: { id }, command });
       }}
     >

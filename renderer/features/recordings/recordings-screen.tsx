@@ -1,6 +1,7 @@
 /** The Recordings view on the Tasks screen. It lists all members' recordings and shows how a script behaves on each. */
 import { CircleDot, Database, Film, PanelRightOpen } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
+import { commandLine, curl } from '../../../electron/contract/shell-word.ts';
 import { useMemberApi } from '../../shared/api/member-api.ts';
 import { readAgain } from '../../shared/api/read-again.ts';
 import { useFrame } from '../../shared/frame-context.tsx';
@@ -133,7 +134,12 @@ function useLastMinutesAsRecording(onRecord: (member: string, id: string) => voi
       method: 'POST',
       path: '/recordings/points',
       json: { id, writes: joined(recent.value.writes) },
-      command: `curl --data-binary @${id}.json ${withoutSecret(member.api)}/kapacitor/v1/recordings/points`,
+      command: commandLine(
+        curl,
+        '--data-binary',
+        `@${id}.json`,
+        `${withoutSecret(member.api)}/kapacitor/v1/recordings/points`,
+      ),
     });
     if (made.ok) onRecord(member.name, id);
     else showNote({ title: 'Could not create the recording.', original: made.error.message, tone: 'bad' });

@@ -1,6 +1,7 @@
 /** The replay inspector: how the two scripts differ, how that changed the alerts, and what to do next. */
 import { FlaskConical, PanelRightClose } from 'lucide-react';
 import type { ReactElement } from 'react';
+import { commandLine } from '../../../electron/contract/shell-word.ts';
 import type { ListedTask } from '../../shared/api/tasks.ts';
 import { useMemberApi } from '../../shared/api/member-api.ts';
 import { useAnswering } from '../../shared/api/use-live.ts';
@@ -133,7 +134,7 @@ function Next({ recorded, task, draft }: Omit<VersionsPaneProps, 'rows'>): React
     status: task.status,
     onDefined: () => edit(null),
   };
-  const compare = draft === null ? '' : ` --compare ${task.id}.tick`;
+  const compare = draft === null ? [] : ['--compare', `${task.id}.tick`];
   return (
     <section className="grid gap-3 px-4 py-3">
       <div className="flex flex-wrap gap-2">
@@ -146,7 +147,9 @@ function Next({ recorded, task, draft }: Omit<VersionsPaneProps, 'rows'>): React
           </Button>
         )}
       </div>
-      {isLab && <CommandLine line={`kapacitor-lab replay ${recorded.id} --task ${task.id}${compare}`} />}
+      {isLab && (
+        <CommandLine line={commandLine('kapacitor-lab', 'replay', recorded.id, '--task', task.id, ...compare)} />
+      )}
       {define.dialog}
     </section>
   );

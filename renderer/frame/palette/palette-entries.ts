@@ -22,6 +22,7 @@ import {
   Zap,
   type LucideIcon,
 } from 'lucide-react';
+import { commandLine } from '../../../electron/contract/shell-word.ts';
 import type { HostState, ScenarioRun } from '../../../electron/contract/state.ts';
 import {
   healAllCommand,
@@ -245,7 +246,7 @@ function labEntries({ host, actions }: Sources): readonly PaletteEntry[] {
       group: 'Lab',
       icon: Save,
       title: 'Save lab profile',
-      command: `kapacitor-lab save ${host.lab.plan.name}.kaplab`,
+      command: commandLine('kapacitor-lab', 'save', `${host.lab.plan.name}.kaplab`),
       run: () => void actions.saveProfile(),
     },
     {

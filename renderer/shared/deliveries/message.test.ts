@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { InboxDelivery } from '../../../electron/contract/inbox.ts';
+import { userShell } from '../../../electron/contract/shell-word.ts';
 import { fakeDeliveries } from '../../testing/fake-inbox.ts';
 import { curlOf, messageOf, readerOf, titleOf } from './message.ts';
 import { withPage } from './use-inbox.ts';
@@ -39,7 +40,7 @@ test('reads what a person sees from the request', () => {
   expect(messageOf(of('slack', { body: '{"channel":' }))).toEqual({ kind: 'event' });
 });
 
-test('the curl command sends the same request, also with quotes in it', () => {
+test.runIf(userShell === 'posix')('the curl command sends the same request, also with quotes in it', () => {
   const url = 'http://h/a';
   expect(
     curlOf(
@@ -52,7 +53,7 @@ test('the curl command sends the same request, also with quotes in it', () => {
         body: "{'a'}\n",
       }),
     ),
-  ).toBe(String.raw`curl -X POST 'http://h/a' -H 'X-A: it'\''s' --data-raw '{'\''a'\''}'`);
+  ).toBe(String.raw`curl -X POST http://h/a -H 'X-A: it'\''s' --data-raw '{'\''a'\''}'`);
   expect(curlOf(of('smtp'))).toBeNull();
 });
 

@@ -1,5 +1,6 @@
 /** Extracts the message from a delivery, as its recipient would see it: a chat message, an email or an incident. */
 import type { InboxDelivery } from '../../../electron/contract/inbox.ts';
+import { commandLine, curl } from '../../../electron/contract/shell-word.ts';
 import { handlerKind } from '../../../member/handlers/registry.ts';
 
 /** The `event` kind covers messages that are meant for programs or have no preview. */
@@ -140,12 +141,8 @@ const ownHeaders = new Set(['host', 'content-length', 'connection', 'user-agent'
 /** The equivalent curl command, with secrets still masked. Null for protocols other than HTTP. */
 export function curlOf({ url, line, headers, body }: InboxDelivery): string | null {
   if (url === null) return null;
-  const quoted = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`;
   const [method = 'POST'] = line.split(' ');
   const given = headers.filter(([name]) => !ownHeaders.has(name.toLowerCase()));
-  return [
-    `curl -X ${method} ${quoted(url)}`,
-    ...given.map(([name, value]) => `-H ${quoted(`${name}: ${value}`)}`),
-    `--data-raw ${quoted(body.trimEnd())}`,
-  ].join(' ');
+  const named = given.flatMap(([name, value]) => ['-H', `${name}: ${value}`]);
+  return commandLine(curl, '-X', method, url, ...named, '--data-raw', body.trimEnd());
 }

@@ -5,6 +5,7 @@ import { Check, CircleX, ListChecks } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import type { Answer } from '../../../electron/contract/bridge.ts';
 import type { RequestOutput, TestResult } from '../../../electron/contract/requests.ts';
+import { shellWord } from '../../../electron/contract/shell-word.ts';
 import { clock } from '../../state/selectors/words.ts';
 import { Button } from '../../ui/button.tsx';
 import { CommandFoot } from '../../ui/command-foot.tsx';
@@ -38,7 +39,7 @@ export function RunTests(): ReactElement | null {
           )}
           {answer?.ok === true && <Results of={answer.value.tests} />}
         </div>
-        <CommandFoot line={`kapacitor-lab test ${folder}`} />
+        <CommandFoot line={`kapacitor-lab test ${shellWord(folder)}`} />
       </Dialog>
     </>
   );

@@ -2,23 +2,24 @@
  * The equivalent command line for each button (feature S1 in acceptance.md). Menus and the command palette show it, and
  * it can be copied.
  */
-import { shellWord } from '../../../electron/contract/shell-word.ts';
+import { commandLine, curl } from '../../../electron/contract/shell-word.ts';
 import type { Lab, LabMember } from '../../../electron/contract/state.ts';
 
 export type ProcessAction = 'crash' | 'freeze' | 'thaw' | 'stop' | 'start';
 
 export function processCommand(action: ProcessAction, member: string): string {
-  return `kapacitor-lab fault ${action} ${member}`;
+  return commandLine('kapacitor-lab', 'fault', action, member);
 }
 
 export function isolateCommand(member: string, others: readonly string[]): string {
-  return others.map((other) => `kapacitor-lab fault cut ${member} ${other}`).join(' && ');
+  return others.map((other) => commandLine('kapacitor-lab', 'fault', 'cut', member, other)).join(' && ');
 }
 
 export const healAllCommand = 'kapacitor-lab fault heal';
 
 export function removeCommand(member: LabMember, through: LabMember | undefined): string {
-  return `kapacitorctl member remove ${member.id ?? member.name}${through === undefined ? '' : ` -url ${withoutSecret(through.api)}`}`;
+  const url = through === undefined ? [] : ['-url', withoutSecret(through.api)];
+  return commandLine('kapacitorctl', 'member', 'remove', member.id ?? member.name, ...url);
 }
 
 /**
@@ -32,21 +33,21 @@ export function withoutSecret(address: string): string {
 /** A `kapacitor` command for one member, for example `kapacitor -url http://127.0.0.1:9092 enable cpu_high`. */
 export function kapacitorCommand(member: Pick<LabMember, 'api'> | undefined, ...words: readonly string[]): string {
   const url = member === undefined ? [] : ['-url', withoutSecret(member.api)];
-  return ['kapacitor', ...url, ...words.map(shellWord)].join(' ');
+  return commandLine('kapacitor', ...url, ...words);
 }
 
 /** A `curl` command that posts JSON to one member. `path` is relative to `/kapacitor/v1`. */
 export function postCommand(member: Pick<LabMember, 'api'> | undefined, path: string, json: unknown): string {
   const url = `${withoutSecret(member?.api ?? '')}/kapacitor/v1${path}`;
-  return `curl -X POST ${shellWord(url)} -d ${shellWord(JSON.stringify(json))}`;
+  return commandLine(curl, '-X', 'POST', url, '-d', JSON.stringify(json));
 }
 
 export function showTopicCommand(topic: string): string {
-  return `kapacitor show-topic ${topic}`;
+  return commandLine('kapacitor', 'show-topic', topic);
 }
 
 export function scenarioCommand(name: string): string {
-  return `kapacitor-lab scenario ${name}`;
+  return commandLine('kapacitor-lab', 'scenario', name);
 }
 
 export function startCommand(lab: Lab): string {
