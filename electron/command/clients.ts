@@ -15,6 +15,7 @@ import type { ClientCommand } from './arguments.ts';
 import { beliefs, labFacts } from './event-lines.ts';
 import { dataCalls } from './data-command.ts';
 import { faultCalls } from './fault-command.ts';
+import { readGivenFile } from './given-file.ts';
 import { inboxCall } from './inbox-command.ts';
 import { markCall } from './mark-command.ts';
 import { membersTable } from './human.ts';
@@ -250,11 +251,13 @@ function outcomeText(value: unknown): string | null {
 
 async function scenario(client: ControlClient, command: ClientCommand, output: Output): Promise<number> {
   const [word = ''] = command.words;
-  const isFile = /[/\\]|\.ya?ml$/.test(word) && existsSync(word);
-  const name = isFile ? basename(word).replace(/\.ya?ml$/, '') : word;
+  const isFile = /[/\\]|\.ya?ml$/i.test(word) && existsSync(word);
+  const name = isFile ? basename(word).replace(/\.ya?ml$/i, '') : word;
   const known = (await snapshot(client.bridge)).scenarios.map((one) => one.name);
   if (!isFile && !known.includes(word))
     return refuse(`there is no scenario or file ${JSON.stringify(word)}; choose from ${known.join(', ')}`, output);
+  const file = isFile ? readGivenFile(word, 'yaml') : null;
+  if (file?.ok === false) return refuse(`cannot read ${word}: ${file.error}`, output);
   let told = -1;
   const undo = client.bridge.subscribe('state', null, (notice) => {
     const run = scenarioIn(notice);
@@ -267,7 +270,7 @@ async function scenario(client: ControlClient, command: ClientCommand, output: O
       output.text(`${i + 1}/${run.steps.length}  ${step.title}`);
     }
   });
-  const played = await client.control('scenario', { name, text: isFile ? await readFile(word, 'utf8') : null });
+  const played = await client.control('scenario', { name, text: file?.value ?? null });
   undo();
   output.event({ event: 'scenario', name, held: played.ok, error: played.ok ? null : played.error.message });
   if (!played.ok) return refuse(played.error.message, output);

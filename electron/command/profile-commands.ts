@@ -1,13 +1,12 @@
 /** Implements `kapacitor-lab save` and `kapacitor-lab open`. Both return the exit code. */
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { errorText } from '../../member/base/error-text.ts';
-import { err, ok } from '../../member/base/result.ts';
 import type { ControlClient } from '../host/control-client.ts';
 import { writeWhole } from '../lab/folder/lab-files.ts';
 import { openProfile } from '../lab/profile/open-profile.ts';
 import { ConnectionBook } from '../remote/connection-book.ts';
 import { memorySecrets } from '../remote/secrets/memory-secrets.ts';
+import { readGivenFile } from './given-file.ts';
 import { refuse, type Output } from './output.ts';
 
 export async function runSave(client: ControlClient, file: string, output: Output): Promise<number> {
@@ -22,7 +21,7 @@ export async function runSave(client: ControlClient, file: string, output: Outpu
 }
 
 export async function runOpen(file: string, home: string, output: Output): Promise<number> {
-  const text = await readFile(file, 'utf8').then(ok, (error: unknown) => err(errorText(error)));
+  const text = readGivenFile(file, 'yaml');
   // A lab and a connection can't have the same name.
   const connections = await ConnectionBook.open(join(home, 'connections.json'), memorySecrets());
   const taken = connections.all.map(({ name }) => name);

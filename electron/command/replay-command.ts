@@ -3,13 +3,12 @@
  * compare the alerts from two versions of the script. No alerts are sent.
  */
 import { spawn } from 'node:child_process';
-import { readFile } from 'node:fs/promises';
-import { errorText } from '../../member/base/error-text.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
 import { connectControl, type ControlClient } from '../host/control-client.ts';
 import { childEnvironment } from '../lab/processes/child-environment.ts';
 import type { ReplayCommand } from './arguments.ts';
 import { labDir, snapshot, type ClientSurroundings } from './clients.ts';
+import { readGivenFile } from './given-file.ts';
 import { refuse } from './output.ts';
 
 /**
@@ -57,13 +56,11 @@ async function jobOf(client: ControlClient, command: ReplayCommand): Promise<Res
       readonly dbrps: unknown;
       readonly vars: unknown;
     };
-    try {
-      const edited = compare === null ? null : await readFile(compare, 'utf8');
-      // If the script has its own `dbrp` statements, the task's `dbrps` must not be passed as well.
-      return ok({ task: wanted, script, edited, dbrps: /^\s*dbrp\s/m.test(script) ? [] : dbrps, vars, data, isJson });
-    } catch (error) {
-      return err(`${compare ?? ''} could not be read: ${errorText(error)}`);
-    }
+    const file = compare === null ? ok(null) : readGivenFile(compare, 'tick');
+    if (!file.ok) return err(`${compare ?? ''} could not be read: ${file.error}`);
+    const edited = file.value;
+    // If the script has its own `dbrp` statements, the task's `dbrps` must not be passed as well.
+    return ok({ task: wanted, script, edited, dbrps: /^\s*dbrp\s/m.test(script) ? [] : dbrps, vars, data, isJson });
   }
   return err(`no running member has a recording ${recording}; see kapacitor list recordings`);
 }

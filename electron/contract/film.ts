@@ -4,6 +4,7 @@
  * use this format.
  */
 import { z } from 'zod';
+import { formatVersions } from '../../member/base/format-version.ts';
 import type { Difference } from './difference.ts';
 import type { LogLine } from './notices.ts';
 import type { HostState } from './state.ts';
@@ -23,7 +24,7 @@ const sharedMoment = z.object({
 /** The first line of a saved history file (`.kapfilm`). */
 export const filmTitle = z.object({
   kind: z.literal('film'),
-  format: z.literal(1),
+  format: z.literal(formatVersions.film),
   name: z.string(),
   moment: sharedMoment.nullable(),
 });

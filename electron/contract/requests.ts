@@ -4,6 +4,7 @@
  */
 import { z } from 'zod';
 import { linkSettings } from '../../member/api/link-settings.ts';
+import { sizeLimits } from '../../member/base/size-limits.ts';
 import {
   clusterContents,
   connectionName,
@@ -206,10 +207,7 @@ export const requests = {
       members: z.array(memberName).min(1),
       db: z.string().min(1).max(255),
       rp: z.string().max(255),
-      lines: z
-        .string()
-        .min(1)
-        .max(8 << 20),
+      lines: z.string().min(1).max(sizeLimits.documentBytes),
     }),
     z.array(z.object({ member: z.string(), error: z.string().nullable() })),
     true,
@@ -258,10 +256,7 @@ export const requests = {
       member: memberName,
       method: z.enum(['POST', 'PUT', 'PATCH', 'DELETE']),
       path: apiPath,
-      body: z
-        .string()
-        .max(8 << 20)
-        .nullable(),
+      body: z.string().max(sizeLimits.documentBytes).nullable(),
       command: z.string().min(1).max(4_096),
       /** The cluster's name, typed by the user as confirmation. A production cluster refuses changes without it. */
       confirmed: z.string().optional(),
@@ -395,7 +390,7 @@ export const requests = {
   'connections.export': call(z.object({ names: z.array(connectionName) }), z.object({ text: z.string() }), false),
   /** Reads the connections in an exported file, without saving them. To save one, call `connections.save`. */
   'connections.read': call(
-    z.object({ text: z.string().max(4 << 20) }),
+    z.object({ text: z.string().max(sizeLimits.documentBytes) }),
     z.object({ connections: z.array(connectionSettings) }),
     false,
   ),
@@ -417,7 +412,7 @@ export const requests = {
   'clusters.create': call(nothing, z.object({ name: z.string() }), false),
   /** Creates a lab from a profile file, without starting it. Returns the lab's name. */
   'clusters.openProfile': call(
-    z.object({ name: z.string().max(255), text: z.string().max(8 << 20) }),
+    z.object({ name: z.string().max(255), text: z.string().max(sizeLimits.documentBytes) }),
     z.object({ name: z.string() }),
     false,
   ),

@@ -3,6 +3,7 @@
  * running. A read-only connection rejects every call that would change the cluster, regardless of the caller.
  */
 import { appendFile } from 'node:fs/promises';
+import { formatVersions } from '../../member/base/format-version.ts';
 import type { Noticed } from '../clusters/cluster-watch.ts';
 import { jsonOf } from '../clusters/http-call.ts';
 import { StateStore } from '../clusters/state-store.ts';
@@ -221,7 +222,12 @@ export class ConnectionDoor implements WireServer {
    */
   private async record(change: SentChange & { readonly member: string; readonly command?: string }): Promise<void> {
     const { settings, changesFile } = this.options;
-    const line = JSON.stringify({ at: new Date().toISOString(), cluster: settings.name, ...change });
+    const line = JSON.stringify({
+      version: formatVersions.changeLog,
+      at: new Date().toISOString(),
+      cluster: settings.name,
+      ...change,
+    });
     await appendFile(changesFile, `${line}\n`, { mode: 0o600 });
   }
 }

@@ -10,7 +10,7 @@ import { linkScheme } from '../contract/app-link.ts';
  * relative paths are resolved against `INIT_CWD`, the directory in which the user ran npm.
  */
 export function filmAsked(words: readonly string[], environment = process.env): Result<string | null, string> {
-  const word = words.find((each) => each.endsWith('.kapfilm') && !each.startsWith(linkScheme));
+  const word = words.find((each) => each.toLowerCase().endsWith('.kapfilm') && !each.startsWith(linkScheme));
   if (word === undefined) return ok(null);
   const file = resolve(environment['INIT_CWD'] ?? '.', word);
   return existsSync(file) ? ok(file) : err(`there is no film ${file}`);

@@ -1,6 +1,9 @@
-import { mkdir, readFile } from 'node:fs/promises';
+import { mkdir } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { formatVersions } from '../../member/base/format-version.ts';
+import { isObject } from '../../member/base/shape.ts';
 import { writeWhole } from '../lab/folder/lab-files.ts';
+import { savedJson } from '../lab/folder/saved-file.ts';
 import type { CallGroup } from './call-group.ts';
 import { HostFailure } from './host-failure.ts';
 
@@ -12,11 +15,12 @@ export function settingsCalls(file: string): CallGroup<'settings'> {
   return {
     'settings.read': async () => {
       await writing;
-      const text = await readFile(file, 'utf8').catch(() => '{}');
-      return settingsIn(text);
+      return savedSettings(file);
     },
     'settings.write': async (settings) => {
-      const text = JSON.stringify(settings);
+      // Throws if a newer version wrote the file, which must not be overwritten.
+      savedSettings(file);
+      const text = JSON.stringify({ ...settings, version: formatVersions.settings });
       if (Buffer.byteLength(text) > limitBytes)
         throw new HostFailure('invalid-input', `settings can have at most ${limitBytes} bytes`);
       // Writes run one after another, so the last one requested wins.
@@ -30,12 +34,13 @@ export function settingsCalls(file: string): CallGroup<'settings'> {
   };
 }
 
-/** If the file is corrupt, the settings are lost but the page still opens. */
-function settingsIn(text: string): Record<string, unknown> {
-  try {
-    const json: unknown = JSON.parse(text);
-    return typeof json === 'object' && json !== null && !Array.isArray(json) ? { ...json } : {};
-  } catch {
-    return {};
-  }
+/**
+ * If the file is corrupt, the settings are lost but the page still opens.
+ * @throws HostFailure if a newer version wrote the file.
+ */
+function savedSettings(file: string): Record<string, unknown> {
+  const json = savedJson(file, 'settings');
+  if (!json.ok && json.error.kind === 'newer') throw new HostFailure('refused', json.error.message);
+  const { version: _version, ...settings } = json.ok && isObject(json.value) ? json.value : {};
+  return settings;
 }

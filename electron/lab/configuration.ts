@@ -12,7 +12,7 @@ import { clientOf, planShown, updateLab, type LabContext } from './lab-context.t
 import { failure, type LabError } from './lab-error.ts';
 import { lockedValues } from './plan/member-config.ts';
 import { planSchema, type Plan, type PlannedMember } from './plan/plan.ts';
-import { memberEnvironment } from './processes/member-environment.ts';
+import { readEnvironment } from './processes/member-environment.ts';
 import { readMemberConfig } from './processes/member-processes.ts';
 import type { RunningLab } from './running-lab.ts';
 
@@ -47,7 +47,9 @@ async function overridesOf(plan: Plan, member: PlannedMember): Promise<Parameter
 export async function checkConfig(plan: Plan, name: string, text: string): Promise<Result<ConfigCheck, LabError>> {
   const member = memberNamed(plan, name);
   if (!member.ok) return member;
-  const { problem, warnings, values } = explainConfig(text, await memberEnvironment(plan, member.value));
+  const environment = readEnvironment(plan, member.value);
+  const { problem, values, ...explained } = explainConfig(text, environment.variables);
+  const warnings = [...explained.warnings, ...environment.warnings.map((message) => ({ line: null, message }))];
   if (problem !== null) return ok({ problem, warnings: [...warnings] });
   for (const [path, needed] of Object.entries(lockedValues(plan, member.value))) {
     const given = values[path]?.text;
@@ -151,7 +153,7 @@ async function followFiles(context: LabContext): Promise<void> {
   const found = new Set<string>();
   for (const member of plan.members) {
     const file = await readMemberConfig(plan, member.name);
-    const environment = await memberEnvironment(plan, member);
+    const environment = readEnvironment(plan, member).variables;
     const loaded = loadConfig({ file, dataDirWithoutFile: '', environment, flags: {} });
     if (!loaded.ok) return;
     const { redundancy, 'delay-per-member': delay } = loaded.value.config.alert;

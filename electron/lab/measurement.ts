@@ -3,12 +3,13 @@
  * happens when a topic's first owner crashes just as an alert arrives. The old settings are restored afterwards, unless
  * the caller chooses to keep the new ones.
  */
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { z } from 'zod';
 import { present } from '../../member/base/assert.ts';
+import { formatVersions } from '../../member/base/format-version.ts';
 import { ok, type Result } from '../../member/base/result.ts';
+import { isObject } from '../../member/base/shape.ts';
 import { withTomlChange, type TomlChange } from '../../member/base/toml-text.ts';
 import { jsonOf } from '../clusters/http-call.ts';
 import { memberState } from '../clusters/member-state.ts';
@@ -16,6 +17,7 @@ import { measurement, type Measurement } from '../contract/configuration.ts';
 import { sendTestAlert } from './alerts/test-alert.ts';
 import { applyConfig, readConfig } from './configuration.ts';
 import { writeWhole } from './folder/lab-files.ts';
+import { savedJson } from './folder/saved-file.ts';
 import { clientOf, membersAgree, runningMembers, type LabContext } from './lab-context.ts';
 import { failure, type LabError } from './lab-error.ts';
 import type { Plan, PlannedMember } from './plan/plan.ts';
@@ -212,14 +214,16 @@ const measurementsFile = (plan: Plan): string => join(plan.dir, 'measurements.js
 
 /** Earlier measurements of this lab, oldest first. */
 export async function pastMeasurements(plan: Plan): Promise<Measurement[]> {
-  const text = await readFile(measurementsFile(plan), 'utf8').catch((error: NodeJS.ErrnoException) => {
-    if (error.code === 'ENOENT') return '[]';
-    throw error;
-  });
-  return z.array(measurement).parse(JSON.parse(text));
+  const json = savedJson(measurementsFile(plan), 'measurements');
+  if (!json.ok) throw new Error(json.error.message);
+  // Release 0.1.0 saved the bare list.
+  return z.array(measurement).parse(isObject(json.value) ? json.value['measurements'] : (json.value ?? []));
 }
 
 async function keep(plan: Plan, measured: Measurement): Promise<void> {
   const all = [...(await pastMeasurements(plan)), measured].slice(-keptMeasurements);
-  await writeWhole(measurementsFile(plan), `${JSON.stringify(all)}\n`);
+  await writeWhole(
+    measurementsFile(plan),
+    `${JSON.stringify({ version: formatVersions.measurements, measurements: all })}\n`,
+  );
 }

@@ -42,7 +42,7 @@ import {
   writeLabFiles,
   writeMemberFiles,
 } from './processes/member-processes.ts';
-import { memberEnvironment } from './processes/member-environment.ts';
+import { readEnvironment } from './processes/member-environment.ts';
 import { planSteps, portsDetail, stepIds } from './plan/plan-steps.ts';
 import { ProcessMeter } from './processes/process-meter.ts';
 import { portsOf, removeMember, type Plan, type PlannedMember } from './plan/plan.ts';
@@ -421,7 +421,7 @@ export class RunningLab {
 
   private async start(member: PlannedMember): Promise<Result<void, string>> {
     const { plan, programs } = this.context;
-    const environment = await memberEnvironment(plan, member);
+    const environment = readEnvironment(plan, member).variables;
     const spec = memberSpec(plan, member, programs, environment);
     if (!spec.ok) return spec;
     const { cwd } = spec.value;

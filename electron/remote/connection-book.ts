@@ -1,14 +1,21 @@
 /** The saved connections. Their secrets are kept separately in a `SecretStore`, under the connection's name. */
-import { mkdir, readFile } from 'node:fs/promises';
+import { mkdir } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { z } from 'zod';
+import { errorText } from '../../member/base/error-text.ts';
+import { formatVersions, newerFile } from '../../member/base/format-version.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
+import { lookAlikeWarnings, parseJson, withWarnings } from '../../member/base/text-checks.ts';
 import { connectionSecrets, connectionSettings } from '../contract/connections.ts';
 import type { ConnectionSecrets, ConnectionSettings } from '../contract/connections.ts';
 import { writeWhole } from '../lab/folder/lab-files.ts';
+import { savedText } from '../lab/folder/saved-file.ts';
 import type { SecretStore } from './secrets/secret-store.ts';
 
-const bookSchema = z.object({ version: z.literal(1), connections: z.array(connectionSettings) });
+const bookSchema = z.object({
+  version: z.literal(formatVersions.connections),
+  connections: z.array(connectionSettings),
+});
 
 export class ConnectionBook {
   private readonly file: string;
@@ -25,11 +32,12 @@ export class ConnectionBook {
   }
 
   static async open(file: string, secrets: SecretStore): Promise<ConnectionBook> {
-    const text = await readFile(file, 'utf8').catch((error: NodeJS.ErrnoException) =>
-      error.code === 'ENOENT' ? null : error,
-    );
-    if (text === null) return new ConnectionBook(file, secrets, ok([]));
-    return new ConnectionBook(file, secrets, typeof text === 'string' ? readConnections(text) : err(text.message));
+    try {
+      const text = savedText(file);
+      return new ConnectionBook(file, secrets, text === null ? ok([]) : readConnections(text));
+    } catch (error) {
+      return new ConnectionBook(file, secrets, err(errorText(error)));
+    }
   }
 
   /** Where secrets are stored: `system` or `memory`. */
@@ -47,7 +55,8 @@ export class ConnectionBook {
 
   async secretsOf(name: string): Promise<ConnectionSecrets> {
     const text = await this.secrets.get(name);
-    return text === null ? {} : (connectionSecrets.safeParse(jsonOf(text)).data ?? {});
+    const json = parseJson(text ?? '{}');
+    return (json.ok ? connectionSecrets.safeParse(json.value).data : undefined) ?? {};
   }
 
   /**
@@ -96,7 +105,11 @@ export class ConnectionBook {
 
 /** Parses the text of a file of exported connections. */
 export function readConnections(text: string): Result<readonly ConnectionSettings[], string> {
-  const read = bookSchema.safeParse(jsonOf(text));
+  const json = parseJson(text);
+  if (!json.ok) return err(`not a list of connections: ${withWarnings(json.error, lookAlikeWarnings(text, 'json'))}`);
+  const newer = newerFile('connections', json.value);
+  if (newer !== undefined) return err(newer);
+  const read = bookSchema.safeParse(json.value);
   if (read.success) return ok(read.data.connections);
   const [issue] = read.error.issues;
   const place = issue?.path.map(String).join('.') ?? '';
@@ -104,13 +117,5 @@ export function readConnections(text: string): Result<readonly ConnectionSetting
 }
 
 function bookText(connections: readonly ConnectionSettings[]): string {
-  return `${JSON.stringify({ version: 1, connections }, null, 2)}\n`;
-}
-
-function jsonOf(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
-  }
+  return `${JSON.stringify({ version: formatVersions.connections, connections }, null, 2)}\n`;
 }

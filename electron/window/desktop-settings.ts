@@ -1,9 +1,11 @@
 /** Settings stored by the desktop app itself. The page's settings are in a separate file. */
-import { mkdir, readFile } from 'node:fs/promises';
+import { mkdir } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { z } from 'zod';
 import { errorText } from '../../member/base/error-text.ts';
+import { formatVersions } from '../../member/base/format-version.ts';
 import { writeWhole } from '../lab/folder/lab-files.ts';
+import { savedJson } from '../lab/folder/saved-file.ts';
 import { placementSchema } from './window-placement.ts';
 
 /** A corrupt setting is ignored and does not affect the others. */
@@ -16,20 +18,24 @@ const settingsSchema = z.object({
 type Settings = z.infer<typeof settingsSchema>;
 
 export class DesktopSettings {
-  private readonly file: string;
+  /** Null if a newer version wrote the file. Changes then last only until the app ends. */
+  private readonly file: string | null;
   private readonly onTrouble: (message: string) => void;
   private current: Settings;
   private writing: Promise<void> = Promise.resolve();
 
-  private constructor(file: string, current: Settings, onTrouble: (message: string) => void) {
+  private constructor(file: string | null, current: Settings, onTrouble: (message: string) => void) {
     this.file = file;
     this.current = current;
     this.onTrouble = onTrouble;
   }
 
   static async open(file: string, onTrouble: (message: string) => void): Promise<DesktopSettings> {
-    const text = await readFile(file, 'utf8').catch(() => '{}');
-    return new DesktopSettings(file, settingsIn(text), onTrouble);
+    const json = savedJson(file, 'desktopSettings');
+    const settings = settingsSchema.safeParse(json.ok ? json.value : {}).data ?? settingsSchema.parse({});
+    if (json.ok || json.error.kind !== 'newer') return new DesktopSettings(file, settings, onTrouble);
+    onTrouble(json.error.message);
+    return new DesktopSettings(null, settings, onTrouble);
   }
 
   get value(): Settings {
@@ -38,7 +44,7 @@ export class DesktopSettings {
 
   change(part: Partial<Settings>): void {
     this.current = { ...this.current, ...part };
-    const text = `${JSON.stringify(this.current)}\n`;
+    const text = `${JSON.stringify({ version: formatVersions.desktopSettings, ...this.current })}\n`;
     this.writing = this.writing
       .then(() => this.write(text))
       .catch((error: unknown) => this.onTrouble(`${this.file} was not written: ${errorText(error)}`));
@@ -50,15 +56,8 @@ export class DesktopSettings {
   }
 
   private async write(text: string): Promise<void> {
+    if (this.file === null) return;
     await mkdir(dirname(this.file), { recursive: true, mode: 0o700 });
     await writeWhole(this.file, text);
-  }
-}
-
-function settingsIn(text: string): Settings {
-  try {
-    return settingsSchema.parse(JSON.parse(text));
-  } catch {
-    return settingsSchema.parse({});
   }
 }

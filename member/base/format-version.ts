@@ -2,6 +2,35 @@
  * Checks the version that a stored file or database carries. Data from a newer release is refused as a whole, before
  * its content is validated, because this release would misread it or overwrite what it doesn't understand.
  */
+import { isObject } from './shape.ts';
+
+/**
+ * The version that this release writes for each kind of file. A file without a version is from release 0.1.0 and
+ * counts as version 1. The store's version is in `ownVersionRanges`.
+ */
+export const formatVersions = {
+  plan: 1,
+  journal: 1,
+  inbox: 1,
+  measurements: 1,
+  copyRecord: 1,
+  changeLog: 1,
+  settings: 1,
+  desktopSettings: 1,
+  connections: 1,
+  secrets: 1,
+  users: 1,
+  setAside: 1,
+  profile: 1,
+  film: 1,
+  scenario: 1,
+  scriptTest: 1,
+} as const;
+
+/** The reason to refuse a parsed file, or undefined if it is not newer. `key` is the property with the version. */
+export function newerFile(format: keyof typeof formatVersions, content: unknown, key = 'version'): string | undefined {
+  return newerFormat('the file', isObject(content) ? content[key] : undefined, formatVersions[format]);
+}
 
 /**
  * The reason to refuse data whose version is `found`, or undefined if it is not newer than `known`. `what` names the

@@ -13,14 +13,14 @@ const scratch = Array.from({ length: longestShort + 1 }, (_, length) => new Arra
 
 /**
  * Decodes the bytes from `start` to `end - 1`. Most strings are short ASCII, and for those this is six times as fast as
- * `TextDecoder`.
+ * `TextDecoder`. All others are passed to `decode`.
  */
-export function textOf(bytes: Uint8Array, start: number, end: number): string {
+export function textOf(bytes: Uint8Array, start: number, end: number, decode = decodeUtf8): string {
   const codes = scratch[end - start];
-  if (codes === undefined) return decodeUtf8(bytes.subarray(start, end));
+  if (codes === undefined) return decode(bytes.subarray(start, end));
   for (let i = start; i < end; i++) {
     const byte = bytes[i] ?? 0x80;
-    if (byte >= 0x80) return decodeUtf8(bytes.subarray(start, end));
+    if (byte >= 0x80) return decode(bytes.subarray(start, end));
     codes[i - start] = byte;
   }
   return String.fromCharCode(...codes);

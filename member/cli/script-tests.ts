@@ -5,7 +5,7 @@
  * 1.
  */
 import { errorText } from '../base/error-text.ts';
-import { runTestsIn, type FinishedTest } from '../shell/script-tests/test-folder.ts';
+import { hasPassed, runTestsIn, type FinishedTest } from '../shell/script-tests/test-folder.ts';
 import type { TestAlert } from '../tasks/script-tests/script-test.ts';
 
 const [folder = '.', ...options] = process.argv.slice(2);
@@ -13,10 +13,10 @@ const isJson = options.includes('--json');
 
 async function main(): Promise<number> {
   let [count, failed] = [0, 0];
-  for await (const test of runTestsIn(folder)) {
+  for await (const test of runTestsIn(folder, warnSkipped)) {
     count++;
-    if (!hasPassed(test)) failed++;
-    process.stdout.write(isJson ? `${JSON.stringify(jsonOf(test))}\n` : textOf(test));
+    if (!hasPassed(test.result)) failed++;
+    process.stdout.write(isJson ? `${JSON.stringify(jsonOf(test))}\n` : textOf(test) + warningsOf(test));
   }
   if (count === 0) throw new Error(`there are no tests in ${folder}: test file names must end with .test.yml`);
   if (!isJson)
@@ -24,14 +24,19 @@ async function main(): Promise<number> {
   return failed === 0 ? 0 : 1;
 }
 
-function hasPassed({ result }: FinishedTest): boolean {
-  return result.ok && result.value.missing.length + result.value.unexpected.length === 0;
+function warnSkipped(file: string): void {
+  process.stderr.write(`warning: ${file} is skipped, because its name does not end with .test.yml\n`);
+}
+
+/** The warnings of a failed test are listed with its other details. */
+function warningsOf({ name, result, warnings }: FinishedTest): string {
+  return warnings.map((warning) => (hasPassed(result) ? `warning: ${name}: ${warning}\n` : `  ${warning}\n`)).join('');
 }
 
 function jsonOf(test: FinishedTest): unknown {
-  const { name, result } = test;
+  const { name, result, warnings } = test;
   const found = result.ok ? { error: null, ...result.value } : { error: result.error };
-  return { event: 'test', time: new Date().toISOString(), name, passed: hasPassed(test), ...found };
+  return { event: 'test', time: new Date().toISOString(), name, passed: hasPassed(result), ...found, warnings };
 }
 
 function textOf({ name, result }: FinishedTest): string {

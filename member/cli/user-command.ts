@@ -3,9 +3,10 @@
  * standard input, never from the command line, which every user on the machine can see.
  */
 import { createInterface } from 'node:readline';
-import { text as readAll } from 'node:stream/consumers';
+import { buffer as readAll } from 'node:stream/consumers';
 import { Writable } from 'node:stream';
 import type { Result } from '../base/result.ts';
+import { decodeText } from '../base/text-decoding.ts';
 import type { MemberConfig } from '../config/config.ts';
 import { readConfig } from '../daemon/config-file.ts';
 import { bcryptCost, usersFile } from '../shell/users/open-admission.ts';
@@ -101,7 +102,7 @@ function shownPermissions({ permissions }: User): string {
  * trailing newline.
  */
 async function readPassword(name: string): Promise<string> {
-  if (!process.stdin.isTTY) return (await readAll(process.stdin)).replace(/\r?\n$/, '');
+  if (!process.stdin.isTTY) return decodeText(await readAll(process.stdin)).text.replace(/\r?\n$/, '');
   const first = await ask(`Password for ${name}: `);
   if ((await ask('Once more: ')) === first) return first;
   throw new Failure(1, 'the passwords do not match');

@@ -7,6 +7,8 @@
  */
 import toml from '@iarna/toml';
 import { err, ok, type Result } from '../base/result.ts';
+import { lookAlikeWarnings, nestingProblem, withWarnings } from '../base/text-checks.ts';
+import { withUnixLineEnds } from '../base/text-decoding.ts';
 import { withEnvironment, type Environment, type RawConfig } from './environment.ts';
 import { elementProblem, fileProblem, listProblem } from './cross-checks.ts';
 import { isEmpty, zeroValues, type Field, type Fields } from '../base/config-fields.ts';
@@ -38,7 +40,7 @@ export interface LoadedConfig {
 }
 
 export function loadConfig(sources: ConfigSources): Result<LoadedConfig, string> {
-  const parsed = parseToml(sources.file ?? '');
+  const parsed = parseToml(withUnixLineEnds(sources.file ?? ''));
   if (!parsed.ok) return parsed;
   // A file with no settings is treated as if there were no file.
   const hasSettings = !isEmpty(parsed.value);
@@ -63,11 +65,17 @@ function withoutFile(dataDir: string): RawConfig {
   };
 }
 
+const backslashAdvice = String.raw`a backslash in double quotes begins an escape; put a Windows path in single quotes: 'C:\data'`;
+
 function parseToml(text: string): Result<RawConfig, string> {
+  const deep = nestingProblem(text, 'toml');
+  if (deep !== undefined) return err(deep);
   try {
     return ok({ ...toml.parse(text) });
   } catch (error) {
-    return err(tomlMessage(error));
+    const message = tomlMessage(error);
+    const advice = /escape|unicode/i.test(message) ? [backslashAdvice] : [];
+    return err(withWarnings(message, [...advice, ...lookAlikeWarnings(text, 'toml')]));
   }
 }
 

@@ -1,9 +1,12 @@
 /** Finds, reads and loads kapacitor.conf (command-lines.md#where-the-configuration-comes-from). */
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import fs, { existsSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { errorText } from '../base/error-text.ts';
-import { err, type Result } from '../base/result.ts';
+import { err, ok, type Result } from '../base/result.ts';
+import { withWarnings } from '../base/text-checks.ts';
+import type { DecodedText } from '../base/text-decoding.ts';
+import { readTextFile } from '../base/text-file.ts';
 import { loadConfig, type LoadedConfig } from '../config/config.ts';
 
 /** How kapacitord was started. */
@@ -16,17 +19,19 @@ export interface Invocation {
 export function readConfig({ flags, environment }: Invocation): Result<LoadedConfig, string> {
   const path = findConfig(flags.get('config') || environment['KAPACITOR_CONFIG_PATH'] || '');
   const dataDirWithoutFile = join(homedir(), '.kapacitor');
-  let file: string | null = null;
+  let file: DecodedText | null = null;
   if (path !== null) {
     try {
-      file = readFileSync(path, 'utf8');
+      file = readTextFile(fs, path);
     } catch (error) {
       return err(`cannot read the configuration ${path}: ${errorText(error)}`);
     }
   }
   const given = { hostname: flags.get('hostname'), logFile: flags.get('log-file'), logLevel: flags.get('log-level') };
-  const loaded = loadConfig({ file, dataDirWithoutFile, environment, flags: given });
-  return loaded.ok || path === null ? loaded : err(`${path}: ${loaded.error}`);
+  const loaded = loadConfig({ file: file?.text ?? null, dataDirWithoutFile, environment, flags: given });
+  if (file === null) return loaded;
+  if (!loaded.ok) return err(`${path}: ${withWarnings(loaded.error, file.warnings)}`);
+  return ok({ ...loaded.value, warnings: [...file.warnings, ...loaded.value.warnings] });
 }
 
 /**

@@ -2,9 +2,10 @@
  * If the store has no identity yet, reads the `server.id` and `cluster.id` that Kapacitor 1.5.4 left in the data folder
  * (rule D1).
  */
-import { readFileSync } from 'node:fs';
+import fs from 'node:fs';
 import { join } from 'node:path';
 import { clusterId, isUuid, memberId, type ClusterId, type MemberId } from '../base/ids.ts';
+import { readTextFile } from '../base/text-file.ts';
 
 export function importedIds(dataDir: string): { readonly memberId: MemberId; readonly clusterId: ClusterId } | null {
   const server = readId(join(dataDir, 'server.id'));
@@ -15,7 +16,7 @@ export function importedIds(dataDir: string): { readonly memberId: MemberId; rea
 
 function readId(path: string): string | undefined {
   try {
-    const text = readFileSync(path, 'utf8').trim().toLowerCase();
+    const text = readTextFile(fs, path).text.trim().toLowerCase();
     return isUuid(text) ? text : undefined;
   } catch {
     return undefined;

@@ -22,7 +22,7 @@ describe('[load]', () => {
       mkdirSync(join(folder.dir, 'load', name), { recursive: true });
   });
 
-  const put = (name: string, text: string): void => writeFileSync(join(folder.dir, 'load', name), text);
+  const put = (name: string, text: string | Buffer): void => writeFileSync(join(folder.dir, 'load', name), text);
   const shown = async (): Promise<unknown> => {
     const lists = (path: string) => folder.api.get<Record<string, Record<string, unknown>[]>>(path);
     const { tasks = [] } = await lists('/tasks');
@@ -34,6 +34,30 @@ describe('[load]', () => {
       handlers: handlers.map(({ id }) => id),
     };
   };
+
+  test('loads files as Windows saves them, and mentions what it skips or ignores', async () => {
+    put('tasks/a.tick', Buffer.from(`\uFEFF${tick('Büro').replaceAll('\n', '\r\n')}`, 'utf16le'));
+    put('tasks/b.tick', Buffer.from(tick('Büro'), 'latin1'));
+    put('tasks/c.TICK', tick('c'));
+    put('d.tick', tick('d'));
+    put(
+      'handlers/h.yaml',
+      '\uFEFFtopic: system\r\nid: h\r\nkind: slack\r\noptions:\r\nchannel: ops\r\n---\r\nid: i\r\n',
+    );
+    const member = await members.start(folder);
+    expect(await folder.api.get('/tasks?script-format=raw')).toMatchObject({
+      tasks: ['a', 'b'].map((id) => ({ id, script: tick('Büro') })),
+    });
+    expect(await shown()).toMatchObject({ handlers: ['h'] });
+    for (const line of [
+      /b\.tick.*line 2: the text is not UTF-8/,
+      /skipping file.*c\.TICK.*in lower case/,
+      /skipping file.*d\.tick.*only templates/,
+      /h\.yaml.*line 5: the key .*channel.* is ignored/,
+      /h\.yaml.*line 6: everything after this line is ignored/,
+    ])
+      await expect.poll(() => member.log()).toMatch(line);
+  });
 
   test('files define tasks, templates and handlers; after SIGHUP, items whose file is gone are removed', async () => {
     put('templates/t.tick', `var m string\nstream|from().measurement(m)|log()\n`);

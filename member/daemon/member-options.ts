@@ -1,8 +1,9 @@
 /** Converts the configuration to the options for a member. */
 import { randomUUID } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import fs from 'node:fs';
 import { errorText } from '../base/error-text.ts';
 import { err, ok, type Result } from '../base/result.ts';
+import { readLimitedFile } from '../base/text-file.ts';
 import type { MemberConfig } from '../config/config.ts';
 import { lanSettings, type GossipSettings } from '../gossip/settings.ts';
 import { tableBytesLimit } from '../shell/memory/heap.ts';
@@ -63,7 +64,7 @@ function licenseProblem({ enterprise }: MemberConfig): string | null {
   const path = enterprise['license-path'];
   if (path === '') return null;
   try {
-    readFileSync(path);
+    readLimitedFile(fs, path);
     return null;
   } catch (error) {
     return `the licence ${path} cannot be read: ${errorText(error)}`;

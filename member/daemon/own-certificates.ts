@@ -1,7 +1,8 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import fs from 'node:fs';
 import { errorText } from '../base/error-text.ts';
 import { err, ok, type Result } from '../base/result.ts';
+import { readTextFile } from '../base/text-file.ts';
 import type { MemberConfig } from '../config/config.ts';
 import type { OwnCertificates } from '../shell/rpc/tls-identity.ts';
 
@@ -15,7 +16,7 @@ export function readOwnCertificates({ rpc }: Pick<MemberConfig, 'rpc'>): Result<
   let reading: (typeof names)[number] = 'ssl-ca';
   const read = (name: typeof reading): Buffer => {
     reading = name;
-    return readFileSync(rpc[name]);
+    return Buffer.from(readTextFile(fs, rpc[name]).text);
   };
   try {
     const certificates = { ca: read('ssl-ca'), cert: read('ssl-cert'), key: read('ssl-key') };

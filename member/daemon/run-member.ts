@@ -3,9 +3,10 @@
  * The network ports come first (if one is in use, the member exits before writing anything), then the store, the member
  * and its tasks. Finally the API starts serving requests. Shutdown uses the reverse order.
  */
-import { readFileSync } from 'node:fs';
+import fs from 'node:fs';
 import { join } from 'node:path';
 import { errorText } from '../base/error-text.ts';
+import { readTextFile } from '../base/text-file.ts';
 import { LineProtocolParser } from '../influx/line-protocol/parse.ts';
 import type { LinkFault } from '../api/private-channel.ts';
 import { err, ok, type Result } from '../base/result.ts';
@@ -206,8 +207,9 @@ function apiOptions(
   };
   if (!http['https-enabled']) return ok(plain);
   try {
-    const cert = readFileSync(http['https-certificate']);
-    const key = http['https-private-key'] === '' ? cert : readFileSync(http['https-private-key']);
+    const read = (path: string): Buffer => Buffer.from(readTextFile(fs, path).text);
+    const cert = read(http['https-certificate']);
+    const key = http['https-private-key'] === '' ? cert : read(http['https-private-key']);
     const isNewest = config.tls['min-version'].toUpperCase().replace('TLS', '') === '1.3';
     const { ciphers } = config.tls;
     return ok({

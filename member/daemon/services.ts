@@ -258,7 +258,7 @@ function startTasks(base: Base): Running {
     timer.reschedule();
   };
   const timer = createWakeTimer(runner, systemClock.nowMs, settled);
-  const sideloads = createSideloadSources();
+  const sideloads = createSideloadSources(options.log.with(['service', 'sideload']));
   const keeping = {
     isKept: () => inboxOf(current())?.isHere === null,
     logger: options.log.with(['service', 'lab']),

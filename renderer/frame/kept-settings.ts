@@ -20,6 +20,7 @@ import {
   type TimeStyle,
 } from '../shared/session.ts';
 import { wallNow } from '../ui/clock.ts';
+import { showNote } from '../ui/toasts.tsx';
 
 const writeDelayMs = 400;
 
@@ -108,6 +109,8 @@ export async function keepSettings(clusters: ClusterTabs): Promise<() => void> {
   const bridge = clusters.window;
   const answer = await bridge.request('settings.read', null);
   if (answer.ok) takeKept(answer.value, window.innerHeight);
+  else if (answer.error.code === 'refused')
+    showNote({ title: 'Your settings can’t be loaded or saved.', original: answer.error.message, tone: 'bad' });
   const before = keptTabs.safeParse(answer.ok ? answer.value : null);
   if (before.success) clusters.restore(before.data.tabs, before.data.savedAt);
   const kept = () => ({ ...keptPart(session.getState()), tabs: clusters.saved });

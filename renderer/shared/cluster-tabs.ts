@@ -225,7 +225,7 @@ export class ClusterTabs {
   private readFilm(file: string): void {
     const reader = new FilmReader();
     const stop = this.window.subscribe('film', null, (text) => {
-      if (text !== '') return reader.take(text);
+      if (text !== '' && reader.take(text)) return;
       stop();
       const opened = reader.end();
       if (opened.ok) this.showFilm(opened.value);

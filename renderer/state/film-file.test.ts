@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { filmLine, type FilmTitle } from '../../electron/contract/film.ts';
 import { aHost } from '../../electron/contract/testing/states.ts';
-import { openFilm, savedFilm } from './film-file.ts';
+import { sizeLimits } from '../../member/base/size-limits.ts';
+import { FilmReader, openFilm, savedFilm } from './film-file.ts';
 
 const title: FilmTitle = { kind: 'film', format: 1, name: 'triangle-mon', moment: null };
 const state = filmLine({ at: 1, kind: 'state', state: aHost() });
@@ -43,12 +44,24 @@ test('other files are refused', async () => {
     await packed('hello\n'),
     await packed(filmLine(title)),
     await packed(filmLine(title) + broken),
+    await packed(`${filmLine(title)}${state}{"at":2,"kind":"observation"}\n`),
+    await packed('{"kind":"film","format":2}\n'),
   ];
   const opened = await Promise.all(files.map(openFilm));
   expect(opened.map((each) => (each.ok ? 'opened' : each.error))).toEqual([
     'The file is damaged or is not a saved history file.',
     'The file is damaged or is not a saved history file.',
-    'The file is damaged or was saved by a newer version.',
-    'The file is damaged or was saved by a newer version.',
+    'The file is damaged or is not a saved history file.',
+    'The file is damaged or is not a saved history file.',
+    'The file is damaged or is not a saved history file.',
+    'A newer version of Kapacitor Lab saved this file. Update the app to open it.',
   ]);
+});
+
+test.each([
+  ['a first line that is no title', 'x\n'],
+  ['two lines that are no entries', `${filmLine(title)}x\n{}\n`],
+  ['a line that never ends', 'x'.repeat(sizeLimits.filmLineBytes + 1)],
+])('stops reading after %s', (_, text) => {
+  expect(new FilmReader().take(text)).toBe(false);
 });

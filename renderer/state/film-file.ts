@@ -1,12 +1,14 @@
 /** Saves a lab's history as one compressed file that can be opened without the lab, and reads such files. */
 import { filmLine, filmTitle, type FilmTitle } from '../../electron/contract/film.ts';
 import { hostState } from '../../electron/contract/state.ts';
+import { newerFile } from '../../member/base/format-version.ts';
 import { err, ok, type Result } from '../../member/base/result.ts';
+import { sizeLimits, sizeText } from '../../member/base/size-limits.ts';
+import { parseJson } from '../../member/base/text-checks.ts';
 import { Film } from './film.ts';
 
 export const filmLimitBytes = 20 * 1000 * 1000;
-/** Limits the decompressed size, because a small file can expand to an enormous amount of text. */
-const textLimit = 1_000_000_000;
+const damaged = 'The file is damaged or is not a saved history file.';
 
 export interface SavedFilm {
   readonly file: Blob;
@@ -54,60 +56,73 @@ export async function openFilm(file: Blob): Promise<Result<OpenedFilm, string>> 
   const reader = file.stream().pipeThrough(new DecompressionStream('gzip')).getReader();
   const unpacked = new FilmReader();
   const decoder = new TextDecoder();
-  let length = 0;
   try {
     for (let part = await reader.read(); !part.done; part = await reader.read()) {
-      length += part.value.length;
-      if (length > textLimit) return err('The file is larger than 1 GB when unpacked.');
-      unpacked.take(decoder.decode(part.value, { stream: true }));
+      if (unpacked.take(decoder.decode(part.value, { stream: true }))) continue;
+      await reader.cancel();
+      break;
     }
   } catch {
-    return err('The file is damaged or is not a saved history file.');
+    return err(damaged);
   }
   return unpacked.end();
 }
 
-/** Reads the text of a saved history file (`.kapfilm`) in chunks of any length. */
+/** Reads the text of a saved history file (`.kapfilm`) in chunks of any length, and stops at the first real problem. */
 export class FilmReader {
   private readonly film = new Film();
+  /** The line that has not ended yet. */
   private rest = '';
+  private length = 0;
   private title: FilmTitle | null = null;
   private unread = 0;
+  private problem: string | null = null;
 
-  take(piece: string): void {
-    const text = this.rest + piece;
-    const end = text.lastIndexOf('\n') + 1;
-    this.rest = text.slice(end);
-    this.lines(text.slice(0, end));
+  /** Returns false once the file is refused. `end` then gives the reason. */
+  take(piece: string): boolean {
+    this.length += piece.length;
+    if (this.length > sizeLimits.filmBytes)
+      this.problem ??= `The file is larger than the limit of ${sizeText(sizeLimits.filmBytes)} when unpacked.`;
+    let start = 0;
+    for (let end = piece.indexOf('\n'); end >= 0 && this.problem === null; end = piece.indexOf('\n', start)) {
+      this.problem = this.line(this.rest + piece.slice(start, end));
+      this.rest = '';
+      start = end + 1;
+    }
+    if (this.problem === null) this.rest += piece.slice(start);
+    if (this.rest.length > sizeLimits.filmLineBytes)
+      this.problem ??= `A line in the file is longer than the limit of ${sizeText(sizeLimits.filmLineBytes)}.`;
+    return this.problem === null;
   }
 
   /** Validates the recorded history, because the file is untrusted. */
   end(): Result<OpenedFilm, string> {
-    const { film, title } = this;
-    if (title === null) return err('The file is damaged or is not a saved history file.');
-    const isSound = [film.from, film.to].every(
-      (at) => at !== null && hostState.safeParse(film.worldAt(at).host).success,
-    );
-    if (!isSound || this.unread > 1) return err('The file is damaged or was saved by a newer version.');
-    return ok({ title, film });
+    const { film, title, problem } = this;
+    if (problem !== null || title === null) return err(problem ?? damaged);
+    return isSound(film) ? ok({ title, film }) : err(damaged);
   }
 
-  private lines(text: string): void {
-    if (text === '') return;
+  /** Returns the reason to refuse the file, or null. */
+  private line(text: string): string | null {
     if (this.title !== null) {
-      this.unread += this.film.append(text);
-      return;
+      // A host that is killed can leave one truncated line.
+      if (text !== '') this.unread += this.film.append(text);
+      return this.unread > 1 ? damaged : null;
     }
-    const end = text.indexOf('\n');
-    this.title = titleOf(text.slice(0, end));
-    if (this.title !== null) this.lines(text.slice(end + 1));
+    const json = parseJson(text);
+    if (!json.ok) return damaged;
+    if (newerFile('film', json.value, 'format') !== undefined)
+      return 'A newer version of Kapacitor Lab saved this file. Update the app to open it.';
+    this.title = filmTitle.safeParse(json.value).data ?? null;
+    return this.title === null ? damaged : null;
   }
 }
 
-function titleOf(line: string): FilmTitle | null {
+function isSound(film: Film): boolean {
   try {
-    return filmTitle.parse(JSON.parse(line));
+    return [film.from, film.to].every((at) => at !== null && hostState.safeParse(film.worldAt(at).host).success);
   } catch {
-    return null;
+    // Replaying an entry of the wrong shape can throw.
+    return false;
   }
 }

@@ -113,10 +113,11 @@ export class Film {
   }
 }
 
-/** Null if the line is incomplete. */
+/** Null if the line is incomplete, or is not an entry. */
 function entryOf(line: string): FilmEntry | null {
   try {
-    return JSON.parse(line) as FilmEntry;
+    const entry = JSON.parse(line) as FilmEntry;
+    return typeof entry.at === 'number' && typeof entry.kind === 'string' ? entry : null;
   } catch {
     return null;
   }

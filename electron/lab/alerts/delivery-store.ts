@@ -5,6 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { inboxDelivery, type InboxDelivery, type InboxPage } from '../../contract/inbox.ts';
 import { BoundedFile } from '../folder/bounded-file.ts';
+import { formatLine } from '../folder/saved-file.ts';
 
 const keptDeliveries = 1_000;
 const keptBytes = 16 * 1024 * 1024;
@@ -53,7 +54,12 @@ export class DeliveryStore {
     this.firstBefore = this.first;
     this.written.seq = this.last;
     // Write errors are ignored. Deliveries that could not be written stay in memory, and are lost only on a restart.
-    this.file = new BoundedFile(path, fileBytes, () => undefined);
+    this.file = new BoundedFile(
+      path,
+      fileBytes,
+      () => undefined,
+      () => formatLine('inbox'),
+    );
   }
 
   /** Number of deliveries since the inbox was emptied, including those no longer kept. */
@@ -123,7 +129,7 @@ function linesOf(path: string): readonly string[] {
   }
 }
 
-/** Parses one line. Returns null if the line was truncated by a host crash, or was written by a different version. */
+/** Parses one line. Returns null for the line with the format version, and for one truncated by a host crash. */
 function read(line: string): InboxDelivery | Emptied | null {
   let json: unknown;
   try {

@@ -8,6 +8,7 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { isHandlerTest } from '../../../member/api/handler-test.ts';
 import { ok, err, type Result } from '../../../member/base/result.ts';
+import { decodeText } from '../../../member/base/text-decoding.ts';
 import type { InboxDelivery as EventDelivery } from '../../clusters/alert-log.ts';
 import { isOwnCall } from '../access/own-call.ts';
 import { isSameSecret } from '../access/secret.ts';
@@ -166,7 +167,7 @@ function readBody(request: IncomingMessage): Promise<string | null> {
       if (size > bodyLimit) resolve(null);
       else chunks.push(chunk);
     });
-    request.on('end', () => resolve(Buffer.concat(chunks).toString()));
+    request.on('end', () => resolve(decodeText(Buffer.concat(chunks)).text));
   });
 }
 

@@ -1,8 +1,10 @@
 /** Classifies InfluxDB subscriptions for one lab: those that its members need, and those that are safe to drop. */
 import { readdir, readFile } from 'node:fs/promises';
 import { err, ok, type Result } from '../../../member/base/result.ts';
+import { decodeFile } from '../../../member/base/text-decoding.ts';
 import type { RequestInput, RequestOutput } from '../../contract/requests.ts';
 import { httpCall } from '../../clusters/http-call.ts';
+import { shellWord } from '../../contract/shell-word.ts';
 import { apiOf } from '../lab-context.ts';
 import type { Lab } from '../lab.ts';
 import { failure, type LabError } from '../lab-error.ts';
@@ -58,9 +60,9 @@ export async function dropSubscriptions(
   const influx = addressOf(lab, url);
   if (!influx.ok) return influx;
   const { hostname, port, protocol } = new URL(influx.value);
-  const program = `influx -host ${hostname}${port === '' ? '' : ` -port ${port}`}${protocol === 'https:' ? ' -ssl' : ''}`;
+  const program = `influx -host ${shellWord(hostname)}${port === '' ? '' : ` -port ${port}`}${protocol === 'https:' ? ' -ssl' : ''}`;
   for (const subscription of subscriptions) {
-    const dropped = await lab.act(`${program} -execute '${dropStatement(subscription)}'`, async () => {
+    const dropped = await lab.act(`${program} -execute ${shellWord(dropStatement(subscription))}`, async () => {
       const done = await dropSubscription(influx.value, subscription);
       return done.ok ? done : failure('refused', done.error);
     });
@@ -118,7 +120,10 @@ async function removedMembers({ dir, members }: Plan): Promise<Surroundings['rem
     .filter((entry) => entry.isDirectory() && !members.some(({ name }) => name === entry.name))
     .map(({ name }) => name);
   const found = names.map(async (name) => {
-    const text = await readFile(labFiles.memberConfig(dir, name), 'utf8').catch(() => '');
+    const text = await readFile(labFiles.memberConfig(dir, name)).then(
+      (bytes) => decodeFile(bytes).text,
+      () => '',
+    );
     const address = /^\[http\]\s+bind-address = "([^"]+)"/m.exec(text)?.[1];
     return address === undefined ? [] : [{ name, api: `http://${address}` }];
   });

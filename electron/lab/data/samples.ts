@@ -2,11 +2,12 @@
  * The sample tasks and handlers that a lab defines when it starts. Existing ones are not overwritten, because the user
  * may have changed them.
  */
-import { readFile } from 'node:fs/promises';
+import fs from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
 import { z } from 'zod';
 import { err, ok, type Result } from '../../../member/base/result.ts';
+import { readTextFile } from '../../../member/base/text-file.ts';
 import type { HandlerDefinition, MemberClient, TaskDefinition } from '../../clusters/member-client.ts';
 
 const samplesFile = z.strictObject({
@@ -32,13 +33,13 @@ export interface Samples {
 /** `inbox` is the base URL that handlers post to. */
 export async function readSamples(resources: string, inbox: string): Promise<Samples> {
   const folder = join(resources, 'samples');
-  const file = samplesFile.parse(parse(await readFile(join(folder, 'samples.yml'), 'utf8')));
+  const file = samplesFile.parse(parse(readTextFile(fs, join(folder, 'samples.yml')).text));
   const filled = (text: string): string => text.replaceAll('{inbox}', inbox);
   const tasks = file.tasks.map(async ({ id, script, dbrps, enabled, vars }): Promise<TaskDefinition> => ({
     id,
     type: 'stream',
     dbrps,
-    script: await readFile(join(folder, script), 'utf8'),
+    script: readTextFile(fs, join(folder, script)).text,
     status: enabled ? 'enabled' : 'disabled',
     ...(vars === undefined ? {} : { vars: mapValues(vars, (one) => ({ ...one, value: filled(one.value) })) }),
   }));

@@ -13,11 +13,14 @@ export class BoundedFile {
   private readonly file: string;
   private readonly limitBytes: number;
   private readonly onTrouble: (message: string) => void;
+  private readonly firstLine: () => string;
   private descriptor: number | null = null;
   private size = 0;
   private isFailing = false;
 
-  constructor(file: string, limitBytes: number, onTrouble: (message: string) => void) {
+  /** Each new file begins with the text from `firstLine`. */
+  constructor(file: string, limitBytes: number, onTrouble: (message: string) => void, firstLine = () => '') {
+    this.firstLine = firstLine;
     this.file = file;
     this.limitBytes = limitBytes;
     this.onTrouble = onTrouble;
@@ -67,6 +70,7 @@ export class BoundedFile {
     const last = Buffer.from('\n');
     if (this.size > 0) readSync(descriptor, last, 0, 1, this.size - 1);
     if (last.toString() !== '\n') this.size += writeSync(descriptor, '\n');
+    if (this.size === 0) this.size += writeSync(descriptor, this.firstLine());
     return descriptor;
   }
 

@@ -12,6 +12,7 @@ import type { StateStore } from '../../clusters/state-store.ts';
 import { BoundedFile } from './bounded-file.ts';
 import type { ProcessInfo } from '../processes/supervisor.ts';
 import type { Mark } from '../../contract/marks.ts';
+import { formatLine } from './saved-file.ts';
 
 export type JournalEntry =
   | { readonly kind: 'lab'; readonly status: string }
@@ -24,7 +25,7 @@ export type JournalEntry =
   | { readonly kind: 'mark'; readonly mark: Mark }
   | { readonly kind: 'trouble'; readonly message: string }
   /**
-   * The state as pages see it. Each file begins with a complete state, so that it can be read without the older file.
+   * The state as pages see it. A complete state comes before each file's first change, so that no older file is needed.
    */
   | { readonly kind: 'state'; readonly state: HostState }
   | { readonly kind: 'change'; readonly change: Difference };
@@ -58,7 +59,12 @@ export class Journal {
   constructor(options: JournalOptions) {
     this.options = options;
     // If the journal can't be written, only the timeline's history is lost, so the lab silently ignores the error.
-    this.file = new BoundedFile(options.file, options.limitBytes ?? journalLimitBytes, () => undefined);
+    this.file = new BoundedFile(
+      options.file,
+      options.limitBytes ?? journalLimitBytes,
+      () => undefined,
+      () => formatLine('journal'),
+    );
   }
 
   write(...entries: readonly JournalEntry[]): void {

@@ -7,6 +7,7 @@ import { join, resolve, sep } from 'node:path';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { planSchema, type Plan } from '../plan/plan.ts';
 import { rename } from './rename.ts';
+import { newerLines, savedJson } from './saved-file.ts';
 
 /** `~/.kapacitor-lab`, or the folder in KAPACITOR_LAB_HOME. */
 export function labHome(environment: NodeJS.ProcessEnv = process.env): string {
@@ -63,18 +64,15 @@ export async function readPlan(dir: string): Promise<Result<Plan | null, string>
   const foreign = await foreignFolder(dir);
   if (foreign !== null) return err(foreign);
   const file = labFiles.plan(dir);
-  const text = await readFile(file, 'utf8').catch((error: NodeJS.ErrnoException) =>
-    error.code === 'ENOENT' ? null : error,
-  );
-  if (text === null) return ok(null);
-  if (typeof text !== 'string') return err(`${file}: ${text.message}`);
-  let json: unknown;
-  try {
-    json = JSON.parse(text);
-  } catch {
-    return err(`${file} is not JSON; delete it to plan this lab again`);
-  }
-  const plan = planSchema.safeParse(json);
+  const json = savedJson(file, 'plan');
+  if (!json.ok)
+    return err(`${json.error.message}${json.error.kind === 'damaged' ? '; delete it to plan this lab again' : ''}`);
+  if (json.value === undefined) return ok(null);
+  // A running lab appends to these two files, so it must not start on newer ones.
+  const newer =
+    (await newerLines(labFiles.journal(dir), 'journal')) ?? (await newerLines(labFiles.inbox(dir), 'inbox'));
+  if (newer !== undefined) return err(newer);
+  const plan = planSchema.safeParse(json.value);
   if (plan.success) return ok({ ...plan.data, dir });
   const [issue] = plan.error.issues;
   return err(

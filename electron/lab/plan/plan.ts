@@ -7,6 +7,7 @@
  * conflict.
  */
 import { z } from 'zod';
+import { formatVersions } from '../../../member/base/format-version.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { memberSetting, type MemberSetting } from './member-setting.ts';
 
@@ -35,7 +36,7 @@ const engine = z.discriminatedUnion('kind', [
 ]);
 
 export const planSchema = z.object({
-  version: z.literal(1),
+  version: z.literal(formatVersions.plan),
   name: z.string(),
   dir: z.string(),
   members: z.array(plannedMember).min(1).max(20),
@@ -120,7 +121,7 @@ export function makePlan(
   if (keepsAlerts && engine.kind === 'path') return err(foreignEngineSends(options.dir));
   const catchesAlerts = engine.kind === 'bundled' && (saved?.catchesAlerts ?? options.catchesAlerts ?? true);
   const plan: Plan = {
-    version: 1,
+    version: formatVersions.plan,
     name: options.name,
     dir: options.dir,
     members,

@@ -2,23 +2,30 @@
  * `kapacitor.env` in a member's folder: environment variables for its process, like a service's environment file. Each
  * line is `KAPACITOR_SECTION_KEY=value`. Anything else is ignored, as are options that the lab sets itself.
  */
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { variableOf } from '../../../member/config/config.ts';
+import { savedText } from '../folder/saved-file.ts';
 import { lockedValues, memberDir } from '../plan/member-config.ts';
 import type { Plan, PlannedMember } from '../plan/plan.ts';
 
-export async function memberEnvironment(plan: Plan, member: PlannedMember): Promise<Record<string, string>> {
-  const file = join(memberDir(plan, member.name), 'kapacitor.env');
-  const text = await readFile(file, 'utf8').catch((error: NodeJS.ErrnoException) => {
-    if (error.code === 'ENOENT') return '';
-    throw error;
-  });
+export interface EnvironmentFile {
+  readonly variables: Record<string, string>;
+  /** One for each line that has no effect, apart from comments. They never quote a value, which may be a secret. */
+  readonly warnings: readonly string[];
+}
+
+export function readEnvironment(plan: Plan, member: PlannedMember): EnvironmentFile {
+  const text = savedText(join(memberDir(plan, member.name), 'kapacitor.env')) ?? '';
   const locked = Object.keys(lockedValues(plan, member)).map(variableOf);
-  const lines = [...text.matchAll(/^[ \t]*(KAPACITOR_[A-Z0-9_]+)=(.*?)[ \t\r]*$/gm)];
-  return Object.fromEntries(
-    lines.flatMap(([, name = '', value = '']) =>
-      locked.includes(name) ? [] : [[name, value.replace(/^(["'])(.*)\1$/, '$2')]],
-    ),
-  );
+  const variables: Record<string, string> = {};
+  const warnings: string[] = [];
+  for (const [index, line] of text.split('\n').entries()) {
+    const [, name, value = ''] = /^[ \t]*(KAPACITOR_[A-Z0-9_]+)=(.*?)[ \t\r]*$/s.exec(line) ?? [];
+    const ignored = `kapacitor.env, line ${index + 1} is ignored`;
+    if (name === undefined) {
+      if (!/^\s*(?:#|$)/.test(line)) warnings.push(`${ignored}: write KAPACITOR_SECTION_KEY=value`);
+    } else if (locked.includes(name)) warnings.push(`${ignored}: the lab sets ${name} itself`);
+    else variables[name] = value.replace(/^(["'])(.*)\1$/, '$2');
+  }
+  return { variables, warnings };
 }

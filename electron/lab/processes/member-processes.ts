@@ -3,6 +3,7 @@ import { chmod, mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { err, ok, type Result } from '../../../member/base/result.ts';
+import { savedText } from '../folder/saved-file.ts';
 import { childEnvironment } from './child-environment.ts';
 import { influxConfigText } from '../data/influx-process.ts';
 import { clientOf } from '../lab-context.ts';
@@ -71,10 +72,7 @@ async function nextConfig(plan: Plan, member: PlannedMember): Promise<Result<str
 
 /** Null if there is no file yet. */
 export async function readMemberConfig(plan: Plan, name: string): Promise<string | null> {
-  return readFile(labFiles.memberConfig(plan.dir, name), 'utf8').catch((error: NodeJS.ErrnoException) => {
-    if (error.code === 'ENOENT') return null;
-    throw error;
-  });
+  return savedText(labFiles.memberConfig(plan.dir, name));
 }
 
 /**

@@ -2,8 +2,10 @@
  * Applies a profile (a YAML file that describes a lab) to the lab created from it. Runs as the last step of that lab's
  * first startup.
  */
-import { readFile, rm } from 'node:fs/promises';
+import fs from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { err, ok, type Result } from '../../../member/base/result.ts';
+import { readTextFile } from '../../../member/base/text-file.ts';
 import { causeFault } from '../faults/process-faults.ts';
 import { labFiles, writeWhole } from '../folder/lab-files.ts';
 import { copyDefinitions } from '../import/copy.ts';
@@ -18,7 +20,7 @@ import { inboxPlaceholder, profileText, readProfile, withReplaced, type Profile 
 export async function applyProfile(running: RunningLab): Promise<Result<string, string>> {
   const { plan } = running.context;
   const file = labFiles.pendingProfile(plan.dir);
-  const read = readProfile(await readFile(file, 'utf8'));
+  const read = readProfile(readTextFile(fs, file).text);
   if (!read.ok) return err(`${file}: ${read.error}`);
   // A profile is untrusted, and its handlers could run programs. Continue only if `keepsAlerts` is set, which sends all
   // alerts to the inbox instead of running the handlers.

@@ -1,8 +1,9 @@
 /** A lab profile: one YAML file that describes a lab. It leaves out the lab's ports, folders and secrets. */
 import { parse, stringify } from 'yaml';
 import { z } from 'zod';
-import { errorText } from '../../../member/base/error-text.ts';
+import { formatVersions, newerFile } from '../../../member/base/format-version.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
+import { parseYamlWith } from '../../../member/base/text-checks.ts';
 import { hosts, incident } from '../../contract/sample-data.ts';
 import { linkFault } from '../../contract/state.ts';
 import { handlerSchema, issueOf, taskSchema, templateSchema } from '../import/definitions.ts';
@@ -22,7 +23,7 @@ const member = z.strictObject({
 });
 
 const profileSchema = z.strictObject({
-  profile: z.literal(1),
+  profile: z.literal(formatVersions.profile),
   redundancy,
   delayPerMemberMs,
   members: z.array(member).min(1).max(20),
@@ -48,11 +49,12 @@ export function profileText(profile: Profile): string {
 }
 
 export function readProfile(text: string): Result<Profile, string> {
-  const value = readYaml(text);
+  const value = parseYamlWith(parse, text);
   if (!value.ok) return err(`this is not a lab profile: ${value.error}`);
   const version = z.object({ profile: z.number() }).safeParse(value.value).data?.profile;
   if (version === undefined) return err('this is not a lab profile: the line "profile: 1" is missing');
-  if (version > 1) return err('a newer version of Kapacitor Lab saved this profile; update the app to open it');
+  const newer = newerFile('profile', value.value, 'profile');
+  if (newer !== undefined) return err(newer);
   const read = profileSchema.safeParse(value.value);
   if (!read.success)
     return err(`the profile is incomplete or has an invalid value; check ${issueOf(read.error, 'the file')}`);
@@ -69,15 +71,6 @@ export function readProfile(text: string): Result<Profile, string> {
  */
 export function withReplaced(profile: Profile, from: string, to: string): Profile {
   return profileSchema.parse(JSON.parse(JSON.stringify(profile).replaceAll(from, to)));
-}
-
-function readYaml(text: string): Result<unknown, string> {
-  try {
-    return ok(parse(text));
-  } catch (error) {
-    // Keep only the first line of the parser's error. The rest is an excerpt from the file.
-    return err(errorText(error).replace(/:?\n.*/s, ''));
-  }
 }
 
 function nameProblem({ members, links, templates, tasks }: Profile): string | null {

@@ -2,11 +2,14 @@
  * A guided scenario in a YAML file. Each step has a title, body text, and a list of things to do, wait for and expect.
  * This module has no side effects. `resources/docs/scenarios.md` explains the format for scenario authors.
  */
-import { LineCounter, parseDocument } from 'yaml';
+import { parse, parseDocument } from 'yaml';
 import { z } from 'zod';
 import { parseGoDuration } from '../../../member/base/duration.ts';
+import { formatVersions, newerFile } from '../../../member/base/format-version.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { isObject } from '../../../member/base/shape.ts';
+import { parseYamlWith } from '../../../member/base/text-checks.ts';
+import { lineAt } from '../../../member/base/text-decoding.ts';
 import type { ScenarioSummary } from '../../contract/state.ts';
 
 const duration = z.string().transform((text, context) => {
@@ -114,6 +117,7 @@ function isItem(word: string): word is keyof typeof items {
 }
 
 const scenarioFile = z.strictObject({
+  version: z.literal(formatVersions.scenario).optional(),
   title: text,
   description: text,
   /** The scenario's position in the list. */
@@ -144,21 +148,23 @@ const unknownPlaceholder = new RegExp(String.raw`\{(?!(?:${placeholders.join('|'
 
 /** Parses a scenario file. An error includes the line number, the path within the document, and the problem. */
 export function readScenario(name: string, source: string): Result<Scenario, string> {
-  const lines = new LineCounter();
-  const document = parseDocument(source, { lineCounter: lines });
-  const [broken] = document.errors;
-  if (broken !== undefined) return err(`scenario ${name}: ${broken.message.trim()}`);
-  const at = (offset: number): string => `scenario ${name}, line ${lines.linePos(offset).line}`;
+  const value = parseYamlWith(parse, source);
+  if (!value.ok) return err(`scenario ${name}: ${value.error}`);
+  const newer = newerFile('scenario', value.value);
+  if (newer !== undefined) return err(`scenario ${name}: ${newer}`);
+  const at = (offset: number): string => `scenario ${name}, line ${lineAt(source, offset)}`;
   const stranger = unknownPlaceholder.exec(source);
   if (stranger !== null) {
     const known = placeholders.map((word) => `{${word}}`).join(', ');
     return err(`${at(stranger.index)}: ${stranger[0]} is not one of ${known}`);
   }
-  const parsed = scenarioFile.safeParse(document.toJS());
+  const parsed = scenarioFile.safeParse(value.value);
   if (parsed.success) return ok({ ...parsed.data, name });
   const [issue] = parsed.error.issues;
   const path = issue?.path ?? [];
-  return err(`${at(offsetOf(document, path))}: ${path.join('.')}: ${issue?.message ?? 'is not a scenario'}`);
+  return err(
+    `${at(offsetOf(parseDocument(source), path))}: ${path.join('.')}: ${issue?.message ?? 'is not a scenario'}`,
+  );
 }
 
 /** The value's start offset in the text. If the value is missing, the offset of the nearest enclosing element. */

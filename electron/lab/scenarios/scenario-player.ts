@@ -2,9 +2,11 @@
  * Plays a scenario on a lab. Feeds events to the state machine, runs the resulting actions, and publishes progress in
  * the lab's state.
  */
-import { readFile, readdir } from 'node:fs/promises';
+import fs from 'node:fs';
+import { readdir } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { err, ok, type Result } from '../../../member/base/result.ts';
+import { readTextFile } from '../../../member/base/text-file.ts';
 import type { Lab } from '../lab.ts';
 import { failure, type LabError } from '../lab-error.ts';
 import { ScenarioDeeds } from './scenario-deeds.ts';
@@ -28,9 +30,7 @@ const lookEveryMs = 100;
 export async function bundledScenarios(resources: string): Promise<Scenario[]> {
   const folder = join(resources, 'scenarios');
   const files = (await readdir(folder)).filter((file) => file.endsWith('.yml'));
-  const read = await Promise.all(
-    files.map(async (file) => readScenario(basename(file, '.yml'), await readFile(join(folder, file), 'utf8'))),
-  );
+  const read = files.map((file) => readScenario(basename(file, '.yml'), readTextFile(fs, join(folder, file)).text));
   // Tests check the bundled scenarios, so a broken file means a broken build.
   const scenarios = read.map((scenario) => {
     if (!scenario.ok) throw new Error(scenario.error);

@@ -2,11 +2,12 @@
  * Records the definitions that were copied from a cluster into a lab, or rolled out from the lab to the cluster.
  * Comparing the lab with this record shows what the user has changed since. Contains no secrets.
  */
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { formatVersions } from '../../../member/base/format-version.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { isSameName } from '../../contract/connections.ts';
+import { savedJson } from '../../lab/folder/saved-file.ts';
 import {
   handlerSchema,
   readDefinitions,
@@ -42,11 +43,13 @@ export interface CopyRecord {
 }
 
 const fileOf = (dir: string): string => join(dir, 'copied-from.json');
+/** The record holds every script of a cluster, so it has no size limit. */
+const savedRecord = (dir: string) => savedJson(fileOf(dir), 'copyRecord', Infinity);
 
 async function write(dir: string, connection: string, { copied, unrelated, logins }: CopyRecord): Promise<void> {
   const { templates, tasks, handlers } = definitionsOf(copied.map(cleaned));
   const record = { connection, templates, tasks, handlers, unrelated: unrelated.map(cleaned), logins };
-  await writeWhole(fileOf(dir), `${JSON.stringify(record)}\n`);
+  await writeWhole(fileOf(dir), `${JSON.stringify({ version: formatVersions.copyRecord, ...record })}\n`);
 }
 
 /**
@@ -60,6 +63,8 @@ export async function recordCopy(
 ): Promise<Result<void, string>> {
   const read = await readDefinitions(lab, AbortSignal.timeout(60_000));
   if (!read.ok) return read;
+  const saved = savedRecord(dir);
+  if (!saved.ok && saved.error.kind === 'newer') return err(saved.error.message);
   const earlier = await readCopy(dir, connection);
   const old: CopyRecord = earlier.ok ? earlier.value : { copied: [], unrelated: [], logins: [] };
   const [offered, inLab] = [listOf(sent), listOf(read.value)];
@@ -98,21 +103,13 @@ export async function recordRollout(
 }
 
 export async function readCopy(dir: string, connection: string): Promise<Result<CopyRecord, string>> {
-  const text = await readFile(fileOf(dir), 'utf8').catch(() => null);
-  if (text === null) return err('this lab was not copied from a cluster');
-  const read = recordSchema.safeParse(parsed(text));
+  const json = savedRecord(dir);
+  if (!json.ok) return err(json.error.message);
+  if (json.value === undefined) return err('this lab was not copied from a cluster');
+  const read = recordSchema.safeParse(json.value);
   if (!read.success) return err(`${fileOf(dir)} can't be read`);
   const { connection: from, unrelated, logins } = read.data;
   return from === connection
     ? ok({ copied: listOf(read.data), unrelated, logins })
     : err(`this lab was copied from ${from}`);
-}
-
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    // The caller reports the damaged file.
-    return null;
-  }
 }

@@ -1,10 +1,12 @@
 /** Stores secrets in a file, encrypted by the system's key store (for example through Electron's `safeStorage`). */
-import { mkdir, readFile } from 'node:fs/promises';
+import { mkdir } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { z } from 'zod';
 import { errorText } from '../../../member/base/error-text.ts';
+import { formatVersions } from '../../../member/base/format-version.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import { writeWhole } from '../../lab/folder/lab-files.ts';
+import { savedJson } from '../../lab/folder/saved-file.ts';
 import type { SecretStore } from './secret-store.ts';
 
 export interface Cipher {
@@ -12,7 +14,9 @@ export interface Cipher {
   readonly decrypt: (bytes: Buffer) => string;
 }
 
-const fileSchema = z.record(z.string(), z.base64());
+const secretsSchema = z.record(z.string(), z.base64());
+/** Release 0.1.0 saved the bare table. */
+const fileSchema = z.union([z.object({ secrets: secretsSchema }).transform(({ secrets }) => secrets), secretsSchema]);
 
 export interface EncryptedSecrets extends SecretStore {
   /** Whether the file has a secret with this name. This does not use the key store. */
@@ -22,11 +26,13 @@ export interface EncryptedSecrets extends SecretStore {
 export function encryptedSecrets(file: string, cipher: Cipher): EncryptedSecrets {
   let writing: Promise<unknown> = Promise.resolve();
   const change = async (name: string, secret: string | null): Promise<Result<void, string>> => {
+    const all = readAll(file);
+    if (!all.ok) return all;
     try {
-      const { [name]: _old, ...others } = await readAll(file);
+      const { [name]: _old, ...others } = all.value;
       const kept = secret === null ? others : { ...others, [name]: cipher.encrypt(secret).toString('base64') };
       await mkdir(dirname(file), { recursive: true, mode: 0o700 });
-      await writeWhole(file, `${JSON.stringify(kept)}\n`);
+      await writeWhole(file, `${JSON.stringify({ version: formatVersions.secrets, secrets: kept })}\n`);
       return ok(undefined);
     } catch (error) {
       return err(`the system's key store did not accept the secret: ${errorText(error)}`);
@@ -40,7 +46,8 @@ export function encryptedSecrets(file: string, cipher: Cipher): EncryptedSecrets
     },
     async get(name) {
       await writing;
-      const encrypted = (await readAll(file))[name];
+      const all = readAll(file);
+      const encrypted = all.ok ? all.value[name] : undefined;
       if (encrypted === undefined) return null;
       try {
         return cipher.decrypt(Buffer.from(encrypted, 'base64'));
@@ -57,12 +64,9 @@ export function encryptedSecrets(file: string, cipher: Cipher): EncryptedSecrets
   };
 }
 
-/** A missing or corrupt file is treated as empty. The user can re-enter the secrets. */
-async function readAll(file: string): Promise<Record<string, string>> {
-  const text = await readFile(file, 'utf8').catch(() => '{}');
-  try {
-    return fileSchema.safeParse(JSON.parse(text)).data ?? {};
-  } catch {
-    return {};
-  }
+/** A missing or corrupt file is treated as empty. The user can re-enter the secrets. Fails for a newer file. */
+function readAll(file: string): Result<Record<string, string>, string> {
+  const json = savedJson(file, 'secrets');
+  if (json.ok) return ok(fileSchema.safeParse(json.value).data ?? {});
+  return json.error.kind === 'newer' ? err(json.error.message) : ok({});
 }

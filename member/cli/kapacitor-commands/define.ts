@@ -1,11 +1,12 @@
 import { option } from '../../base/command-help.ts';
-import { errorText } from '../../base/error-text.ts';
 import { isObject } from '../../base/shape.ts';
+import { parseJson } from '../../base/text-checks.ts';
+import { handlerKeys, taskKeys } from '../../tasks/load/definition.ts';
 import type { Command, CommandContext } from '../client/context.ts';
 import { badArguments, failed } from '../client/failure.ts';
 import { flagsOf, parseFlags, type ParsedFlags } from '../client/flags.ts';
 import { objectOf, selfOf, textOf, type JsonObject } from '../client/shape.ts';
-import { readObjectFile, readTextFile } from './files.ts';
+import { readObjectFile, readText } from './files.ts';
 
 const scriptOptions = [
   option('tick', 'FILE', 'the TICKscript'),
@@ -58,19 +59,15 @@ function fromFlags(flags: ParsedFlags): JsonObject {
     'template-id': flags.text.get('template'),
     type: flags.text.get('type'),
     dbrps: flags.texts.get('dbrp')?.map(parseDbrp),
-    script: tick === undefined ? undefined : readTextFile(tick),
+    script: tick === undefined ? undefined : readText(tick, 'tick'),
     vars: vars === undefined ? undefined : varsOf(vars),
   };
 }
 
 function varsOf(path: string): unknown {
-  const text = readTextFile(path);
-  let value: unknown;
-  try {
-    value = JSON.parse(text);
-  } catch (error) {
-    throw failed(`${path}: ${errorText(error)}`);
-  }
+  const read = parseJson(readText(path, 'json'));
+  if (!read.ok) throw failed(`${path}: ${read.error}`);
+  const { value } = read;
   const inner = isObject(value) ? value['vars'] : undefined;
   // The file may wrap its variables in `{"vars": …}`. But if that `vars` object has a string `type`, it is a single
   // variable that happens to be named `vars`.
@@ -78,11 +75,11 @@ function varsOf(path: string): unknown {
 }
 
 function fromFile(path: string, id: string): JsonObject {
-  const file = readObjectFile(path);
+  const keys = [...taskKeys, 'script', 'type'];
+  const file = readObjectFile(path, ['id', ...keys]);
   const named = textOf(file, 'id');
   if (named !== '' && named !== id)
     throw failed(`${path}: its id ${JSON.stringify(named)} does not match the given ID ${JSON.stringify(id)}`);
-  const keys = ['template-id', 'dbrps', 'vars', 'script', 'type'];
   return Object.fromEntries(keys.map((key) => [key, file[key] ?? undefined]));
 }
 
@@ -127,7 +124,7 @@ export const defineTopicHandler: Command = {
     const [path, ...surplus] = args;
     if (path === undefined) throw badArguments('no handler file given');
     if (surplus.length > 0) throw badArguments(`too many arguments: ${surplus.join(' ')}`);
-    const { topic, ...handler } = readObjectFile(path);
+    const { topic, ...handler } = readObjectFile(path, handlerKeys);
     if (typeof topic !== 'string' || topic === '') throw failed(`${path}: topic must be the name of a topic`);
     if (typeof handler['id'] !== 'string' || handler['id'] === '')
       throw failed(`${path}: id must be the name of the handler`);

@@ -1,32 +1,41 @@
-import { readFileSync } from 'node:fs';
+/** Reads the files that commands are given. Warnings go to standard error, and don't change the exit code. */
+import fs from 'node:fs';
 import { parse as parseYaml } from 'yaml';
 import { errorText } from '../../base/error-text.ts';
 import { isObject } from '../../base/shape.ts';
+import { parseJson, parseYamlWith, type Syntax } from '../../base/text-checks.ts';
+import { readTextFile } from '../../base/text-file.ts';
+import { ignoredKeys } from '../../tasks/load/definition.ts';
 import { failed } from '../client/failure.ts';
 import type { JsonObject } from '../client/shape.ts';
 
-export function readTextFile(path: string): string {
+/** @throws Failure with exit code 3, naming the file and the problem. */
+export function readText(path: string, syntax: Syntax): string {
   try {
-    return readFileSync(path, 'utf8');
+    const { text, warnings } = readTextFile(fs, path, { syntax });
+    warn(path, warnings);
+    return text;
   } catch (error) {
     throw failed(`cannot read ${path}: ${errorText(error)}`);
   }
 }
 
 /**
- * Reads a .json, .yaml or .yml file that contains a single object.
+ * Reads a .json, .yaml or .yml file that contains a single object, and warns about keys that are not `known`.
  * @throws Failure with exit code 3, naming the file and the problem.
  */
-export function readObjectFile(path: string): JsonObject {
-  const extension = /\.(json|ya?ml)$/.exec(path)?.[1];
+export function readObjectFile(path: string, known: readonly string[]): JsonObject {
+  const extension = /\.(json|ya?ml)$/.exec(path.toLowerCase())?.[1];
   if (extension === undefined) throw failed(`${path}: must end in .json, .yaml or .yml`);
-  const text = readTextFile(path);
-  let value: unknown;
-  try {
-    value = extension === 'json' ? JSON.parse(text) : parseYaml(text, { version: '1.1' });
-  } catch (error) {
-    throw failed(`${path}: ${errorText(error).split('\n')[0]}`);
-  }
-  if (!isObject(value)) throw failed(`${path}: must contain an object`);
-  return value;
+  const text = readText(path, extension === 'json' ? 'json' : 'yaml');
+  const read = extension === 'json' ? parseJson(text) : parseYamlWith(() => parseYaml(text, { version: '1.1' }), text);
+  if (!read.ok) throw failed(`${path}: ${read.error}`);
+  if (!isObject(read.value)) throw failed(`${path}: must contain an object`);
+  warn(path, ignoredKeys(read.value, text, known));
+  const inKnownCase = (key: string): string => (known.includes(key.toLowerCase()) ? key.toLowerCase() : key);
+  return Object.fromEntries(Object.entries(read.value).map(([key, value]) => [inKnownCase(key), value]));
+}
+
+function warn(path: string, warnings: readonly string[]): void {
+  for (const warning of warnings) process.stderr.write(`warning: ${path}: ${warning}\n`);
 }

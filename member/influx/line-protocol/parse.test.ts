@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { present } from '../../base/assert.ts';
+import { savedForms } from '../../shell/testing/saved-forms.ts';
 import { hasValue, timeNs } from '../block.ts';
 import type { WriteBody } from '../block.ts';
 import { isBlank } from './bytes.ts';
@@ -62,9 +63,10 @@ function reference(body: string, precision: Precision): PlainPoint[] | string {
   const points: PlainPoint[] = [];
   const errors: string[] = [];
   for (let position = 0; position < buffer.length;) {
-    const end = lineEnd(buffer, position);
+    let end = lineEnd(buffer, position);
     let start = position;
     position = end + 1;
+    if (buffer[end - 1] === 0x0d) end--;
     while (start < end && isBlank(buffer[start])) start++;
     if (start >= end || buffer[start] === 0x23) continue;
     const line = buffer.subarray(start, end);
@@ -225,7 +227,7 @@ describe("refuses invalid lines with the original's error messages", () => {
     ['cpu v=tru', 'invalid boolean'],
     ['cpu v="a', 'unbalanced quotes'],
     ['cpu v=1 12x', 'bad timestamp'],
-    ['cpu v=1 5\r', 'bad timestamp'],
+    ['cpu v=1 5\r6', 'bad timestamp'],
     ['cpu v=1 12 13', 'point is invalid'],
     ['cpu v=1 9223372036854775807', 'time outside range -9223372036854775806 - 9223372036854775806'],
     ['cpu v=1 99999999999999999999', 'strconv.ParseInt: parsing "99999999999999999999": value out of range'],
@@ -379,5 +381,23 @@ describe('a hostile body uses no more memory than allowed, and the next body is 
     const body = lines(300, (i) => `m ${lines(400, (k) => `f${(i * k) % 700}=${i}`).replaceAll('\n', ',')} ${i}`);
     const parser = new LineProtocolParser();
     for (let i = 0; i < 2; i++) expect(parsed(body, 'n', parser)).toEqual(reference(body, 'n'));
+  });
+});
+
+describe('bodies as people save them', () => {
+  const body = 'cpu,site=Büro größe=1 1\n# März\n\nZählung,a\\ b=Büro s="Büro",ok=true\ncpu,site=Büro größe=2i\n';
+
+  test.each(savedForms(body))('%s gives the same points, also once the series are known', (_, saved) => {
+    const parser = new LineProtocolParser();
+    const results = [1, 2].map(() => parser.parse(saved, request()));
+    expect(parsed(body)).toHaveLength(3);
+    expect(results.map((result) => (result.ok ? pointsOf(result.value) : result.error))).toEqual([
+      parsed(body),
+      parsed(body),
+    ]);
+  });
+
+  test('a body joined from files with byte order marks loses no point', () => {
+    expect(parsed('\uFEFFcpu v=1 1\n\uFEFFcpu v=2 2\n')).toEqual(parsed('cpu v=1 1\ncpu v=2 2\n'));
   });
 });

@@ -5,15 +5,29 @@
  * A `LineProtocolParser` lasts for the member's lifetime and caches the series and field names that it has seen.
  * Typical lines are read in a single pass. Any other line (with escapes, quotes in names, exponents, huge numbers or
  * errors) is reread from the start by `scan-line.ts`, which implements all the rules of Kapacitor 1.5.4.
+ * Unlike 1.5.4, the parser also accepts CRLF, byte order marks, UTF-16 and Windows-1252.
  */
 import { byteOrder } from '../../base/byte-order.ts';
 import { err, ok } from '../../base/result.ts';
 import type { Result } from '../../base/result.ts';
-import { decodeUtf8 } from '../../base/utf8.ts';
+import { decodeMixed, markLength, withoutUtf16 } from '../../base/text-decoding.ts';
 import type { Block, FieldType, FieldValue, WriteBody } from '../block.ts';
 import { Allowance, BodyTooCostly, costs, maxFields } from './allowance.ts';
 import { BlockBuilder } from './block-builder.ts';
-import { backslash, comma, dot, equals, hash, isBlank, letterI, minus, newline, quote, space } from './bytes.ts';
+import {
+  backslash,
+  carriageReturn,
+  comma,
+  dot,
+  equals,
+  hash,
+  isBlank,
+  letterI,
+  minus,
+  newline,
+  quote,
+  space,
+} from './bytes.ts';
 import type { ColumnBuilder } from '../column-builder.ts';
 import type { Measurement } from './measurement.ts';
 import { RecentTexts } from './recent-texts.ts';
@@ -100,7 +114,7 @@ export class LineProtocolParser {
    * each invalid line: `unable to parse 'LINE': REASON`.
    */
   parse(body: Uint8Array, request: ParseRequest): Result<WriteBody, string> {
-    this.begin(body, request);
+    this.begin(withoutUtf16(body), request);
     try {
       this.readLines();
     } catch (error) {
@@ -226,6 +240,7 @@ export class LineProtocolParser {
     const { buffer, texts, tagKeys, tagValues } = this;
     const first = buffer[start];
     if (end - start > maxPlainKeyLength || isBlank(first) || first === hash) return -1;
+    if (markLength(buffer, start) > 0) return -1;
     if (indexIn(buffer, backslash, start, end) < end) return -1;
     let stop = indexIn(buffer, comma, start, end);
     if (stop === start) return -1;
@@ -439,9 +454,11 @@ export class LineProtocolParser {
   // ---- slow path: all other lines ----
 
   private readAnyLine(): void {
-    const end = lineEnd(this.buffer, this.position);
-    let start = this.position;
+    // A body that was joined from several files can have a byte order mark before any line.
+    let start = this.position + markLength(this.buffer, this.position);
+    let end = lineEnd(this.buffer, start);
     this.position = end + 1;
+    if (this.buffer[end - 1] === carriageReturn) end--;
     while (start < end && isBlank(this.buffer[start])) start++;
     if (start >= end || this.buffer[start] === hash) return;
     const line = this.buffer.subarray(start, end);
@@ -452,7 +469,7 @@ export class LineProtocolParser {
 
   private addError(line: Uint8Array, reason: string): void {
     const quoted =
-      line.length > quotedLineLimit ? `${decodeUtf8(line.subarray(0, quotedLineLimit))}…` : decodeUtf8(line);
+      line.length > quotedLineLimit ? `${decodeMixed(line.subarray(0, quotedLineLimit))}…` : decodeMixed(line);
     const text = `unable to parse '${quoted}': ${reason.slice(0, quotedLineLimit)}`;
     this.errors.push(text);
     this.errorsLength += text.length;

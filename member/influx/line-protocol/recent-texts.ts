@@ -1,3 +1,4 @@
+import { decodeMixed } from '../../base/text-decoding.ts';
 import { textOf } from '../../base/utf8.ts';
 
 /** Strings longer than this rarely repeat, so they are not cached. */
@@ -14,13 +15,13 @@ export class RecentTexts {
   /** Decodes the bytes from `start` to `end - 1`, which need not be valid UTF-8. */
   read(buffer: Uint8Array, start: number, end: number): string {
     const length = end - start;
-    if (length > longestKept) return textOf(buffer, start, end);
+    if (length > longestKept) return textOf(buffer, start, end, decodeMixed);
     let hash = length;
     for (let i = start; i < end; i++) hash = (Math.imul(hash, 31) + (buffer[i] ?? 0)) | 0;
     const place = (hash ^ (hash >>> 10)) & (places - 1);
     const known = this.texts[place] ?? '';
     if (known.length === length && isTextOf(known, buffer, start)) return known;
-    const text = textOf(buffer, start, end);
+    const text = textOf(buffer, start, end, decodeMixed);
     // Strings with multi-byte characters are not cached. `isTextOf` compares character codes with bytes, so it could
     // mistake such a string for a different one.
     if (text.length === length) this.texts[place] = text;

@@ -6,7 +6,7 @@ import { byteOrder } from '../../base/byte-order.ts';
 import type { FieldType, FieldValue } from '../block.ts';
 import { err, ok } from '../../base/result.ts';
 import type { Result } from '../../base/result.ts';
-import { decodeUtf8 } from '../../base/utf8.ts';
+import { decodeMixed } from '../../base/text-decoding.ts';
 import { maxFields } from './allowance.ts';
 import { backslash, comma, equals, isBlank, minus, newline, quote, space } from './bytes.ts';
 import { readValue, scanBoolean, scanNumber } from './scan-value.ts';
@@ -100,7 +100,7 @@ function scanKey(line: Uint8Array): Result<Key, string> {
     const stop = (starts[index + 1] ?? end + 1) - 1;
     const split = indexOfUnescaped(line, start, stop, equals);
     return {
-      raw: decodeUtf8(line.subarray(start, split)),
+      raw: decodeMixed(line.subarray(start, split)),
       key: unescapeTag(line.subarray(start, split)),
       value: unescapeTag(line.subarray(split + 1, stop)),
     };
@@ -230,10 +230,10 @@ function indexOfUnescaped(bytes: Uint8Array, start: number, end: number, wanted:
 
 /** In tags, a backslash escapes a comma, a space and an equals sign. */
 function unescapeTag(bytes: Uint8Array): string {
-  return decodeUtf8(bytes).replaceAll('\\,', ',').replaceAll('\\ ', ' ').replaceAll('\\=', '=');
+  return decodeMixed(bytes).replaceAll('\\,', ',').replaceAll('\\ ', ' ').replaceAll('\\=', '=');
 }
 
 /** In measurement and field names, a backslash escapes a comma, a space, an equals sign or a double quote. */
 function unescapeName(bytes: Uint8Array): string {
-  return decodeUtf8(bytes).replaceAll(/\\([," =])/g, '$1');
+  return decodeMixed(bytes).replaceAll(/\\([," =])/g, '$1');
 }

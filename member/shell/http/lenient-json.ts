@@ -4,6 +4,7 @@
  */
 import { setOwn } from '../../base/own-members.ts';
 import { err, ok, type Result } from '../../base/result.ts';
+import { sizeLimits } from '../../base/size-limits.ts';
 import type { WireValue } from '../../base/wire-value.ts';
 
 export function parseLenientJson(text: string): Result<WireValue, string> {
@@ -18,8 +19,7 @@ export function parseLenientJson(text: string): Result<WireValue, string> {
 
 class JsonError extends Error {}
 
-/** Maximum nesting depth, to prevent a stack overflow. No valid body is nested this deeply. */
-export const depthLimit = 200;
+export const depthLimit = sizeLimits.nestingLevels;
 /**
  * Maximum number of values. A limit on the text's size is not enough, because a value takes much more memory than its
  * text.

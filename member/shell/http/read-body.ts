@@ -5,10 +5,10 @@
 import type { IncomingMessage } from 'node:http';
 import type { Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
+import { sizeLimits } from '../../base/size-limits.ts';
 import type { ClientLimits } from './client-limits.ts';
 
-/** Maximum body size, both before and after decompression. For comparison, InfluxDB's own default limit is 25 MB. */
-export const largestBody = 64 * 1024 * 1024;
+export const largestBody = sizeLimits.writeBodyBytes;
 
 /** Thrown if the body can't be read. The error's message and status are used for the response. */
 export class BodyError extends Error {

@@ -1,5 +1,6 @@
 /** Data inputs other than the HTTP API: `[[udp]]` with line protocol, and `[[graphite]]` over TCP or UDP. */
 import { err, ok, type Result } from '../../base/result.ts';
+import { decodeText } from '../../base/text-decoding.ts';
 import type { MemberConfig } from '../../config/config.ts';
 import { createGraphiteReader, type GraphiteReader } from '../../influx/graphite.ts';
 import { formatLine } from '../../influx/line-protocol/write.ts';
@@ -61,7 +62,7 @@ function toLineProtocol(lines: Buffer, reader: GraphiteReader, nowNs: bigint, lo
   let text = '';
   let wrong = 0;
   let firstWrong = '';
-  for (const line of lines.toString('utf8').split('\n')) {
+  for (const line of decodeText(lines).text.split('\n')) {
     const point = reader.read(line, nowNs);
     if (!point.ok) {
       firstWrong ||= `${line.trim().slice(0, 200)}: ${point.error}`;

@@ -11,21 +11,37 @@
  * - If the whole folder is missing, nothing is removed, because this is probably a mistake.
  * - In a cluster, a handler change is retried until the topic's owners are alive and this member's clock is correct.
  */
-import { readdirSync, readFileSync } from 'node:fs';
+import fs, { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { HandlerSpec } from '../../alerts/event.ts';
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { StoreWrite } from '../../base/store.ts';
-import { handlerDefinition, taskDefinition, type LoadedHandler } from '../../tasks/load/definition.ts';
-import { filesToLoad, loadFolders, type LoadedFile, type LoadFolder } from '../../tasks/load/loaded-file.ts';
+import type { DecodedText } from '../../base/text-decoding.ts';
+import { readTextFile } from '../../base/text-file.ts';
+import {
+  handlerDefinition,
+  handlerKeys,
+  ignoredKeys,
+  taskDefinition,
+  taskKeys,
+  type LoadedHandler,
+} from '../../tasks/load/definition.ts';
+import {
+  filesToLoad,
+  loadFolders,
+  skipReason,
+  type LoadedFile,
+  type LoadFolder,
+} from '../../tasks/load/loaded-file.ts';
 import { itemKey, itemOfRow, loadTable, rowOfItem, type LoadedItem } from '../../tasks/load/loaded-items.ts';
 import { plainJson, type WireObject } from '../../base/wire-value.ts';
 import type { TaskApi } from '../http/routes/tasks.ts';
 import { createTopicHandler, replaceTopicHandler, type TopicApi } from '../http/routes/topics.ts';
 import type { Logger } from '../log/log.ts';
 import type { DurableStore } from '../store/lmdb-store.ts';
+import { laterDocuments } from '../yaml/go-yaml.ts';
 import { readDocument } from './read-document.ts';
 
 export interface LoadOptions {
@@ -111,6 +127,11 @@ export class LoadService {
       ]);
       return done;
     }
+    if (names.ok) {
+      const { files, folders } = names.value;
+      const others = [...files, ...folders].filter((name) => !loadFolders.some((folder) => folder === name));
+      for (const name of others) this.skip(this.options.dir, name, `only ${loadFolders.join('/, ')}/ are loaded`);
+    }
     const loaded = names.ok ? await this.loadFolders() : names;
     if (!loaded.ok) return this.failed('failed to load new files', loaded.error);
     const removed = await this.removeMissing();
@@ -134,11 +155,14 @@ export class LoadService {
   }
 
   private async loadFolder(folder: LoadFolder): Promise<Done> {
-    const names = listFolder(join(this.options.dir, folder));
+    const dir = join(this.options.dir, folder);
+    const names = listFolder(dir);
     if (names === undefined) return done;
     if (!names.ok) return names;
-    for (const file of filesToLoad(folder, names.value)) {
-      const path = join(this.options.dir, folder, file.name);
+    for (const name of names.value.folders) this.skip(dir, name, 'subfolders are not loaded');
+    for (const name of names.value.files) this.skip(dir, name, skipReason(folder, name));
+    for (const file of filesToLoad(folder, names.value.files)) {
+      const path = join(dir, file.name);
       this.options.logger.debug('loading object from file', ['object', objectOf(file)], ['file', path]);
       const loaded = await this.loadFile(file, path);
       if (!loaded.ok) return err(`failed to load file ${path}: ${loaded.error}`);
@@ -146,18 +170,30 @@ export class LoadService {
     return done;
   }
 
+  /** Hidden files, such as `.gitkeep`, are not worth a line in the log. */
+  private skip(dir: string, name: string, reason: string | undefined): void {
+    if (reason !== undefined && !name.startsWith('.'))
+      this.options.logger.info('skipping file', ['file', join(dir, name)], ['reason', reason]);
+  }
+
+  private warn(path: string, warnings: readonly string[]): void {
+    for (const warning of warnings) this.options.logger.error('check this file', ['file', path], ['warning', warning]);
+  }
+
   private async loadFile(file: LoadedFile, path: string): Promise<Done> {
-    const text = readText(path);
-    if (!text.ok) return text;
+    const read = readText(path, file.format);
+    if (!read.ok) return read;
+    const { text, warnings } = read.value;
+    this.warn(path, warnings);
     if (file.folder !== 'handlers' && file.id === '') return err('the file has no name before its extension');
-    if (file.folder === 'handlers') return this.loadText(file, path, text.value);
+    if (file.folder === 'handlers') return this.loadText(file, path, text);
     const { folder, id } = file;
     const key = itemKey({ folder, topic: '', id });
     const held = (): unknown => this.options.tasks.catalog()[folder].get(id);
     const before = this.results.get(key);
-    if (before?.text === text.value && before.made === held()) return this.loaded({ folder, topic: '', id });
-    const loaded = await this.loadText(file, path, text.value);
-    if (loaded.ok) this.results.set(key, { text: text.value, made: held() });
+    if (before?.text === text && before.made === held()) return this.loaded({ folder, topic: '', id });
+    const loaded = await this.loadText(file, path, text);
+    if (loaded.ok) this.results.set(key, { text, made: held() });
     return loaded;
   }
 
@@ -168,6 +204,9 @@ export class LoadService {
     const unreadable = (error: string): Done =>
       err(`failed to unmarshal ${file.format} task vars file ${JSON.stringify(path)}: ${error}`);
     if (!document.ok) return unreadable(document.error);
+    if (file.format === 'yaml') this.warn(path, laterDocuments(text));
+    // A task's ID comes from the file name, but `kapacitor define -file` accepts the same file with an `id`.
+    this.warn(path, ignoredKeys(document.value, text, file.folder === 'tasks' ? ['id', ...taskKeys] : handlerKeys));
     if (file.folder === 'tasks') {
       const body = taskDefinition(document.value);
       return body.ok ? this.loadTask(file.id, body.value) : unreadable(body.error);
@@ -303,19 +342,21 @@ function objectOf({ folder, content }: LoadedFile): string {
   return folder === 'templates' ? 'template' : 'handler';
 }
 
-/** Names of the files in a folder. Undefined if there is no such folder. */
-function listFolder(dir: string): Result<readonly string[], string> | undefined {
+/** Names of the files and subfolders in a folder. Undefined if there is no such folder. */
+function listFolder(dir: string): Result<Record<'files' | 'folders', readonly string[]>, string> | undefined {
   try {
     const entries = readdirSync(dir, { withFileTypes: true });
-    return ok(entries.filter((entry) => !entry.isDirectory()).map(({ name }) => name));
+    const named = (isFolder: boolean): readonly string[] =>
+      entries.filter((entry) => entry.isDirectory() === isFolder).map(({ name }) => name);
+    return ok({ files: named(false), folders: named(true) });
   } catch (error) {
     return isMissing(error) ? undefined : err(`open ${dir}: ${errorText(error)}`);
   }
 }
 
-function readText(path: string): Result<string, string> {
+function readText(path: string, syntax: LoadedFile['format']): Result<DecodedText, string> {
   try {
-    return ok(readFileSync(path, 'utf8'));
+    return ok(readTextFile(fs, path, { syntax }));
   } catch (error) {
     return err(`failed to open file ${path}: ${errorText(error)}`);
   }

@@ -1,5 +1,4 @@
 /** Reads a YAML or JSON file in the `[load]` folder. 64-bit integers keep their full precision. */
-import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { WireValue } from '../../base/wire-value.ts';
 import { parseLenientJson } from '../http/lenient-json.ts';
@@ -11,14 +10,12 @@ export function readDocument(format: 'yaml' | 'json', text: string): Result<Wire
 
 function readYaml(text: string): Result<WireValue, string> {
   const first = firstDocument(text, { intAsBigInt: true });
-  if (first === undefined) return ok(null);
-  const [problem] = first.errors;
-  if (problem !== undefined)
-    return err(`error converting YAML to JSON: yaml: ${(problem.message.split('\n')[0] ?? '').replace(/:$/, '')}`);
+  if (!first.ok) return err(`error converting YAML to JSON: yaml: ${first.error}`);
   try {
-    return ok(wireValue(first.toJS()));
+    return ok(wireValue(first.value));
   } catch (error) {
-    return err(error instanceof NotJson ? error.message : `error converting YAML to JSON: yaml: ${errorText(error)}`);
+    if (error instanceof NotJson) return err(error.message);
+    throw error;
   }
 }
 

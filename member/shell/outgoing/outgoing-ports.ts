@@ -1,5 +1,7 @@
 /** Lets pipelines and handlers send HTTP POST requests and access InfluxDB, using the current configuration. */
-import { readFileSync } from 'node:fs';
+import fs from 'node:fs';
+import { decodeText } from '../../base/text-decoding.ts';
+import { readLimitedFile } from '../../base/text-file.ts';
 import { bodyJson, compileTemplate } from '../../template/template.ts';
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
@@ -58,7 +60,7 @@ export function endpointProblem(config: MemberConfig): string | undefined {
       const path = element[`${name}-file`];
       const place = `[[httppost]] ${JSON.stringify(element.endpoint)} ${path === '' ? name : `${name}-file`}`;
       try {
-        const text = path === '' ? element[name] : readFileSync(path, 'utf8');
+        const text = path === '' ? element[name] : readTemplate(path);
         const functions = new Map([['json', bodyJson]]);
         const template = compileTemplate(text, { name: 'body', html: false, ...(path === '' ? { functions } : {}) });
         if (!template.ok) return `${place}: ${template.error}`;
@@ -70,11 +72,16 @@ export function endpointProblem(config: MemberConfig): string | undefined {
   return undefined;
 }
 
+/** Keeps the line ends, because the receiver gets the text as it is. */
+function readTemplate(path: string): string {
+  return decodeText(readLimitedFile(fs, path)).text;
+}
+
 /** Reads a template file. Returns an empty string if the file is missing or unreadable. */
 function fileText(path: string): string {
   if (path === '') return '';
   try {
-    return readFileSync(path, 'utf8');
+    return readTemplate(path);
   } catch {
     return '';
   }

@@ -1,6 +1,7 @@
-import { readFileSync } from 'node:fs';
+import fs from 'node:fs';
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
+import { readTextFile } from '../../base/text-file.ts';
 import type { MemberConfig } from '../../config/config.ts';
 import type { TlsOptions } from '../../handlers/ports.ts';
 import type { ClientTls } from './http-sender.ts';
@@ -14,7 +15,7 @@ export function sslOptions(element: MemberConfig['influxdb' | 'swarm'][number]):
 /** Reads the certificate files. Returns undefined if no TLS option is set. */
 export function readTls(paths: TlsOptions): Result<ClientTls | undefined, string> {
   try {
-    const read = (path: string): string => readFileSync(path, 'utf8');
+    const read = (path: string): string => readTextFile(fs, path).text;
     if (paths.ca === '' && paths.cert === '' && !paths.isInsecure) return ok(undefined);
     return ok({
       isInsecure: paths.isInsecure,

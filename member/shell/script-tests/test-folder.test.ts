@@ -1,9 +1,10 @@
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { readTestData } from '../../tasks/script-tests/test-data.ts';
 import { RecordingFiles } from '../recordings/recording-files.ts';
+import { savedForms } from '../testing/saved-forms.ts';
 import { runTestsIn, type FinishedTest } from './test-folder.ts';
 
 const samples = join(import.meta.dirname, '../../../resources/samples');
@@ -16,9 +17,9 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-async function run(at: string): Promise<FinishedTest[]> {
+async function run(at: string, skipped: string[] = []): Promise<FinishedTest[]> {
   const tests: FinishedTest[] = [];
-  for await (const finished of runTestsIn(at)) tests.push(finished);
+  for await (const finished of runTestsIn(at, (file) => skipped.push(file))) tests.push(finished);
   return tests;
 }
 
@@ -29,6 +30,7 @@ function change(name: string, edit: (text: string) => string): void {
 const passed = (name: string, fired: number) => ({
   name,
   result: { ok: true, value: { fired, missing: [], unexpected: [] } },
+  warnings: [],
 });
 
 test('all tests of the samples pass', async () => {
@@ -62,4 +64,36 @@ test('names a file that is missing', async () => {
   expect(await run(folder)).toMatchObject([
     { result: { ok: false, error: expect.stringMatching(/no such file.*cpu_high\.tick/) } },
   ]);
+});
+
+test('a test passes however its files were saved', async () => {
+  const names = ['cpu_high.tick', 'cpu_high.test.yml', 'web-03-runs-hot.lp'];
+  const forms = names.map((name) => savedForms(readFileSync(join(folder, name), 'utf8')));
+  for (const index of savedForms('').keys()) {
+    for (const [file, name] of names.entries()) writeFileSync(join(folder, name), forms[file]?.[index]?.[1] ?? '');
+    expect(await run(folder)).toEqual([passed('cpu_high', 2)]);
+  }
+});
+
+test('runs .test.yaml in any case, and mentions a name that was probably meant as a test', async () => {
+  renameSync(join(folder, 'cpu_high.test.yml'), join(folder, 'cpu_high.TEST.yaml'));
+  writeFileSync(join(folder, 'other.test.yml.txt'), '');
+  const skipped: string[] = [];
+  expect([await run(folder, skipped), skipped]).toEqual([[passed('cpu_high', 2)], ['other.test.yml.txt']]);
+});
+
+test('reads an export from InfluxDB, and warns about a misspelt key', async () => {
+  change('web-03-runs-hot.lp', (text) => `# DDL\nCREATE DATABASE telegraf WITH NAME autogen\n# DML\n${text}`);
+  change('cpu_high.test.yml', (text) => text.replace('message:', 'mesage:'));
+  const warnings = ['cpu_high.test.yml: the key "mesage" is ignored: an alert has only time, level, id, message'];
+  expect(await run(folder)).toEqual([{ ...passed('cpu_high', 2), warnings }]);
+});
+
+test.each([
+  ['time,v\n1,2\n', 'line 1: this looks like CSV, but the data must be line protocol'],
+  ['\ncpu\tv=1\t1\n', 'line 2: line protocol separates its parts with spaces, not tabs'],
+  ['cpu v=1 1772445601\n', 'line 1: times must be in nanoseconds. If this one is in seconds, add 9 zeros'],
+])('a failed test says what is wrong with data such as %j', async (data, warning) => {
+  change('web-03-runs-hot.lp', () => data);
+  expect((await run(folder))[0]?.warnings).toEqual([`web-03-runs-hot.lp: ${warning}`]);
 });

@@ -1,8 +1,8 @@
 /**
  * Reads the values in sideload files in the same way as Kapacitor 1.5.4, which parses YAML 1.1 and converts it to JSON.
  */
-import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
+import { parseJson } from '../../base/text-checks.ts';
 import type { SideloadValue } from '../../pipeline/node-ports.ts';
 import { firstDocument } from '../yaml/go-yaml.ts';
 
@@ -10,13 +10,16 @@ export type Values = ReadonlyMap<string, SideloadValue>;
 
 const none: Values = new Map();
 
+/** The syntax that a sideload file's extension stands for. Undefined if the file is neither YAML nor JSON. */
+export function syntaxOf(path: string): 'yaml' | 'json' | undefined {
+  return /\.ya?ml$/.test(path) ? 'yaml' : path.endsWith('.json') ? 'json' : undefined;
+}
+
 /** Parses a sideload file according to its extension. Files that are neither YAML nor JSON yield no values. */
 export function readValues(path: string, text: string): Result<Values, string> {
-  const extension = /\.[^./]*$/.exec(path)?.[0];
-  if (extension === '.yaml' || extension === '.yml')
-    return prefixed('failed to unmarshal yaml values', path, yaml(text));
-  if (extension === '.json') return prefixed('failed to unmarshal json values', path, json(text));
-  return ok(none);
+  const syntax = syntaxOf(path);
+  if (syntax === undefined) return ok(none);
+  return prefixed(`failed to unmarshal ${syntax} values`, path, syntax === 'yaml' ? yaml(text) : json(text));
 }
 
 function prefixed(what: string, path: string, values: Result<Values, string>): Result<Values, string> {
@@ -24,31 +27,21 @@ function prefixed(what: string, path: string, values: Result<Values, string>): R
 }
 
 function json(text: string): Result<Values, string> {
-  let parsed: unknown;
-  try {
-    parsed = JSON.parse(text);
-  } catch (error) {
-    return err(errorText(error));
-  }
+  const read = parseJson(text);
+  if (!read.ok) return read;
+  const parsed = read.value;
   if (parsed === null) return ok(none);
   if (typeof parsed !== 'object' || Array.isArray(parsed)) return err(notAMap(parsed));
   return ok(new Map(Object.entries(parsed).map(([key, value]) => [key, valueOf(value)])));
 }
 
 function yaml(text: string): Result<Values, string> {
-  const first = firstDocument(text, { uniqueKeys: false });
-  if (first === undefined) return ok(none);
-  const [problem] = first.errors;
-  if (problem !== undefined) return err(`yaml: ${problem.message.split('\n')[0] ?? ''}`);
-  let content: unknown;
-  try {
-    content = first.toJS({ mapAsMap: true });
-  } catch (error) {
-    return err(`yaml: ${errorText(error)}`);
-  }
+  const first = firstDocument(text, { uniqueKeys: false }, { mapAsMap: true });
+  if (!first.ok) return err(`yaml: ${first.error}`);
+  const content = first.value;
   const wrong = notJson(content);
   if (wrong !== undefined) return err(`error converting YAML to JSON: ${wrong}`);
-  if (content === null || content === undefined) return ok(none);
+  if (content === null) return ok(none);
   if (!(content instanceof Map)) return err(`error unmarshaling JSON: ${notAMap(content)}`);
   return ok(new Map([...content].map(([key, value]) => [String(key), value === 0 ? 0 : valueOf(value)])));
 }

@@ -4,11 +4,17 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { err, ok } from '../../base/result.ts';
 import type { SideloadFiles } from '../../pipeline/node-ports.ts';
+import type { Logger } from '../log/log.ts';
+import { savedForms } from '../testing/saved-forms.ts';
 import { createSideloadSources } from './sideload-sources.ts';
 import { sourceFolder } from './source-folder.ts';
 
 let folder = '';
+let logged: string[] = [];
+const keep = (...parts: unknown[]): void => void logged.push(parts.flat().join(' '));
+const logger: Logger = { debug: keep, info: keep, error: keep, with: () => logger, isHeard: () => true };
 beforeEach(() => {
+  logged = [];
   folder = mkdtempSync(join(tmpdir(), 'sideload-'));
   mkdirSync(join(folder, 'host'));
   writeFileSync(join(folder, 'host/a.yml'), 'limit: 1');
@@ -25,14 +31,14 @@ const plain = (files: SideloadFiles): unknown =>
   Object.fromEntries([...files].map(([path, values]) => [path, Object.fromEntries(values)]));
 
 test('reads all files below the folder, by their relative path', () => {
-  expect(plain(opened(createSideloadSources()).files())).toEqual({
+  expect(plain(opened(createSideloadSources(logger)).files())).toEqual({
     'all.json': { limit: 2 },
     'host/a.yml': { limit: 1 },
   });
 });
 
 test("a reload reads the files' current content", () => {
-  const sources = createSideloadSources();
+  const sources = createSideloadSources(logger);
   const source = opened(sources);
   const before = source.files();
   writeFileSync(join(folder, 'host/a.yml'), 'limit: 3');
@@ -42,7 +48,7 @@ test("a reload reads the files' current content", () => {
 });
 
 test('a failed reload says why and keeps the previous values', () => {
-  const sources = createSideloadSources();
+  const sources = createSideloadSources(logger);
   const source = opened(sources);
   const before = source.files();
   writeFileSync(join(folder, 'host/a.yml'), '- 1');
@@ -54,7 +60,7 @@ test('a failed reload says why and keeps the previous values', () => {
 });
 
 test('a source is shared while it is used, and read again after its last user has left', () => {
-  const sources = createSideloadSources();
+  const sources = createSideloadSources(logger);
   const first = opened(sources);
   const second = opened(sources, `file://${folder}/`);
   expect(second.files()).toBe(first.files());
@@ -67,7 +73,7 @@ test('a source is shared while it is used, and read again after its last user ha
 });
 
 test('refuses the task if the folder is missing or contains a hidden file', () => {
-  const sources = createSideloadSources();
+  const sources = createSideloadSources(logger);
   expect(sources.open(`file://${folder}/nowhere`)).toEqual(
     err(
       `failed to update sideload cache for source "${folder}/nowhere": lstat ${folder}/nowhere: no such file or directory`,
@@ -103,4 +109,20 @@ test.each([
   ['file:////host/share', '//host/share'],
 ])('on Windows, the source %j is the folder %j', (url, folder) => {
   expect(sourceFolder(url, 'win32')).toEqual(ok(folder));
+});
+
+test.each(savedForms('{\n"site": "Büro"}\n'))('reads files saved with %s', (_, bytes) => {
+  for (const name of ['host/a.yml', 'all.json']) writeFileSync(join(folder, name), bytes);
+  const values = { site: 'Büro' };
+  expect(plain(opened(createSideloadSources(logger)).files())).toEqual({ 'all.json': values, 'host/a.yml': values });
+});
+
+test('mentions a skipped file and a no-break space', () => {
+  writeFileSync(join(folder, 'b.YML'), 'limit: 3');
+  writeFileSync(join(folder, 'c.yml'), 'limit: 3\u00A0');
+  opened(createSideloadSources(logger));
+  expect(logged).toEqual([
+    expect.stringMatching(/skipping.*b\.YML.*in lower case/),
+    expect.stringMatching(/c\.yml.*line 1: there is a no-break space/),
+  ]);
 });

@@ -3,12 +3,18 @@
  * request. Files are read only when a task starts or on a reload, so points never wait for the disk. A failed reload
  * keeps the previous values.
  */
-import { readdirSync, readFileSync } from 'node:fs';
+import fs, { readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
+import { sizeLimits } from '../../base/size-limits.ts';
+import { withWarnings } from '../../base/text-checks.ts';
+import type { DecodedText } from '../../base/text-decoding.ts';
+import { readTextFile } from '../../base/text-file.ts';
 import type { SideloadFiles, SideloadPort } from '../../pipeline/node-ports.ts';
-import { readValues, type Values } from './read-values.ts';
+import type { Logger } from '../log/log.ts';
+import { laterDocuments } from '../yaml/go-yaml.ts';
+import { readValues, syntaxOf, type Values } from './read-values.ts';
 import { sourceFolder } from './source-folder.ts';
 
 export interface SideloadSources extends SideloadPort {
@@ -21,7 +27,7 @@ interface Shared {
   users: number;
 }
 
-export function createSideloadSources(): SideloadSources {
+export function createSideloadSources(logger: Logger): SideloadSources {
   const open = new Map<string, Shared>();
   return {
     open(url) {
@@ -31,7 +37,7 @@ export function createSideloadSources(): SideloadSources {
       const folder = resolve(named.value);
       let shared = open.get(folder);
       if (shared === undefined) {
-        const files = readFolder(folder);
+        const files = readFolder(folder, logger);
         if (!files.ok) return files;
         shared = { files: files.value, users: 0 };
         open.set(folder, shared);
@@ -42,7 +48,7 @@ export function createSideloadSources(): SideloadSources {
     reload() {
       let failure: string | undefined;
       for (const [folder, shared] of open) {
-        const files = readFolder(folder);
+        const files = readFolder(folder, logger);
         if (files.ok) shared.files = files.value;
         else failure ??= `failed to update source ${JSON.stringify(folder)}: ${files.error}`;
       }
@@ -64,42 +70,57 @@ function sourceOf(shared: Shared, forget: () => void): { files(): SideloadFiles;
   };
 }
 
-function readFolder(folder: string): Result<SideloadFiles, string> {
+function readFolder(folder: string, logger: Logger): Result<SideloadFiles, string> {
   const files = new Map<string, Values>();
-  const problem = readInto(files, folder, '');
+  const problem = readInto({ files, folder, logger }, '');
   return problem === undefined
     ? ok(files)
     : err(`failed to update sideload cache for source ${JSON.stringify(folder)}: ${problem}`);
 }
 
-function readInto(files: Map<string, Values>, folder: string, below: string): string | undefined {
+interface Reading {
+  readonly files: Map<string, Values>;
+  readonly folder: string;
+  readonly logger: Logger;
+}
+
+function readInto(reading: Reading, below: string): string | undefined {
   let entries;
   try {
-    entries = readdirSync(join(folder, below), { withFileTypes: true });
+    entries = readdirSync(join(reading.folder, below), { withFileTypes: true });
   } catch (error) {
     return fileProblem(error);
   }
   entries.sort((a, b) => (a.name < b.name ? -1 : 1));
   for (const entry of entries) {
     const path = below === '' ? entry.name : `${below}/${entry.name}`;
-    const problem = entry.isDirectory() ? readInto(files, folder, path) : readFile(files, folder, path);
+    const problem = entry.isDirectory() ? readInto(reading, path) : readFile(reading, path);
     if (problem !== undefined) return problem;
   }
   return undefined;
 }
 
-function readFile(files: Map<string, Values>, folder: string, path: string): string | undefined {
+function readFile({ files, folder, logger }: Reading, path: string): string | undefined {
   // Reject hidden files at the top level to match Kapacitor 1.5.4, which mistakes them for files outside the folder.
   if (path.startsWith('.')) return 'invalid relative path';
   const full = join(folder, path);
-  let text: string;
+  const syntax = syntaxOf(path);
+  if (syntax === undefined)
+    logger.info(
+      'skipping sideload file',
+      ['file', full],
+      ['reason', 'its name must end in .yaml, .yml or .json, in lower case'],
+    );
+  let read: DecodedText = { text: '', warnings: [] };
   try {
-    text = readFileSync(full, 'utf8');
+    if (syntax !== undefined) read = readTextFile(fs, full, { syntax, limitBytes: sizeLimits.sideloadFileBytes });
   } catch (error) {
     return `failed to read values file ${JSON.stringify(full)}: ${fileProblem(error)}`;
   }
-  const values = readValues(full, text);
-  if (!values.ok) return values.error;
+  const values = readValues(full, read.text);
+  if (!values.ok) return withWarnings(values.error, read.warnings);
+  for (const warning of [...read.warnings, ...(syntax === 'yaml' ? laterDocuments(read.text) : [])])
+    logger.error('check this file', ['file', full], ['warning', warning]);
   files.set(path, values.value);
   return undefined;
 }

@@ -6,7 +6,9 @@
 import { open, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { errorText } from '../../base/error-text.ts';
+import { formatVersions } from '../../base/format-version.ts';
 import { err, ok, type Result } from '../../base/result.ts';
+import { isObject } from '../../base/shape.ts';
 import type { JsonValue } from '../../base/store.ts';
 import { makePrivateFolder, privateFileMode } from '../files/private-files.ts';
 import { rename } from '../files/rename.ts';
@@ -24,9 +26,10 @@ async function writeDurably(folder: string, name: string, content: JsonValue): P
   try {
     makePrivateFolder(folder);
     const path = join(folder, `${name}.json`);
+    const versioned = { version: formatVersions.setAside, ...(isObject(content) ? content : { rows: content }) };
     const file = await open(`${path}.new`, 'w', privateFileMode);
     try {
-      await file.writeFile(`${JSON.stringify(content, undefined, 2)}\n`);
+      await file.writeFile(`${JSON.stringify(versioned, undefined, 2)}\n`);
       await file.sync();
     } finally {
       await file.close();

@@ -3,10 +3,12 @@
  * file's owner can read. The format matches the meta service's user list, so that list can be used as is. Changes take
  * effect on the next request.
  */
-import { chownSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import fs, { chownSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { errorText } from '../../base/error-text.ts';
+import { formatVersions } from '../../base/format-version.ts';
 import { err, ok, type Result } from '../../base/result.ts';
+import { readTextFile } from '../../base/text-file.ts';
 import { makePrivateFolder } from '../files/private-files.ts';
 import { rename } from '../files/rename.ts';
 import type { Logger } from '../log/log.ts';
@@ -46,7 +48,7 @@ export function readUserFile(path: string): Result<readonly KnownUser[], string>
     const { mode } = statSync(path);
     if (process.platform !== 'win32' && (mode & 0o007) !== 0)
       return err(`every user of this computer can read or change ${path}. Run: chmod 600 ${path}`);
-    const users = readUsers(readFileSync(path, 'utf8'));
+    const users = readUsers(readTextFile(fs, path).text);
     if (!users.ok) return err(`${path}: ${users.error}`);
     const unusable = users.value.find(({ hash }) => costOf(hash) === undefined);
     return unusable === undefined ? users : err(`${path}: the hash of ${unusable.name} must be a bcrypt hash`);
@@ -61,7 +63,7 @@ export async function writeUserFile(path: string, users: readonly KnownUser[]): 
   const next = `${path}.${process.pid}`;
   try {
     makeFolder(dirname(path));
-    writeFileSync(next, `${JSON.stringify({ users }, null, 2)}\n`, { mode: 0o600 });
+    writeFileSync(next, `${JSON.stringify({ version: formatVersions.users, users }, null, 2)}\n`, { mode: 0o600 });
     // This often runs as root, while the member runs under another account. That account must own the new file.
     const { uid, gid } = statSync(path, { throwIfNoEntry: false }) ?? statSync(dirname(path));
     if (process.getuid?.() === 0) chownSync(next, uid, gid);

@@ -1,6 +1,7 @@
 /**
  * Where users come from: an InfluxDB Enterprise meta service, or this member's own user file. Both use the same format.
  */
+import { newerFile } from '../../base/format-version.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { isObject } from '../../base/shape.ts';
 import type { User } from './permissions.ts';
@@ -23,6 +24,8 @@ export interface UserSource {
 export function readUsers(text: string): Result<readonly KnownUser[], string> {
   const document = parse(text);
   if (!document.ok) return document;
+  const newer = newerFile('users', document.value);
+  if (newer !== undefined) return err(newer);
   const { users = [] } = document.value;
   if (!Array.isArray(users)) return err('"users" must be a list');
   const known: KnownUser[] = [];

@@ -1,9 +1,29 @@
 /** Parses YAML 1.1 like the library that Kapacitor 1.5.4 uses. */
-import { parseAllDocuments, type Document, type ParseOptions, type ScalarTag, type Tags } from 'yaml';
+import { parseAllDocuments, type ParseOptions, type ScalarTag, type Tags, type ToJSOptions } from 'yaml';
+import type { Result } from '../../base/result.ts';
+import { parseYamlWith } from '../../base/text-checks.ts';
 
-/** Returns the first document in the text, or undefined if there is none. The others are ignored. */
-export function firstDocument(text: string, options: ParseOptions): Document | undefined {
-  return parseAllDocuments(text, { ...options, version: '1.1', customTags: goTags, logLevel: 'silent' })[0];
+/** Returns the value of the first document in the text, or null if there is none. The others are ignored. */
+export function firstDocument(text: string, options: ParseOptions, toJs?: ToJSOptions): Result<unknown, string> {
+  return parseYamlWith(() => {
+    const [first] = parseAllDocuments(text, { ...options, version: '1.1', customTags: goTags, logLevel: 'silent' });
+    const problem = first?.errors[0];
+    if (problem !== undefined) throw problem;
+    return first?.toJS(toJs) ?? null;
+  }, text);
+}
+
+/** Warns if the text has a second document with any content, which `firstDocument` ignores. */
+export function laterDocuments(text: string): readonly string[] {
+  let [hasContent, separator] = [false, 0];
+  for (const [index, line] of text.split('\n').entries()) {
+    if (/^(?:---|\.\.\.)\s*(?:#.*)?$/.test(line)) separator ||= hasContent ? index + 1 : 0;
+    else if (/^\s*(?:[#%]|$)/.test(line)) continue;
+    else if (separator > 0)
+      return [`line ${separator}: everything after this line is ignored. Give each document its own file`];
+    else hasContent = true;
+  }
+  return [];
 }
 
 const notKnownToGo: ReadonlySet<string> = new Set(

@@ -3,14 +3,33 @@
  * of property names and skips unknown properties.
  */
 import { err, ok, type Result } from '../../base/result.ts';
+import { isObject } from '../../base/shape.ts';
+import { lineAt } from '../../base/text-decoding.ts';
 import { readVars } from '../task-vars.ts';
 import { isWireList, isWireObject, type WireObject, type WireValue } from '../../base/wire-value.ts';
+
+export const taskKeys = ['template-id', 'dbrps', 'vars'];
+export const handlerKeys = ['topic', 'id', 'kind', 'options', 'match'];
+
+/**
+ * Warns about the top-level keys that are not `known`. They usually belong under `options` or `vars`, and lost their
+ * indentation when the text was pasted.
+ */
+export function ignoredKeys(document: unknown, text: string, known: readonly string[]): readonly string[] {
+  const keys = isObject(document) ? Object.keys(document).filter((key) => !known.includes(key.toLowerCase())) : [];
+  const parent = known.includes('options') ? 'options' : 'vars';
+  return keys.slice(0, 10).map((key) => {
+    const at = [`\n${key}:`, `"${key}"`].map((written) => `\n${text}`.indexOf(written)).find((index) => index >= 0);
+    const advice = `If it belongs to ${parent}, indent it below "${parent}:"`;
+    return `${at === undefined ? '' : `line ${lineAt(text, at)}: `}the key ${JSON.stringify(key)} is ignored. ${advice}`;
+  });
+}
 
 /** The request body that creates or updates a task from a template. An empty document produces an empty body. */
 export function taskDefinition(document: WireValue): Result<WireObject, string> {
   if (document === null) return ok({});
   if (!isWireObject(document)) return err(`expected template-id, dbrps and vars, got ${describe(document)}`);
-  const { 'template-id': templateId, dbrps, vars } = folded(document, ['template-id', 'dbrps', 'vars']);
+  const { 'template-id': templateId, dbrps, vars } = folded(document, taskKeys);
   if (templateId !== undefined && textOf(templateId) === undefined) return err('template-id must be a string');
   const places = dbrps === undefined || dbrps === null ? [] : dbrps;
   if (!isWireList(places)) return err('dbrps must be a list of {db, rp}');
@@ -47,7 +66,7 @@ export interface LoadedHandler {
 export function handlerDefinition(document: WireValue): Result<LoadedHandler, string> {
   const given = document ?? {};
   if (!isWireObject(given)) return err(`expected topic, id, kind, options and match, got ${describe(document)}`);
-  const read = folded(given, ['topic', 'id', 'kind', 'options', 'match']);
+  const read = folded(given, handlerKeys);
   const texts: Record<string, string> = {};
   for (const name of ['topic', 'id', 'kind', 'match']) {
     const text = textOf(read[name] ?? '');

@@ -18,7 +18,7 @@ export interface LoadedFile {
 /**
  * Selects the files to load: first the TICKscripts, then the YAML and JSON definitions, each sorted by name in byte
  * order. Only TICKscripts are loaded from `templates`, and only definitions from `handlers`. All other files are
- * ignored.
+ * skipped.
  */
 export function filesToLoad(folder: LoadFolder, names: readonly string[]): readonly LoadedFile[] {
   const files = names.toSorted().flatMap((name) => fileOf(folder, name) ?? []);
@@ -26,6 +26,20 @@ export function filesToLoad(folder: LoadFolder, names: readonly string[]): reado
     ...files.filter(({ content }) => content === 'script'),
     ...files.filter(({ content }) => content === 'definition'),
   ];
+}
+
+const endings: Readonly<Record<LoadFolder, string>> = {
+  templates: '.tick',
+  tasks: '.tick, .yaml, .yml or .json',
+  handlers: '.yaml, .yml or .json',
+};
+
+/**
+ * Why a file is not loaded, or undefined if it is. A name such as `cpu.TICK` is skipped as in 1.5.4, because an upgrade
+ * must not start a task that has never run.
+ */
+export function skipReason(folder: LoadFolder, name: string): string | undefined {
+  return fileOf(folder, name) === undefined ? `its name must end in ${endings[folder]}, in lower case` : undefined;
 }
 
 function fileOf(folder: LoadFolder, name: string): LoadedFile | undefined {

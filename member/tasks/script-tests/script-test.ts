@@ -1,9 +1,10 @@
 /** A script test, as read from its `NAME.test.yml` file (script-tests.md). */
 import { parse, stringify } from 'yaml';
-import { errorText } from '../../base/error-text.ts';
+import { formatVersions, newerFile } from '../../base/format-version.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { parseRfc3339 } from '../../base/rfc3339.ts';
 import { isObject, list, matching, shape, text, words, type Check } from '../../base/shape.ts';
+import { parseYamlWith } from '../../base/text-checks.ts';
 import { parseDuration } from '../../influx/influxql/duration.ts';
 import type { Dbrp } from '../../pipeline/definition.ts';
 import type { PreviewAlert } from '../../pipeline/preview/outcome.ts';
@@ -52,6 +53,7 @@ const files: Check = (value, at) =>
   typeof value === 'string' || list(text)(value, at) === null ? null : `${at}: expected a file name, or a list of them`;
 
 const keys: Readonly<Record<string, Check>> = {
+  version: optional((value, at) => (value === formatVersions.scriptTest ? null : `${at}: expected 1`)),
   script: text,
   data: files,
   task: optional(text),
@@ -64,6 +66,7 @@ const keys: Readonly<Record<string, Check>> = {
 };
 
 interface Written {
+  readonly version?: number;
   readonly script: string;
   readonly data: string | readonly string[];
   readonly task?: string | null;
@@ -74,12 +77,11 @@ interface Written {
 }
 
 export function readScriptTest(content: string): Result<ScriptTest, string> {
-  let value: unknown;
-  try {
-    value = parse(content);
-  } catch (error) {
-    return err(`invalid YAML: ${errorText(error)}`);
-  }
+  const read = parseYamlWith(parse, content);
+  if (!read.ok) return err(`invalid YAML: ${read.error}`);
+  const { value } = read;
+  const newer = newerFile('scriptTest', value);
+  if (newer !== undefined) return err(newer);
   const problem = shape(keys)(value, 'test');
   if (problem !== null || !isObject(value)) return err(problem ?? 'test: expected an object');
   const unknown = Object.keys(value).find((key) => !Object.hasOwn(keys, key));
@@ -97,18 +99,26 @@ export function readScriptTest(content: string): Result<ScriptTest, string> {
   });
 }
 
+/** Warns about keys of expected alerts that have no meaning. A misspelt `message` would accept any message. */
+export function ignoredAlertKeys({ alerts }: ScriptTest): readonly string[] {
+  const known = ['time', 'level', 'id', 'message'];
+  const unknown = new Set(alerts.flatMap((alert) => Object.keys(alert)).filter((key) => !known.includes(key)));
+  return [...unknown].map((key) => `the key ${JSON.stringify(key)} is ignored: an alert has only ${known.join(', ')}`);
+}
+
 function readPlace(value: string): Dbrp {
   const dot = value.indexOf('.');
   return { db: value.slice(0, dot), rp: value.slice(dot + 1) };
 }
 
 function nameOfScript(file: string): string {
-  return file.slice(file.lastIndexOf('/') + 1).replace(/\.tick$/, '');
+  return file.slice(file.lastIndexOf('/') + 1).replace(/\.tick$/i, '');
 }
 
 /** Serializes a test, omitting properties that have their default value. */
 export function writeScriptTest({ script, data, task, dbrps, vars, alerts }: Omit<ScriptTest, 'restNs'>): string {
   const written: Written = {
+    version: formatVersions.scriptTest,
     script,
     data: data.length === 1 ? (data[0] ?? '') : data,
     ...(task === nameOfScript(script) ? {} : { task }),

@@ -31,7 +31,7 @@ export function writeTestData(writes: readonly RecordedWrite[]): string {
 export function readTestData(content: string): readonly TestWrite[] {
   const writes: { place: TestWrite['place']; lines: string[] }[] = [];
   let place: TestWrite['place'] = null;
-  for (const line of content.split('\n')) {
+  for (const line of dataLines(content)) {
     if (line.startsWith(databaseMark)) place = { db: line.slice(databaseMark.length).trim(), rp: 'autogen' };
     else if (line.startsWith(policyMark) && place !== null)
       place = { db: place.db, rp: line.slice(policyMark.length).trim() };
@@ -42,4 +42,29 @@ export function readTestData(content: string): readonly TestWrite[] {
     }
   }
   return writes.map(({ place: at, lines }) => ({ place: at, lines: `${lines.join('\n')}\n` }));
+}
+
+/** Blanks the statements that `influx_inspect export` writes between `# DDL` and `# DML`. */
+function dataLines(content: string): readonly string[] {
+  let isDdl = false;
+  return content.split('\n').map((line) => {
+    if (/^# D[DM]L\s*$/.test(line)) isDdl = line.startsWith('# DDL');
+    return isDdl && /^CREATE /i.test(line) ? '' : line;
+  });
+}
+
+/** Likely reasons why a test with this data fails, judged by its first point. */
+export function dataMistakes(content: string): readonly string[] {
+  const lines = dataLines(content.slice(0, 65_536));
+  const index = lines.findIndex((line) => !/^\s*(?:#|$)/.test(line));
+  const line = lines[index] ?? '';
+  const said = (text: string): readonly string[] => [`line ${index + 1}: ${text}`];
+  if (/\t[^\t=]+=/.test(line)) return said('line protocol separates its parts with spaces, not tabs');
+  if (/[,;\t]/.test(line) && !line.includes('='))
+    return said('this looks like CSV, but the data must be line protocol');
+  const digits = / (\d+)\s*$/.exec(line)?.[1]?.length ?? 0;
+  const unit = { 10: 'seconds', 13: 'milliseconds', 16: 'microseconds' }[digits];
+  return unit === undefined
+    ? []
+    : said(`times must be in nanoseconds. If this one is in ${unit}, add ${19 - digits} zeros`);
 }

@@ -5,6 +5,7 @@
 import { useState, type ReactElement } from 'react';
 import type { ConnectionSettings, TunnelSettings } from '../../../electron/contract/connections.ts';
 import type { ConnectionState } from '../../../electron/contract/state.ts';
+import { readChosenFile } from '../../shared/chosen-file.ts';
 import { Button } from '../../ui/button.tsx';
 import { CheckField, SelectField, TextField } from '../../ui/fields.tsx';
 import { freshTunnel, type Draft } from './draft.ts';
@@ -151,7 +152,8 @@ function PemField({
 }): ReactElement {
   const [error, setError] = useState<string | null>(null);
   const read = async (file: File | undefined): Promise<void> => {
-    const text = (await file?.text()) ?? '';
+    const text = file === undefined ? null : await readChosenFile(file);
+    if (text === null) return;
     const isPem = text.includes('-----BEGIN ') && text.length < 256 << 10;
     setError(isPem ? null : 'This file is not in PEM format.');
     if (isPem) onChange(text);

@@ -3,6 +3,7 @@ import { CircleX, Download, Upload } from 'lucide-react';
 import { useState, type ReactElement } from 'react';
 import type { ConnectionSettings } from '../../../electron/contract/connections.ts';
 import type { HostError } from '../../../electron/contract/requests.ts';
+import { readChosenFile } from '../../shared/chosen-file.ts';
 import { useTabs, useTabsState } from '../../shared/cluster-tabs.ts';
 import { download } from '../../shared/download.ts';
 import { GuardChips } from '../../shared/guard-chips.tsx';
@@ -31,7 +32,9 @@ export function Transfer({ names }: { readonly names: readonly string[] }): Reac
     download('kapacitor-connections.json', answer.value.text, 'application/json');
   };
   const read = async (file: File): Promise<void> => {
-    const answer = await link.request('connections.read', { text: await file.text() });
+    const text = await readChosenFile(file);
+    if (text === null) return;
+    const answer = await link.request('connections.read', { text });
     if (!answer.ok) return fail(`Could not import ${file.name}.`, answer.error);
     const { connections } = answer.value;
     const taken = new Set(list?.clusters.map(({ name }) => name));

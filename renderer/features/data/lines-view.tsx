@@ -1,11 +1,13 @@
 import { ChevronDown, CircleX, Send, Square, Upload } from 'lucide-react';
 import { useMemo, type ReactElement } from 'react';
 import { useStore } from 'zustand';
+import { commandLine, curl } from '../../../electron/contract/shell-word.ts';
 import type { LabMember } from '../../../electron/contract/state.ts';
 import { ratesOf } from '../../shared/api/rates.ts';
 import { useAnswering, useLive } from '../../shared/api/use-live.ts';
 import { useSamples } from '../../shared/api/use-samples.ts';
 import { taskList, tasksPath, type ListedTask } from '../../shared/api/tasks.ts';
+import { readChosenFile } from '../../shared/chosen-file.ts';
 import { useFrame } from '../../shared/frame-context.tsx';
 import { keyText } from '../../shared/keys.ts';
 import { useCanChange, useHost, useIsLost, useLab } from '../../shared/lab-context.tsx';
@@ -254,7 +256,7 @@ function Command({ members, place }: { readonly members: readonly string[]; read
 function writeCommand({ api }: LabMember, place: string): string {
   const dot = place.lastIndexOf('.');
   const query = new URLSearchParams({ db: place.slice(0, dot), rp: place.slice(dot + 1) }).toString();
-  return `curl --data-binary @lines.txt "${withoutSecret(api)}/kapacitor/v1/write?${query}"`;
+  return commandLine(curl, '--data-binary', '@lines.txt', `${withoutSecret(api)}/kapacitor/v1/write?${query}`);
 }
 
 function OpenFile({
@@ -264,7 +266,10 @@ function OpenFile({
   readonly isBare: boolean;
   readonly onText: (text: string) => void;
 }): ReactElement {
-  const read = async (file: File): Promise<void> => onText(await file.text());
+  const read = async (file: File): Promise<void> => {
+    const text = await readChosenFile(file);
+    if (text !== null) onText(text);
+  };
   return (
     <FileButton icon={Upload} bare={isBare} aria-label="Open file" label="Line protocol file" onFile={read}>
       {isBare ? null : 'Open file'}

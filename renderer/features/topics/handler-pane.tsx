@@ -15,7 +15,7 @@ import { CodeEditor } from '../../ui/editor/code-editor.tsx';
 import { yamlLanguage } from '../../ui/editor/yaml-language.ts';
 import { Icon } from '../../ui/icon.tsx';
 import { HandlerForm } from './handler-form.tsx';
-import { defineCommand, withKind, withValue } from './handler-text.ts';
+import { handlerWarnings, defineCommand, withKind, withValue } from './handler-text.ts';
 import { RefusalPanel } from './refusal-panel.tsx';
 import { TestAlert } from './test-alert.tsx';
 import type { Editing } from './use-editing.ts';
@@ -94,6 +94,7 @@ export function HandlerPane({ editing, others, events }: HandlerPaneProps): Reac
                 Line {read.error.line}: {read.error.message}
               </p>
             )}
+            <Warnings text={text} />
           </div>
         </div>
         {read.ok && canChange && <Note handler={read.value} others={others} events={events} editing={editing} />}
@@ -116,6 +117,14 @@ export function HandlerPane({ editing, others, events }: HandlerPaneProps): Reac
       )}
     </section>
   );
+}
+
+function Warnings({ text }: { readonly text: string }): ReactElement[] {
+  return handlerWarnings(text).map((warning) => (
+    <p key={warning} role="status" className="px-3.5 pb-3 text-xs text-suspect first-letter:uppercase">
+      {warning}.
+    </p>
+  ));
 }
 
 function PaneHead({ editing }: { readonly editing: Editing }): ReactElement {

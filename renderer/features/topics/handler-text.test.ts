@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { userShell } from '../../../electron/contract/shell-word.ts';
 import type { HandlerSpec } from '../../../member/alerts/event.ts';
-import { defineCommand, handlerText, readHandler, withKind, withValue } from './handler-text.ts';
+import { handlerWarnings, defineCommand, handlerText, readHandler, withKind, withValue } from './handler-text.ts';
 
 const slack: HandlerSpec = {
   id: 'slack-ops',
@@ -61,10 +62,19 @@ describe('a handler as YAML', () => {
     expect(problems).toEqual([expect.any(Number), 1, 2, 3]);
   });
 
-  test('the command defines the same handler, also with quotes in it', () => {
+  test('warns about options that have lost their indentation', () => {
+    expect(handlerWarnings(handlerText(slack))).toEqual([]);
+    expect(handlerWarnings('id: h\nkind: slack\noptions:\nchannel: ops')).toEqual([
+      'line 4: the key "channel" is ignored. If it belongs to options, indent it below "options:"',
+    ]);
+  });
+
+  test.runIf(userShell === 'posix')('the command defines the same handler, also with quotes in it', () => {
     const command = defineCommand(slack);
-    expect(command).toMatch(/^echo '.*' > slack-ops\.json && kapacitor define-topic-handler slack-ops\.json$/);
-    const json = /^echo '(.*)' >/.exec(command)?.[1]?.replaceAll(String.raw`'\''`, "'") ?? '';
+    expect(command).toMatch(
+      /^printf '%s\\n' '.*' > slack-ops\.json && kapacitor define-topic-handler slack-ops\.json$/,
+    );
+    const json = /^printf \S+ '(.*)' >/.exec(command)?.[1]?.replaceAll(String.raw`'\''`, "'") ?? '';
     expect(JSON.parse(json)).toEqual(slack);
   });
 });

@@ -2,13 +2,15 @@
  * Represents a handler as YAML text, which the handler form also edits. Comments and unknown keys are kept. Secrets are
  * masked with dots and restored when the text is saved.
  */
-import { isMap, isScalar, LineCounter, parseDocument, Scalar, stringify } from 'yaml';
-import { shellWord } from '../../../electron/contract/shell-word.ts';
+import { isMap, isScalar, LineCounter, parse, parseDocument, Scalar, stringify } from 'yaml';
+import { userShell, shellWord } from '../../../electron/contract/shell-word.ts';
 import type { HandlerSpec } from '../../../member/alerts/event.ts';
 import { err, ok, type Result } from '../../../member/base/result.ts';
 import type { JsonValue } from '../../../member/base/store.ts';
+import { lookAlikeWarnings, nestingProblem, parseYamlWith } from '../../../member/base/text-checks.ts';
 import { recordOf, textOf, type JsonObject } from '../../../member/handlers/json-parts.ts';
 import { handlerKind } from '../../../member/handlers/registry.ts';
+import { handlerKeys, ignoredKeys } from '../../../member/tasks/load/definition.ts';
 import { kapacitorCommand } from '../../state/selectors/commands.ts';
 
 const dots = '••••••••';
@@ -60,6 +62,8 @@ export interface TextProblem {
 
 /** Parses a definition. Secrets that are still masked take their values from the `saved` handler. */
 export function readHandler(text: string, saved: HandlerSpec | null): Result<HandlerSpec, TextProblem> {
+  const deep = nestingProblem(text, 'yaml');
+  if (deep !== undefined) return err({ line: 1, message: deep });
   const lines = new LineCounter();
   const document = parseDocument(text, { lineCounter: lines });
   const [error] = document.errors;
@@ -67,7 +71,9 @@ export function readHandler(text: string, saved: HandlerSpec | null): Result<Han
     const [summary = ''] = error.message.split(/ at line |\n/);
     return err({ line: lines.linePos(error.pos[0]).line, message: summary });
   }
-  const value: unknown = document.toJS();
+  const resolved = parseYamlWith(() => document.toJS(), text);
+  if (!resolved.ok) return err({ line: 1, message: resolved.error });
+  const { value } = resolved;
   if (!isMap(document.contents) || typeof value !== 'object' || value === null)
     return err({ line: 1, message: 'The YAML must have keys such as id, kind and options.' });
   // If a document was parsed without errors, it contains only JSON values.
@@ -94,6 +100,12 @@ export function readHandler(text: string, saved: HandlerSpec | null): Result<Han
     match: textOf(match),
     options: given === null ? null : mapSecrets(textOf(kind), given, real),
   });
+}
+
+/** What the user should check in pasted text: look-alike characters, and keys that have lost their indentation. */
+export function handlerWarnings(text: string): readonly string[] {
+  const read = parseYamlWith(parse, text);
+  return [...lookAlikeWarnings(text, 'yaml'), ...(read.ok ? ignoredKeys(read.value, text, handlerKeys) : [])];
 }
 
 /** Sets the key at `path` in a handler's YAML text. A null value removes the key. */
@@ -134,5 +146,7 @@ export function defineCommand(handler: HandlerSpec, member?: { readonly api: str
   const hidden = options === null ? null : hideSecrets(kind, options);
   const json = JSON.stringify({ topic, id, kind, match, options: hidden });
   const file = `${id}.json`;
-  return `echo ${shellWord(json)} > ${shellWord(file)} && ${kapacitorCommand(member, 'define-topic-handler', file)}`;
+  // In sh and zsh, `echo` would turn the JSON's `\n` into a line break.
+  const print = userShell === 'posix' ? `printf '%s\\n'` : 'echo';
+  return `${print} ${shellWord(json)} > ${shellWord(file)} && ${kapacitorCommand(member, 'define-topic-handler', file)}`;
 }

@@ -7,6 +7,7 @@ import { isWireObject } from '../../../base/wire-value.ts';
 import { basePath } from '../api-server.ts';
 import { compact, failure, type Exchange, type PlainReply } from '../exchange.ts';
 import type { GoJson } from '../go-json.ts';
+import { readText } from '../json-body.ts';
 import { parseLenientJson } from '../lenient-json.ts';
 import type { Route } from '../router.ts';
 import { serviceTestOptions, wrongTestOption, type TestDefaults } from './service-test-options.ts';
@@ -58,7 +59,7 @@ async function named(
 }
 
 async function run(exchange: Exchange, name: string, defaults: TestDefaults, api: ServiceTestApi): Promise<PlainReply> {
-  const text = (await exchange.body()).toString('utf8');
+  const text = await readText(exchange);
   if (text.trim() === '') return failure(400, 'failed to decode JSON body: EOF');
   const body = parseLenientJson(text);
   if (!body.ok) return failure(400, `failed to decode JSON body: ${body.error}`);

@@ -1,0 +1,16 @@
+/** Reads a file that the user names on the command line, and prints what they should check in it. */
+import fs from 'node:fs';
+import { errorText } from '../../member/base/error-text.ts';
+import { err, ok, type Result } from '../../member/base/result.ts';
+import type { Syntax } from '../../member/base/text-checks.ts';
+import { readTextFile } from '../../member/base/text-file.ts';
+
+export function readGivenFile(file: string, syntax: Syntax): Result<string, string> {
+  try {
+    const { text, warnings } = readTextFile(fs, file, { syntax });
+    for (const warning of warnings) process.stderr.write(`warning: ${file}: ${warning}\n`);
+    return ok(text);
+  } catch (error) {
+    return err(errorText(error));
+  }
+}

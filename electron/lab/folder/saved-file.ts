@@ -1,0 +1,59 @@
+/** Reads the files that the app saves for itself. People edit and restore these too, so they are decoded like any other. */
+import fs from 'node:fs';
+import { text } from 'node:stream/consumers';
+import { errorText } from '../../../member/base/error-text.ts';
+import { formatVersions, newerFile } from '../../../member/base/format-version.ts';
+import { err, ok, type Result } from '../../../member/base/result.ts';
+import { parseJson } from '../../../member/base/text-checks.ts';
+import { readTextFile } from '../../../member/base/text-file.ts';
+
+type Format = keyof typeof formatVersions;
+
+/**
+ * Null if there is no such file.
+ * @throws if the file can't be read or is too large.
+ */
+export function savedText(file: string, limitBytes?: number): string | null {
+  try {
+    return readTextFile(fs, file, limitBytes === undefined ? {} : { limitBytes }).text;
+  } catch (error) {
+    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return null;
+    throw error;
+  }
+}
+
+export interface SavedFileError {
+  /** A file from a newer release must never be overwritten, and nobody may be told to delete it. */
+  readonly kind: 'newer' | 'unreadable' | 'damaged';
+  /** Begins with the file's path. */
+  readonly message: string;
+}
+
+/** The file's content, not yet validated. Undefined if there is no such file. */
+export function savedJson(file: string, format: Format, limitBytes?: number): Result<unknown, SavedFileError> {
+  let content: string | null;
+  try {
+    content = savedText(file, limitBytes);
+  } catch (error) {
+    return err({ kind: 'unreadable', message: `${file}: ${errorText(error)}` });
+  }
+  if (content === null) return ok(undefined);
+  const json = parseJson(content);
+  if (!json.ok) return err({ kind: 'damaged', message: `${file}: ${json.error}` });
+  const newer = newerFile(format, json.value);
+  return newer === undefined ? json : err({ kind: 'newer', message: `${file}: ${newer}` });
+}
+
+/** The first line of a file that holds one JSON value per line. */
+export function formatLine(format: Format): string {
+  return `${JSON.stringify({ at: Date.now(), kind: 'format', version: formatVersions[format] })}\n`;
+}
+
+/** The reason to leave a file of JSON lines alone, or undefined if its first line names no newer version. */
+export async function newerLines(file: string, format: Format): Promise<string | undefined> {
+  // Only history is lost if the file is missing or unreadable, and its own reader copes with both.
+  const head = await text(fs.createReadStream(file, { end: 1023 })).catch(() => '');
+  const first = parseJson(head.split('\n')[0] ?? '');
+  const newer = first.ok ? newerFile(format, first.value) : undefined;
+  return newer === undefined ? undefined : `${file}: ${newer}`;
+}
