@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { savedForms } from '../shell/testing/saved-forms.ts';
 import { readConfig } from './config-file.ts';
 
-function read(content: string | Buffer) {
+function read(content: string | Uint8Array) {
   const folder = mkdtempSync(join(tmpdir(), 'config-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   writeFileSync(join(folder, 'kapacitor.conf'), content);

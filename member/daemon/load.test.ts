@@ -22,7 +22,7 @@ describe('[load]', () => {
       mkdirSync(join(folder.dir, 'load', name), { recursive: true });
   });
 
-  const put = (name: string, text: string | Buffer): void => writeFileSync(join(folder.dir, 'load', name), text);
+  const put = (name: string, text: string | Uint8Array): void => writeFileSync(join(folder.dir, 'load', name), text);
   const shown = async (): Promise<unknown> => {
     const lists = (path: string) => folder.api.get<Record<string, Record<string, unknown>[]>>(path);
     const { tasks = [] } = await lists('/tasks');

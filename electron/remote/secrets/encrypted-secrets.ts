@@ -42,7 +42,8 @@ export function encryptedSecrets(file: string, cipher: Cipher): EncryptedSecrets
     kind: 'system',
     async has(name) {
       await writing;
-      return Object.hasOwn(await readAll(file), name);
+      const all = readAll(file);
+      return all.ok && Object.hasOwn(all.value, name);
     },
     async get(name) {
       await writing;

@@ -5,7 +5,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { savedForms } from '../../shell/testing/saved-forms.ts';
 import { readObjectFile } from './files.ts';
 
-function read(name: string, content: string | Buffer) {
+function read(name: string, content: string | Uint8Array) {
   const folder = mkdtempSync(join(tmpdir(), 'files-'));
   const printed = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
   onTestFinished(() => {
