@@ -129,7 +129,7 @@ describe('a lab with fake members', () => {
       .split('\n')
       .map((line) => JSON.parse(line) as { kind: string });
     expect(new Set(journal.map(({ kind }) => kind))).toEqual(
-      new Set(['lab', 'process', 'observation', 'command', 'state', 'change']),
+      new Set(['format', 'lab', 'process', 'observation', 'command', 'state', 'change']),
     );
   });
 

@@ -215,7 +215,7 @@ describe('[load]', () => {
         'invalid TICKscript: line 1 char 8: no method or property "frm" on *pipeline.StreamNode',
     );
     expect(member.catalog.tasks.has('a')).toBe(true);
-    expect([service.errorCount, logged]).toEqual([1, ['failed to load new files']]);
+    expect([service.errorCount, logged]).toEqual([1, [...Array(4).fill('skipping file'), 'failed to load new files']]);
   });
 
   test.each([
@@ -264,7 +264,11 @@ describe('[load]', () => {
     await load();
     rmSync(dir, { recursive: true });
     expect(await load()).toEqual([]);
-    expect(logged).toEqual(['skipping load: the folder does not exist, so everything loaded before stays']);
+    expect(logged).toEqual([
+      'skipping file',
+      'skipping file',
+      'skipping load: the folder does not exist, so everything loaded before stays',
+    ]);
     mkdirSync(dir);
   });
 

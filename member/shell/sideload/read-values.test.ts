@@ -117,7 +117,7 @@ test.each([
   [
     '/f/a.yml',
     'a: b: c',
-    'failed to unmarshal yaml values "/f/a.yml": yaml: Nested mappings are not allowed in compact mappings at line 1, column 4:',
+    'failed to unmarshal yaml values "/f/a.yml": yaml: Nested mappings are not allowed in compact mappings at line 1, column 4',
   ],
   [
     '/f/a.json',

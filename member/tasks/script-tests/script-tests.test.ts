@@ -41,6 +41,7 @@ test('a saved test is readable, and passes while nothing changes', () => {
     [
       'too-high.test.yml',
       `# Run it with: kapacitor-lab test
+version: 1
 script: my_task.tick
 data: too-high.lp
 dbrps:
@@ -94,7 +95,7 @@ test('says why a script cannot run', () => {
 test.each([
   ['script: [', 'invalid YAML: '],
   ['script: a.tick', 'test.data: expected a file name, or a list of them'],
-  ['{script: a.tick, data: a.lp, alerts: [], var: {}}', 'there is no setting var, only script, data, '],
+  ['{script: a.tick, data: a.lp, alerts: [], var: {}}', 'there is no setting var, only version, script, data, '],
   [
     '{script: a.tick, data: a.lp, alerts: [{time: noon, level: OK, id: a}]}',
     'test.alerts[0].time: expected a time such as 2026-03-02T10:01:20Z',
