@@ -6,6 +6,7 @@ test.each([
   ['yaml', 'a:\n\u00A0 b: 1', 'line 2: there is a no-break space (U+00A0) outside quotes'],
   ['yaml', "a: it's\nb: c\u00A0d", 'line 2: there is a no-break space'],
   ['yaml', 'a: |\n  x\nb: ‘#ops’', 'line 3: there is a curly quote (U+2018)'],
+  ['yaml', '```yaml\na: 1\n```', 'line 1: there is a Markdown code fence outside quotes'],
   ['toml', '# it’s\na = “b”', 'line 2: there is a curly quote (U+201C)'],
   ['tick', "// it's\nstream\n\u200B|from()", 'line 3: there is an invisible character (U+200B)'],
   ['json', '{\n"a":\u00A01}', 'line 2: there is a no-break space'],

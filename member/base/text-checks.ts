@@ -41,6 +41,7 @@ const curlyQuotes = /[\u2018-\u201F]/;
 const lookAlikes = [
   { pattern: /[\u00A0\u2007\u202F]/, name: 'a no-break space', fix: 'Replace it with a normal space' },
   { pattern: /[\u00AD\u200B\u2060\uFEFF]/, name: 'an invisible character', fix: 'Delete it' },
+  { pattern: /^```/m, name: 'a Markdown code fence', fix: 'Delete this line and the closing one' },
   { pattern: curlyQuotes, name: 'a curly quote', fix: `Use a straight quote, ' or "` },
 ];
 const yamlCurlyQuotes = new RegExp(`(?=${curlyQuotes.source})${yamlValueStart}.`);
@@ -53,7 +54,9 @@ export function lookAlikeWarnings(text: string, syntax: Syntax): readonly string
     const at = structure.search(syntax === 'yaml' && pattern === curlyQuotes ? yamlCurlyQuotes : pattern);
     if (at < 0) return [];
     const code = text.charCodeAt(at).toString(16).toUpperCase().padStart(4, '0');
-    return [`line ${lineAt(text, at)}: there is ${name} (U+${code}) outside quotes. ${fix}`];
+    return [
+      `line ${lineAt(text, at)}: there is ${name}${text[at] === '`' ? '' : ` (U+${code})`} outside quotes. ${fix}`,
+    ];
   });
 }
 

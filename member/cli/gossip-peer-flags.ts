@@ -79,7 +79,7 @@ export const gossipPeerHelp: ProgramHelp = {
   commands: { completion: completionCommand('gossip-peer') },
 };
 
-export const gossipPeerUsage = `usage: gossip-peer -name NAME [flags]\n${optionLines(gossipPeerHelp, gossipPeerHelp.options)}`;
+export const gossipPeerUsage = `usage: gossip-peer -name NAME [flags]\n       gossip-peer -h\n${optionLines(gossipPeerHelp, gossipPeerHelp.options)}`;
 
 const maxCount = 2 ** 31 - 1;
 

@@ -17,7 +17,7 @@ const entries = (count: number): string =>
   }).join('');
 
 test('a saved film opens with everything that was recorded', async () => {
-  const saved = await savedFilm(title, state + entries(20_000));
+  const saved = await savedFilm(title, state + entries(20_000).trimEnd());
   const opened = saved.ok ? await openFilm(saved.value.file) : saved;
   if (!opened.ok) throw new Error(opened.error);
   const { film } = opened.value;

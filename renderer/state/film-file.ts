@@ -97,6 +97,8 @@ export class FilmReader {
 
   /** Validates the recorded history, because the file is untrusted. */
   end(): Result<OpenedFilm, string> {
+    // A last line without a line break counts if it is complete.
+    if (this.title !== null && this.problem === null) this.film.append(this.rest);
     const { film, title, problem } = this;
     if (problem !== null || title === null) return err(problem ?? damaged);
     return isSound(film) ? ok({ title, film }) : err(damaged);

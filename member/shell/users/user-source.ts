@@ -4,6 +4,7 @@
 import { newerFile } from '../../base/format-version.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { isObject } from '../../base/shape.ts';
+import { parseJson } from '../../base/text-checks.ts';
 import type { User } from './permissions.ts';
 
 export interface KnownUser extends User {
@@ -75,12 +76,7 @@ function readPermissions(value: unknown): User['permissions'] | undefined {
 }
 
 function parse(text: string): Result<Readonly<Record<string, unknown>>, string> {
-  try {
-    const value: unknown = JSON.parse(text);
-    return isObject(value) ? ok(value) : err('must be a JSON object');
-  } catch (error) {
-    // Don't use the message from `JSON.parse`: it quotes the input, which may contain a password hash.
-    if (error instanceof SyntaxError) return err('must be JSON');
-    throw error;
-  }
+  const json = parseJson(text);
+  if (!json.ok) return json;
+  return isObject(json.value) ? ok(json.value) : err('must be a JSON object');
 }
