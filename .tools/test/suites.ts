@@ -36,7 +36,6 @@ export const build: Suite = {
 
 /** In both lists, the longest suites come first, so that those that share the machine end at about the same time. */
 export const quick: readonly Suite[] = [
-  { name: 'types', about: 'the type checker, on the source', run: check(tool('typescript', 'tsc', '-b')) },
   { name: 'recordings', about: 'recordings of the original', needsBuild: true, run: recordings('quick') },
   {
     name: 'lint',
@@ -49,6 +48,7 @@ export const quick: readonly Suite[] = [
     run: check(tool('prettier', 'prettier', '--check', '--cache', '--log-level', 'warn', '.')),
   },
   { name: 'failover', about: 'a real lab with a failover', needsBuild: true, run: endToEnd('quick') },
+  { name: 'types', about: 'the type checker, on the source', run: check(tool('typescript-native', 'tsc', '-b')) },
   { name: 'layers', about: 'who imports whom', run: layers },
   { name: 'dead-code', about: 'unused files and exports', run: check(tool('knip', 'knip', '--no-progress')) },
   { name: 'tidy', about: 'sizes, names and banned code', run: check(script('tidy.mjs')) },

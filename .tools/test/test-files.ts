@@ -16,11 +16,18 @@ export function testFiles(folder = ''): readonly string[] {
   });
 }
 
-/** Tests in which the product itself starts other programs, which their imports don't show. */
+/** System tests whose imports don't show it. */
 const alsoSystem = new Set([
+  // The product starts other programs.
   'electron/host/terminals.test.ts',
   'electron/remote/vendor-list.test.ts',
   'member/shell/outgoing/outgoing.test.ts',
+  // Needs Unix file modes.
+  'electron/host/control.test.ts',
+  // These wait for real timers on real sockets.
+  'member/daemon/compose/real-members.test.ts',
+  'member/shell/gossip/gossip-sockets.test.ts',
+  'member/shell/rpc/rpc-port.test.ts',
 ]);
 
 /**
@@ -45,16 +52,13 @@ export function systemTests(): string[] {
   return testFiles().filter((file) => /\.test\.tsx?$/.test(file) && isSystemTest(file));
 }
 
-/**
- * The quick tests that can share a process, which saves a second for each file. Their code keeps no state in modules,
- * and they neither mock nor touch the process.
- */
+/** What could reach other tests in the same process: mocks, the environment, and the window's stores. */
+const sharedState = /\bvi\.(?!fn\b)|\bprocess\.(env|chdir|on|once)\b|\bglobalThis\b|@vitest-environment|\/session\.ts'/;
+
+/** The quick tests that can share a process, which saves a second or more for each file. */
 export function pureTests(): string[] {
   return testFiles().filter(
-    (file) =>
-      /^(member|electron|renderer\/state)\/.*\.test\.ts$/.test(file) &&
-      !/\b(vi|process|globalThis)\.|@vitest-environment/.test(readText(file)) &&
-      !isSystemTest(file),
+    (file) => file.endsWith('.test.ts') && !sharedState.test(readText(file)) && !isSystemTest(file),
   );
 }
 
