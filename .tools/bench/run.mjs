@@ -38,7 +38,7 @@ async function collected(server, task) {
 
 async function waitCollected(server, tasks, want, limitMs) {
   const until = now() + limitMs;
-  let have = [];
+  const have = [];
   let i = 0;
   for (;;) {
     for (; i < tasks.length; i++) {
@@ -97,13 +97,13 @@ export async function runOnce(server, data, opts, sink) {
       self0 = process.cpuUsage();
     const writes = data.main.map(() => []);
     const probes = new Map();
-    let stop = false,
-      probeDone;
+    const stopping = new AbortController();
+    let probeDone;
     if (probing) {
       probeDone = (async () => {
         const c = await server.conn();
         try {
-          for (let k = 0; !stop && k < 2000; k++) {
+          for (let k = 0; !stopping.signal.aborted && k < 2000; k++) {
             const body = Buffer.from(`bench_probe v=${k}i ${NS(T0 + k)}\n`);
             probes.set(k, now());
             await c.send(server.head('POST', '/write?db=bench&rp=autogen', body.length), body);
@@ -129,7 +129,7 @@ export async function runOnce(server, data, opts, sink) {
     );
     const acked = now();
     let end = await waitCollected(server, tasks, data.expect, opts.timeout);
-    let lat = [];
+    const lat = [];
     let alertsEnd;
     if (data.alerts) {
       const until = now() + opts.timeout;
@@ -149,7 +149,7 @@ export async function runOnce(server, data, opts, sink) {
       self1 = process.cpuUsage(self0);
     const rss = memMiB(server.pid, 'VmHWM');
     if (probing) {
-      stop = true;
+      stopping.abort();
       await probeDone;
       const until = now() + 10000;
       while (sink.count('/probe') < probes.size && now() < until) await sleep(5);

@@ -157,7 +157,7 @@ export class Server {
     );
     for (;;) {
       if (await this.ping()) return now() - t;
-      if (gone !== null) throw new Error(`${this.name} exited (${gone}); see ${join(dir, 'server.log')}`);
+      if (gone !== null) throw new Error(`${this.name} exited (${String(gone)}); see ${join(dir, 'server.log')}`);
       if (now() - t > 60000) throw new Error(`${this.name} did not answer /ping within 60 s`);
       await sleep(2);
     }
