@@ -42,7 +42,7 @@ test('creates a lab that is named after the file and keeps alerts inside the lab
 test.each([
   ['this is not a lab profile', ''],
   ['this is not a lab profile', 'a: [\n'],
-  ['update the app', aProfile({ profile: 2 })],
+  ['newer version of Kapacitor Lab', aProfile({ profile: 2 })],
   ['engine', aProfile({ engine: '/bin/sh' })],
   ['must be a name such as kapacitor-1', aProfile({ members: [{ name: '../elsewhere' }] })],
   ['need sample data', aProfile({ data: { source: 'none', paused: true } })],
