@@ -377,6 +377,7 @@ function stepOf(observation: EventObservation, nameOf: (id: string) => string): 
       );
     }
     case 'delivered-twice':
+    case 'delivery-dropped':
       return null;
     case 'completion-received':
       return step('told', `by ${nameOf(observation.by)}`);

@@ -10,6 +10,7 @@ import type { MemberId } from '../base/ids.ts';
 import type { MemberStatus, Observation } from '../base/observation.ts';
 import type { JsonValue, StoreBatch, StoreRows } from '../base/store.ts';
 import type { AlertEvent, HandlerSpec, PrepareHandler } from './event.ts';
+import type { AttemptResult } from './handler-port.ts';
 import type { PeerAnswer, PeerRequest } from './messages.ts';
 import type { Level, Publication } from './publication.ts';
 
@@ -27,9 +28,9 @@ export interface AlertsOptions {
   readonly retentionMs?: Millis;
   readonly outboxLimit?: number;
   readonly outboxBytesLimit?: number;
-  /** Maximum number of events queued for each handler on a standalone member. Default: 5000. */
+  /** How many of this member's own events a handler may queue even if `queueBytesLimit` is reached. Default: 5000. */
   readonly queueLimit?: number;
-  /** Maximum total size in bytes of the events that an owner has not finished handling. Default: 256 MB. */
+  /** Maximum total size in bytes of an owner's pending events, and again of its own events. Default: 256 MB. */
   readonly queueBytesLimit?: number;
   /** Maximum total size in bytes of the stored event states. Default: 256 MB, or less if the heap is small. */
   readonly statesBytesLimit?: number;
@@ -45,6 +46,9 @@ export type AlertsTable =
   | 'alert-outbox'
   | 'alert-pending'
   | 'alert-completed'
+  | 'alert-deliveries'
+  | 'alert-announced'
+  /** Only store format 1 has rows in this table. */
   | 'alert-retries'
   | 'alert-leaps';
 
@@ -102,7 +106,9 @@ export type AlertsEvent =
   | { readonly kind: 'close-inline'; readonly topic: string }
   /** The task has been deleted, so its topic's state is deleted too. */
   | { readonly kind: 'delete-inline'; readonly topic: string }
-  | { readonly kind: 'attempted'; readonly attempt: number; readonly error: string | null; readonly durationMs: Millis }
+  /** The configuration of the alert services has changed. */
+  | { readonly kind: 'reconfigured' }
+  | ({ readonly kind: 'attempted'; readonly attempt: number } & AttemptResult)
   | { readonly kind: 'delete-topic'; readonly topic: string }
   /**
    * Overwrites an event's state in one topic. When an alert node restores a group's state, the node's own (inline)
@@ -123,17 +129,12 @@ export type AlertsEvent =
 export type CallResult = PeerAnswer | 'rejected' | null;
 
 export type AlertsOutput =
-  /**
-   * Run this handler for this event. The caller must report the result within `limitMs`, with exactly one input of kind
-   * `attempted`.
-   */
+  /** Run this handler for this event. The caller must report the result with exactly one input of kind `attempted`. */
   | {
       readonly kind: 'attempt';
       readonly attempt: number;
       readonly handler: HandlerSpec;
       readonly event: AlertEvent;
-      /** The timeout for this attempt. If null, only the handler's own timeout applies. */
-      readonly limitMs: Millis | null;
     }
   | { readonly kind: 'persist'; readonly batch: StoreBatch }
   /**

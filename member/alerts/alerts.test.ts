@@ -87,7 +87,7 @@ describe('a member without a cluster behaves like 1.5.4', () => {
   });
 
   test('a handler processes one event at a time, in order, and refuses more than its queue can hold', () => {
-    const bench = new Bench(undefined, {}, { queueLimit: 2 });
+    const bench = new Bench(undefined, {}, { queueLimit: 3, queueBytesLimit: 0 });
     bench.step({ kind: 'handlers', specs: [handler('cpu', 'h')] });
     const outputs = [1, 2, 3, 4].flatMap((n) => published(bench, { topic: 'cpu', event: `e${n}`, timeNs: at(n) }));
     expect(attempts(outputs)).toEqual(['h e1 OK>CRITICAL']);
@@ -95,7 +95,7 @@ describe('a member without a cluster behaves like 1.5.4', () => {
       output.kind === 'observe' && output.observation.kind === 'handler-attempt' ? [output.observation.error] : [],
     );
     expect(errors).toEqual(['failed to deliver event "e4" to handler']);
-    expect(attempts(bench.step({ kind: 'attempted', attempt: 1, error: 'boom', durationMs: 5 }))).toEqual([
+    expect(attempts(bench.step({ kind: 'attempted', attempt: 1, failure: null, durationMs: 5 }))).toEqual([
       'h e2 OK>CRITICAL',
     ]);
   });
@@ -204,18 +204,5 @@ describe('a member without a cluster behaves like 1.5.4', () => {
     const again = new Bench(undefined, { 'alert-registers': rows }, { statesBytesLimit: 50_000 });
     expect(known(again).length).toBeLessThan(100);
     expect(known(again)).toEqual(expect.arrayContaining(['request 0', 'request 999']));
-  });
-
-  test('D18 retries a failed attempt only if handler-retry-for is set', () => {
-    const bench = new Bench();
-    bench.step({ kind: 'handlers', specs: [handler('cpu', 'h')] });
-    published(bench, { topic: 'cpu' });
-    bench.endAttempts('refused');
-    expect(attempts(bench.pass(10_000))).toEqual([]);
-    const patient = new Bench(undefined, {}, { handlerRetryForMs: 5000 });
-    patient.step({ kind: 'handlers', specs: [handler('cpu', 'h')] });
-    published(patient, { topic: 'cpu' });
-    expect(order(patient.endAttempts('refused'))).toEqual(['persist group']);
-    expect(attempts(patient.pass(1000))).toEqual(['h cpu OK>CRITICAL']);
   });
 });

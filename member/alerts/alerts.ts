@@ -5,6 +5,8 @@
  * The core makes these guarantees (see resources/docs/cluster.md):
  * - An uninitialized member handles every event itself, immediately, as in Kapacitor 1.5.4. In a cluster, the same
  *   applies to topics that belong to tasks.
+ * - An event stays on disk, and is retried, until each handler's receiver has accepted it or refused it for good. The
+ *   events of one alert ID reach a handler in order (`delivery/`).
  * - In a cluster, one of the owners handles each event in a shared topic. Without faults, the first owner handles it
  *   exactly once, and does not wait for a disk write. With faults, the event is handled at least once unless all owners
  *   fail, and the cause of every duplicate is recorded.
@@ -29,6 +31,7 @@ import { assert, unreachable } from '../base/assert.ts';
 import type { Core, Now } from '../base/core.ts';
 import { never } from '../base/deadline.ts';
 import type { MemberId } from '../base/ids.ts';
+import type { StoreRows } from '../base/store.ts';
 import { noteLeap, pruneLeaps } from './age.ts';
 import { joinKey, eventFacts, eventKey, eventRef } from './event-key.ts';
 import type {
@@ -40,23 +43,25 @@ import type {
   MembersView,
   RestoredTables,
 } from './alerts-io.ts';
-import {
-  addHandler,
-  attemptEnded,
-  dispatch,
-  flushAggregate,
-  removeHandlers,
-  replaceHandlers,
-  runRetry,
-  type HandlingContext,
-} from './handling.ts';
+import { answerAsk, pruneDisclaimed } from './answering.ts';
+import { completedKeptMs, pruneCompleted } from './completed-events.ts';
+import type { StepContext } from './context.ts';
+import { flushAggregate } from './delivery/forwarding.ts';
+import { dispatch, localSource, restoreDeliveries } from './delivery/local-deliveries.ts';
+import { attemptEnded, reviewQueues, runQueues } from './delivery/sending.ts';
+import { addHandler, deleteStopped, reconfigureHandlers, replaceHandlers, stopHandlers } from './handler-set.ts';
+import { persistPending } from './pending.ts';
+import { receiveProgress } from './progress.ts';
+import { pruneAnnounced } from './seen.ts';
+import { sharedSource } from './shared-deliveries.ts';
+import { beginStopping } from './stopping.ts';
 import { followMembers } from './membership.ts';
 import { boundStates } from './forgetting.ts';
 import { Outgoing } from './outgoing.ts';
-import { answerAsk, askAgain, askAnswered, askFailed, doubtAll, pruneDisclaimed } from './asking.ts';
-import { complete, completedKeptMs, pruneCompleted, receiveCompletion } from './completing.ts';
+import { askAgain, askAnswered, askFailed, doubtAll } from './asking.ts';
+import { receiveCompletion } from './completing.ts';
 import { begin, pendingDue, receiveCopy, receiveOwn } from './owning.ts';
-import { flushPeers, hear, noteSilence, peerAnswered, peerFailed, peersDeadlineMs } from './peers.ts';
+import { flushPeers, hear, noteSilence, peerAnswered, peerFailed, peersDeadlineMs, resume } from './peers.ts';
 import { acknowledged, pruneOutbox, publishShared } from './publishing.ts';
 import { fitForCluster } from './size.ts';
 import type { HandlerSpec } from './event.ts';
@@ -91,10 +96,13 @@ export function createAlerts(options: AlertsOptions, restored: RestoredTables): 
   const state = emptyState(options);
   restoreTables(state, restored);
   let deadlineMs = never;
+  // Restoring these rows can have outputs, so it is part of the first step.
+  let deliveries: StoreRows | undefined = restored['alert-deliveries'];
   return {
     state,
     step(input, now) {
-      const outputs = step(state, input, now);
+      const outputs = step(state, input, now, deliveries);
+      deliveries = undefined;
       deadlineMs = deadline(state);
       return outputs;
     },
@@ -102,28 +110,38 @@ export function createAlerts(options: AlertsOptions, restored: RestoredTables): 
   };
 }
 
-function step(state: AlertsState, input: AlertsEvent, clocks: Now): readonly AlertsOutput[] {
+function step(
+  state: AlertsState,
+  input: AlertsEvent,
+  clocks: Now,
+  stored: StoreRows | undefined,
+): readonly AlertsOutput[] {
   const out = new Outgoing();
   const context = contextOf(state, out);
   const isStalled = readClocks(state, out, clocks);
+  if (stored !== undefined) restoreDeliveries(context, stored);
   if (isStalled) noteStall(context);
   runDueTimers(context);
   take(context, input);
-  receiveOwn(context);
+  do runQueues(context);
+  while (receiveOwn(context));
+  if (state.changedPending.size > 0) persistPending(state, out);
   flushPeers(state, out);
   boundStates(state, out);
   return out.finish();
 }
 
-function contextOf(state: AlertsState, out: Outgoing): HandlingContext {
-  const context: HandlingContext = {
+function contextOf(state: AlertsState, out: Outgoing): StepContext {
+  const context: StepContext = {
     state,
     out,
     publish: (publication, origin) => publish(context, publication, origin),
-    finished: (pending) => complete(context, pending, 'handled'),
+    sourceOf,
   };
   return context;
 }
+
+const sourceOf: StepContext['sourceOf'] = ({ pending }) => (pending === null ? localSource : sharedSource);
 
 /**
  * Updates the clocks. Returns true if this cluster member has stalled: either the event loop was blocked, or the wall
@@ -140,8 +158,9 @@ function readClocks(state: AlertsState, out: Outgoing, { nowMs, wallMs }: Now): 
   return !isFirst && state.view.isInitialized && Math.max(nowMs - state.expectedByMs, slept) > stallLimitMs(state);
 }
 
-function noteStall(context: HandlingContext): void {
+function noteStall(context: StepContext): void {
   const { state } = context;
+  state.stalledMs = state.nowMs;
   state.doubtUntilMs = state.nowMs + state.view.delayPerMemberMs;
   // A peer that was dead or had stopped may have come back and sent alerts while this member was stalled. Treat the
   // peer as if it had only just gone, so that alert levels confirmed before the stall are no longer trusted.
@@ -160,7 +179,7 @@ function deadline(state: AlertsState): number {
   return Math.max(next, state.nowMs);
 }
 
-function take(context: HandlingContext, input: AlertsEvent): void {
+function take(context: StepContext, input: AlertsEvent): void {
   const { state, out } = context;
   switch (input.kind) {
     case 'publish':
@@ -189,8 +208,10 @@ function take(context: HandlingContext, input: AlertsEvent): void {
       return closeInline(state, input.topic);
     case 'delete-inline':
       return deleteInline(context, input.topic);
+    case 'reconfigured':
+      return reconfigureHandlers(context);
     case 'attempted':
-      return attemptEnded(context, input.attempt, input.error, input.durationMs);
+      return attemptEnded(context, input.attempt, input);
     case 'delete-topic':
       return deleteTopic(context, input.topic);
     case 'update-event':
@@ -198,8 +219,7 @@ function take(context: HandlingContext, input: AlertsEvent): void {
     case 'stall':
       return input.stalledMs > stallLimitMs(state) && state.view.isInitialized ? noteStall(context) : undefined;
     case 'stopping':
-      state.isStopping = true;
-      return undefined;
+      return beginStopping(state);
     case 'wake':
       return undefined;
     default:
@@ -207,20 +227,20 @@ function take(context: HandlingContext, input: AlertsEvent): void {
   }
 }
 
-function runDueTimers(context: HandlingContext): void {
+function runDueTimers(context: StepContext): void {
   const { timers, nowMs } = context.state;
   for (let task = timers.take(nowMs); task !== undefined; task = timers.take(nowMs)) runTimer(context, task);
 }
 
-function runTimer(context: HandlingContext, task: TimerTask): void {
+function runTimer(context: StepContext, task: TimerTask): void {
   const { state } = context;
   switch (task.kind) {
     case 'pending':
       return pendingDue(context, task.key);
     case 'aggregate':
-      return flushAggregate(context, task.runtime);
-    case 'retry':
-      return runRetry(context, task.retry);
+      return flushAggregate(context, task.queue);
+    case 'queue':
+      return void state.changedQueues.add(task.queue);
     case 'ask-again':
       return askAgain(context, task.key, task.peer);
     case 'sync':
@@ -230,13 +250,20 @@ function runTimer(context: HandlingContext, task: TimerTask): void {
       pruneOutbox(state, context.out);
       pruneCompleted(context);
       pruneDisclaimed(state);
-      return pruneLeaps(state, context.out, completedKeptMs(state));
+      reviewQueues(state);
+      pruneAnnounced(state, context.out, longestAgeMs(state));
+      return pruneLeaps(state, context.out, longestAgeMs(state));
     default:
       return unreachable(task);
   }
 }
 
-function syncDue(context: HandlingContext, id: MemberId | null): void {
+/** The longest time for which anything is kept. */
+function longestAgeMs(state: AlertsState): number {
+  return completedKeptMs(state) + state.options.handlerRetryForMs;
+}
+
+function syncDue(context: StepContext, id: MemberId | null): void {
   const { state } = context;
   if (id === null) armFullSync(state);
   for (const peer of state.peers.values()) if (id === null || peer.id === id) startSync(context, peer);
@@ -247,7 +274,7 @@ function armFullSync(state: AlertsState): void {
 }
 
 /** Publishes an event to its topic, from a task or from a `publish` or `aggregate` handler. */
-function publish(context: HandlingContext, publication: Publication, origin: Origin | null): void {
+function publish(context: StepContext, publication: Publication, origin: Origin | null): void {
   const { state, out } = context;
   const isShared =
     state.view.isInitialized && state.topics.get(publication.topic)?.isInline !== true && publication.replay === null;
@@ -264,7 +291,7 @@ function publish(context: HandlingContext, publication: Publication, origin: Ori
  * arrive determines the topic's state, and every handler gets the event immediately.
  */
 function handleHere(
-  context: HandlingContext,
+  context: StepContext,
   publication: Publication,
   { trail, previousLevel: givenLevel }: Origin,
 ): void {
@@ -283,11 +310,11 @@ function handleHere(
   if (topic.isInline)
     out.observe({ kind: 'inline-handled', topic: id, event, level, eventTime, key, task: publication.task });
   else out.observe({ kind: 'handled', ...ref, ...eventFacts(publication), rank: 0, latencyMs: 0 });
-  dispatch(context, publication, { previousLevel, trail, ref, work: null });
+  dispatch(context, publication, ref, { previousLevel, trail });
 }
 
 /** Handles a request from a peer. The response is sent once the data it acknowledges is on disk. */
-function answer(context: HandlingContext, from: MemberId, request: PeerRequest): PeerAnswer {
+function answer(context: StepContext, from: MemberId, request: PeerRequest): PeerAnswer {
   const { state } = context;
   hearFrom(context, state.peers.get(from));
   switch (request.kind) {
@@ -299,6 +326,7 @@ function answer(context: HandlingContext, from: MemberId, request: PeerRequest):
     }
     case 'completions':
       for (const { register, ...completion } of request.completions) receiveCompletion(context, completion, register);
+      for (const progress of request.progress) receiveProgress(context, progress);
       return { kind: 'accepted' };
     case 'deletion':
       applyDeletion(context, request.deletion);
@@ -306,6 +334,8 @@ function answer(context: HandlingContext, from: MemberId, request: PeerRequest):
     case 'ask':
       return answerAsk(state, request);
     case 'sync':
+      // A member that has just started asks for a sync. It should get the events that it has missed before any new one.
+      resume(state, from);
       return answerSync(state, request, from);
     default:
       return unreachable(request);
@@ -317,17 +347,17 @@ function answer(context: HandlingContext, from: MemberId, request: PeerRequest):
  * events that are about to arrive. So, as after a blocked event loop, it asks those owners before handling them (rule
  * D19).
  */
-function hearFrom(context: HandlingContext, peer: Peer | undefined): void {
+function hearFrom(context: StepContext, peer: Peer | undefined): void {
   if (peer !== undefined && hear(context.state, peer)) noteStall(context);
 }
 
-function takeAnswer(context: HandlingContext, from: MemberId, token: number, message: CallResult): void {
+function takeAnswer(context: StepContext, from: MemberId, token: number, message: CallResult): void {
   const { state, out } = context;
   const details = state.calls.get(token);
   const peer = state.peers.get(from);
   state.calls.delete(token);
   if (details === undefined || peer === undefined) return;
-  if (details.kind === 'publications') peer.publicationCalls--;
+  if (details.kind === 'publications') peer.isPublishing = false;
   if (details.kind === 'completions') peer.isTelling = false;
   if (details.kind === 'ask') peer.askCalls--;
   if (message === null) noteSilence(state, peer);
@@ -345,7 +375,7 @@ function takeAnswer(context: HandlingContext, from: MemberId, token: number, mes
   else if (message.kind === 'sync-part') syncAnswered(context, peer, message);
 }
 
-function takeMembers(context: HandlingContext, view: MembersView): void {
+function takeMembers(context: StepContext, view: MembersView): void {
   const { state } = context;
   const before = state.view;
   const restored = before.isInitialized ? [] : Array.from(state.pending.values());
@@ -361,14 +391,15 @@ function takeMembers(context: HandlingContext, view: MembersView): void {
  * Called when a task with inline handlers starts. Restores the event states of the task's topic. The topic's count of
  * collected events starts again at 0.
  */
-function openInline(context: HandlingContext, id: string, handlers: readonly HandlerSpec[]): void {
+function openInline(context: StepContext, id: string, handlers: readonly HandlerSpec[]): void {
   const { state } = context;
   closeInline(state, id);
   const topic = newTopic(id, true);
   for (const [event, register] of state.closedInline.get(id) ?? []) setRegister(topic, event, register);
   state.closedInline.delete(id);
   state.topics.set(id, topic);
-  for (const spec of handlers) addHandler(context, spec);
+  for (const spec of handlers) addHandler(context, spec, true);
+  deleteStopped(context, ({ spec }) => spec.topic === id);
 }
 
 function closeInline(state: AlertsState, id: string): void {
@@ -376,11 +407,13 @@ function closeInline(state: AlertsState, id: string): void {
   if (topic?.isInline !== true) return;
   state.closedInline.set(id, topic.events);
   state.topics.delete(id);
-  removeHandlers(state, id);
+  stopHandlers(state, id, ({ isInline }) => isInline);
 }
 
-function deleteInline({ state, out }: HandlingContext, id: string): void {
+function deleteInline(context: StepContext, id: string): void {
+  const { state, out } = context;
   closeInline(state, id);
+  deleteStopped(context, ({ spec }) => spec.topic === id);
   for (const event of state.closedInline.get(id)?.keys() ?? []) out.write('alert-inline', joinKey([id, event]), null);
   state.closedInline.delete(id);
 }
@@ -390,7 +423,7 @@ function deleteInline({ state, out }: HandlingContext, id: string): void {
  * handlers get no more events until they are redefined, as in Kapacitor 1.5.4. In a cluster they keep working, so that
  * all owners behave the same.
  */
-function deleteTopic(context: HandlingContext, id: string): void {
+function deleteTopic(context: StepContext, id: string): void {
   const { state, out } = context;
   if (state.topics.get(id)?.isInline === true) {
     deleteInline(context, id);
@@ -406,7 +439,7 @@ function deleteTopic(context: HandlingContext, id: string): void {
   state.topics.delete(id);
 }
 
-function updateEvent({ state, out }: HandlingContext, topicId: string, event: string, given: EventState): void {
+function updateEvent({ state, out }: StepContext, topicId: string, event: string, given: EventState): void {
   const topic = ensureTopic(state, topicId);
   if (state.view.isInitialized && !topic.isInline) return;
   setLocalState(state, out, topic, event, given, topic.events.get(event)?.level ?? 'OK');

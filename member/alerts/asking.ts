@@ -1,221 +1,207 @@
 /**
- * How owners check with each other before one of them handles an event (rule D19). The first owner asks the others only
- * when its copy may be stale. The next owner asks when it has heard nothing from the first. While an owner is still
- * working on an event, no other owner takes it over.
+ * How owners check with each other before one of them sends an event (rule D19). The first owner asks the others only
+ * when its copy may be stale. After that, every owner asks once per delay for as long as the event is pending. The
+ * answers say which handlers have the event, and whose turn it is for the others.
  */
 import type { Millis } from '../base/deadline.ts';
 import type { MemberId } from '../base/ids.ts';
 import type { HandlingCause } from '../base/observation.ts';
-import { handle, newerOf, receiveCompletion } from './completing.ts';
-import { eventRef, joinKey } from './event-key.ts';
-import { hasProgress, type HandlingContext } from './handling.ts';
-import type { AskAnswer, AskedState, AskRequest } from './messages.ts';
+import { claimOf } from './answering.ts';
+import { receiveCompletion } from './completing.ts';
+import type { StepContext } from './context.ts';
+import { joinKey } from './event-key.ts';
+import type { AskAnswer, AskedState } from './messages.ts';
 import { callTimeoutMs, canAnswer, isDead } from './peers.ts';
 import { wakePending } from './pending.ts';
-import type { AlertsState, AskReason, Pending, Register } from './state.ts';
+import { announce, mergeProgress, noClaim } from './progress.ts';
+import { shareCopy } from './publishing.ts';
+import type { AlertsState, AskReason, AskRound, Pending } from './state.ts';
 import { leavesToOthers } from './stopping.ts';
-import { askedEvent, fromWireRegister, registerOfGroup, toWireRegister } from './topics.ts';
-
-/** Waits for another owner to report that it has handled the event. If none does in time, asks the other owners. */
-export function wait(context: HandlingContext, pending: Pending, waitMs: Millis): void {
-  const { state, out } = context;
-  pending.phase = 'waiting';
-  wakePending(state, pending, state.nowMs + waitMs);
-  // Report only the first wait. This member waits again each time another owner says it is working on the event.
-  if (!pending.hasYielded)
-    out.observe({ kind: 'owner-waiting', ...eventRef(pending.key, pending.publication), rank: pending.rank, waitMs });
-}
+import { fromWireRegister, newerOf } from './topics.ts';
+import { checkRefusal, release, takeTurn } from './turns.ts';
 
 /** The number of owners ranked ahead of this member, excluding those declared dead (rule D18). */
 function turnsBefore(state: AlertsState, { union, rank }: Pending): number {
+  if (rank === 0) return 0;
   return [...union].slice(0, rank).filter((id) => {
     const peer = state.peers.get(id);
     return peer === undefined || !isDead(state, peer);
   }).length;
 }
 
-/** How long this member must wait after receiving the event before it may handle it. */
+/** How long this member must wait after receiving the event before it may send it. */
 export function untilTurnMs(state: AlertsState, pending: Pending): Millis {
   return turnsBefore(state, pending) * state.view.delayPerMemberMs;
 }
 
 /** Called when an owner is declared dead, so that pending events stop waiting for it. */
-export function skipDead({ state }: HandlingContext): void {
+export function skipDead({ state }: StepContext): void {
   for (const pending of state.pending.values())
-    if (pending.phase === 'waiting' && !pending.hasYielded)
-      wakePending(state, pending, pending.receivedMs + untilTurnMs(state, pending));
+    if (pending.asking === null)
+      wakePending(
+        state,
+        pending,
+        pending.askCount > 0 ? state.nowMs : pending.receivedMs + untilTurnMs(state, pending),
+      );
 }
 
-/**
- * Asks the other owners whether one of them has handled the event or is working on it. Members that can't respond are
- * skipped.
- */
-export function ask(context: HandlingContext, pending: Pending): void {
+/** Asks the other owners about the event. Members that can't respond are skipped. */
+export function ask(context: StepContext, pending: Pending): void {
   const { state, out } = context;
   const { askFirst: reason, rank } = pending;
   const owners = [...pending.union].filter((id) => state.peers.has(id));
   const of = owners.filter((id) => canAnswer(state, id));
-  pending.phase = 'asking';
-  pending.unanswered.clear();
-  for (const id of owners) if (!of.includes(id)) pending.unanswered.add(id);
-  pending.mustYield = false;
-  pending.asked.clear();
-  if (of.length === 0) return settle(context, pending);
-  // Each request times out after a quarter of `delayPerMemberMs`. Allow time for one retry, because a member that seems
-  // healthy may just be busy.
-  pending.askUntilMs = state.nowMs + 2 * callTimeoutMs(state);
-  for (const id of of) {
-    pending.asked.add(id);
-    state.peers.get(id)?.asks.add(pending.key);
-  }
-  wakePending(state, pending, pending.askUntilMs);
-  if (reason !== null && reason !== 'same-level' && !pending.hasYielded)
-    out.observe({ kind: 'owner-asking', ...eventRef(pending.key, pending.publication), rank, of, reason });
+  const round: AskRound = {
+    awaited: new Set(of),
+    unanswered: owners.filter((id) => !of.includes(id)),
+    // Each request times out after a quarter of `delayPerMemberMs`. Allow time for one retry, because a member that
+    // seems healthy may just be busy.
+    untilMs: state.nowMs + 2 * callTimeoutMs(state),
+    taken: new Set(),
+    unable: [],
+    isOutranked: false,
+    lacksEarlier: false,
+  };
+  pending.asking = round;
+  if (pending.askCount++ === 0) pending.askedMs = state.nowMs;
+  if (of.length === 0) return settle(context, pending, round);
+  for (const id of of) state.peers.get(id)?.asks.add(pending.key);
+  wakePending(state, pending, round.untilMs);
+  if (reason !== null && reason !== 'same-level' && pending.askCount === 1)
+    out.observe({ kind: 'owner-asking', ...pending.ref, rank, of, reason });
   return undefined;
 }
 
-/** Decides whether to handle the event or keep waiting. Call this when all owners have responded or timed out. */
-export function settle(context: HandlingContext, pending: Pending): void {
-  const { delayPerMemberMs } = context.state.view;
-  for (const id of pending.asked) pending.unanswered.add(id);
-  if (pending.mustYield) {
-    wait(context, pending, delayPerMemberMs);
-    pending.hasYielded = true;
-  } else if (pending.askFirst === null) takeOver(context, pending);
-  else handle(context, pending, causeOf(pending.askFirst));
+/** Takes the turns that no other owner has or may have first. Call this when all have responded or timed out. */
+export function settle(context: StepContext, pending: Pending, round: AskRound): void {
+  const { state } = context;
+  const { deliveries } = pending;
+  pending.asking = null;
+  pending.unanswered = [...round.unanswered, ...round.awaited];
+  const waitMs = round.lacksEarlier ? callTimeoutMs(state) : state.view.delayPerMemberMs;
+  wakePending(state, pending, state.nowMs + waitMs);
+  if (pending.completion !== null || leavesToOthers(state, pending) || round.lacksEarlier) return;
+  if (pending.hasHadTurn) announce(state, pending);
+  const free = deliveries.filter((delivery) => delivery.status === 'standby' && !round.taken.has(delivery));
+  if (free.length > 0 || (!round.isOutranked && deliveries.every(({ status }) => status === 'finished'))) {
+    const silent = pending.owners.slice(0, pending.rank).filter((id) => !round.unable.includes(id));
+    // While a receiver is down, the turn goes round and round. Only this member's first turn is news.
+    if (!pending.hasHadTurn && (pending.rank > 0 || pending.askFirst === null))
+      noteTakeover(context, pending, silent, round.unable);
+    takeTurn(context, pending, free, causeOf(state, pending.askFirst, silent));
+  }
+  for (const delivery of deliveries) checkRefusal(context, delivery);
 }
 
-function takeOver(context: HandlingContext, pending: Pending): void {
-  const { state, out } = context;
-  const { key, publication, owners, rank, receivedMs } = pending;
-  const silent = owners.slice(0, rank);
-  const hasFailed = silent.some((id) => {
-    const status = state.view.members.find((member) => member.id === id)?.status;
-    return status !== 'alive' || !canAnswer(state, id);
-  });
-  const waitedMs = state.nowMs - receivedMs;
-  out.observe({ kind: 'owner-took-over', ...eventRef(key, publication), rank, waitedMs, silent });
-  handle(context, pending, hasFailed ? 'owner-failed' : 'delay-ran-out');
+function noteTakeover(
+  { state, out }: StepContext,
+  { ref, rank, receivedMs }: Pending,
+  silent: readonly MemberId[],
+  unable: readonly MemberId[],
+): void {
+  const takeover = { kind: 'owner-took-over', ...ref, rank, waitedMs: state.nowMs - receivedMs, silent } as const;
+  out.observe(unable.length === 0 ? takeover : { ...takeover, unable });
 }
 
-function causeOf(reason: AskReason): HandlingCause {
+function causeOf(state: AlertsState, reason: AskReason | null, silent: readonly MemberId[]): HandlingCause {
   if (reason === 'same-level') return 'first-owner';
-  return reason === 'newer-owner' ? 'membership-change' : reason === 'stale-copy' ? 'delay-ran-out' : 'owner-failed';
+  if (reason === 'newer-owner') return 'membership-change';
+  if (reason !== null) return reason === 'stale-copy' ? 'delay-ran-out' : 'owner-failed';
+  const hasFailed = (id: MemberId): boolean =>
+    state.view.members.find((member) => member.id === id)?.status !== 'alive' || !canAnswer(state, id);
+  return silent.some(hasFailed) ? 'owner-failed' : 'delay-ran-out';
 }
 
-/** Reports, for each requested key, whether the event is complete here, still pending, or unknown. */
-export function answerAsk(state: AlertsState, { keys, events }: AskRequest): AskAnswer {
-  return {
-    kind: 'states',
-    states: keys.map((key) => stateOf(state, key)),
-    registers: events.flatMap(({ topic, event, group }) => {
-      const found = state.topics.get(topic);
-      const register = found === undefined ? undefined : registerOfGroup(found, event, group);
-      return register === undefined ? [] : [{ ...toWireRegister(topic, event, register), message: '', details: '' }];
-    }),
-  };
-}
-
-function stateOf(state: AlertsState, key: string): AskedState {
-  const completion = state.completed.get(key);
-  if (completion !== undefined) return { key, state: 'complete', completion };
-  const pending = state.pending.get(key);
-  if (pending !== undefined && pending.phase !== 'handling' && !leavesToOthers(state, pending))
-    return { key, state: 'waiting', rank: pending.rank };
-  if (pending?.phase === 'handling' && hasProgress(state, pending.publication.topic))
-    return { key, state: 'handling', rank: pending.rank };
-  // After an `unknown` response, the member that asked may handle the event. So if a copy of the event arrives here a
-  // little later, this member must ask the other owners before handling it.
-  state.disclaimed.set(key, state.nowMs);
-  return { key, state: 'unknown' };
-}
-
-/**
- * `disclaimed` lists the events that other owners asked about before this member had received them. Entries expire
- * after `delayPerMemberMs`, because a copy that arrives later than that is treated as stale anyway.
- */
-export function pruneDisclaimed({ disclaimed, nowMs, view }: AlertsState): void {
-  for (const [key, atMs] of disclaimed) if (nowMs - atMs >= view.delayPerMemberMs) disclaimed.delete(key);
-}
-
-export function askAnswered(context: HandlingContext, from: MemberId, { states, registers }: AskAnswer): void {
-  const told = new Map(
-    registers.map((wire) => [joinKey([wire.topic, wire.event, wire.group ?? '']), fromWireRegister(wire)]),
-  );
+export function askAnswered(context: StepContext, from: MemberId, { states, registers, oldest }: AskAnswer): void {
+  const { state, out } = context;
+  const told = new Map(registers.map((wire) => [joinKey([wire.topic, wire.event, wire.group ?? '']), wire]));
+  const missing = oldest.filter(({ key }) => !state.pending.has(key) && !state.completed.has(key));
+  const missingNs = new Map(missing.map(({ topic, event, timeNs }) => [joinKey([topic, event]), BigInt(timeNs)]));
   for (const asked of states) {
-    if (asked.state === 'complete') receiveCompletion(context, asked.completion, null);
-    const pending = context.state.pending.get(asked.key);
-    if (pending === undefined || pending.phase !== 'asking' || !pending.asked.delete(from)) continue;
-    if (told.size > 0) hearLevel(pending, told);
-    if (
-      asked.state === 'handling' ||
-      (asked.state === 'waiting' && hasBetterClaim(context.state, pending, from, asked.rank))
-    )
-      pending.mustYield = true;
-    if (pending.asked.size === 0) settle(context, pending);
+    if (asked.state === 'complete') receiveCompletion(context, asked.completion, asked.register);
+    const pending = state.pending.get(asked.key);
+    const round = pending?.asking ?? null;
+    if (pending === undefined || round === null || !round.awaited.delete(from)) continue;
+    const { topic, event, timeNs } = pending.publication;
+    const register = told.get(joinKey([topic, event, pending.group]));
+    if (register !== undefined) pending.told = newerOf(pending.told ?? undefined, fromWireRegister(register)) ?? null;
+    // The other owner has an earlier event with this ID, which is still on its way here and must be sent first.
+    if ((missingNs.get(joinKey([topic, event])) ?? timeNs) < timeNs) round.lacksEarlier = true;
+    if (asked.state === 'unknown' && pending.askCount > 1) shareCopy(state, out, pending, [from]);
+    if (asked.state === 'waiting' || asked.state === 'handling') hearClaims(context, { pending, round, from }, asked);
+    if (round.awaited.size === 0) settle(context, pending, round);
   }
 }
 
-function hearLevel(pending: Pending, told: ReadonlyMap<string, Register>): void {
-  const { topic, event, group } = askedEvent(pending.publication);
-  pending.told = newerOf(pending.told ?? undefined, told.get(joinKey([topic, event, group]))) ?? null;
-}
-
-/**
- * If two owners ask each other about the same event, the one with the lower rank number handles it (0 is the first
- * owner). Ties go to the lower member ID.
- */
-function hasBetterClaim(state: AlertsState, pending: Pending, other: MemberId, otherRank: number): boolean {
-  return otherRank < pending.rank || (otherRank === pending.rank && other < state.options.self);
+function hearClaims(
+  context: StepContext,
+  { pending, round, from }: { readonly pending: Pending; readonly round: AskRound; readonly from: MemberId },
+  asked: Extract<AskedState, { state: 'waiting' | 'handling' }>,
+): void {
+  const { state } = context;
+  // The lower claim wins, and ties go to the lower member ID.
+  const beats = (claim: number, own: number): boolean => claim < own || (claim === own && from < state.options.self);
+  mergeProgress(state, pending, asked.handlers);
+  if (asked.state === 'handling' || beats(asked.rank, claimOf(pending))) round.isOutranked = true;
+  // An earlier version answers for the whole event, not for each handler.
+  const whole = { state: asked.state === 'handling' ? 'trying' : 'waiting', claim: asked.rank };
+  for (const delivery of pending.deliveries) {
+    const { id } = delivery.line.queue.spec;
+    const theirs = asked.handlers.length === 0 ? whole : asked.handlers.find(({ handler }) => handler === id);
+    if (theirs === undefined || delivery.status === 'finished') continue;
+    const isBetter = beats(theirs.claim, delivery.claim);
+    if (theirs.state === 'trying' || isBetter) round.taken.add(delivery);
+    else if (theirs.claim > pending.union.size && !round.unable.includes(from) && asked.rank !== noClaim)
+      round.unable.push(from);
+    // Both have been trying, because they could not hear each other.
+    if (theirs.state === 'trying' && isBetter) release(state, delivery);
+  }
 }
 
 /** Called when an `ask` request gets no response. Retries if there is time left and the member may still respond. */
-export function askFailed(context: HandlingContext, from: MemberId, keys: readonly string[]): void {
+export function askFailed(context: StepContext, from: MemberId, keys: readonly string[]): void {
   const { state } = context;
   const againMs = state.nowMs + 20;
   for (const key of keys) {
     const pending = state.pending.get(key);
-    if (pending === undefined || pending.phase !== 'asking' || !pending.asked.has(from)) continue;
-    if (canAnswer(state, from) && againMs < pending.askUntilMs)
+    if (pending?.asking?.awaited.has(from) !== true) continue;
+    if (canAnswer(state, from) && againMs < pending.asking.untilMs)
       state.timers.set(`ask ${from} ${key}`, againMs, { kind: 'ask-again', key, peer: from });
     else notAsked(context, pending, from);
   }
 }
 
-export function askAgain(context: HandlingContext, key: string, peer: MemberId): void {
-  const pending = context.state.pending.get(key);
-  if (pending?.phase === 'asking' && pending.asked.has(peer)) context.state.peers.get(peer)?.asks.add(key);
+export function askAgain({ state }: StepContext, key: string, peer: MemberId): void {
+  if (state.pending.get(key)?.asking?.awaited.has(peer) === true) state.peers.get(peer)?.asks.add(key);
 }
 
 /** Stops waiting for responses from owners that were removed. */
-export function forgetAsked(context: HandlingContext, gone: ReadonlySet<MemberId>): void {
+export function forgetAsked(context: StepContext, gone: ReadonlySet<MemberId>): void {
   for (const pending of context.state.pending.values()) for (const id of gone) notAsked(context, pending, id);
 }
 
-function notAsked(context: HandlingContext, pending: Pending, id: MemberId): void {
-  if (pending.phase !== 'asking' || !pending.asked.delete(id)) return;
-  pending.unanswered.add(id);
-  if (pending.asked.size === 0) settle(context, pending);
+function notAsked(context: StepContext, pending: Pending, id: MemberId): void {
+  const round = pending.asking;
+  if (round?.awaited.delete(id) !== true) return;
+  round.unanswered.push(id);
+  if (round.awaited.size === 0) settle(context, pending, round);
 }
 
 /**
- * Called after the event loop was blocked. During the stall, other owners may have handled events that this member had
- * not started on, so it must ask them before handling those (rule D19). Events that have only just arrived are exempt,
- * because other owners wait for `delayPerMemberMs` before taking over.
+ * Called after the event loop was blocked. During the stall, other owners may have taken over, so this member gives up
+ * its turns and asks before it sends anything more (rule D19).
  */
-export function doubtAll(context: HandlingContext): void {
+export function doubtAll(context: StepContext): void {
   const { state } = context;
   for (const pending of state.pending.values()) {
-    if (pending.phase === 'handling' && pending.hasStarted) continue;
-    if (pending.phase === 'asking') {
-      // Extend the deadline: responses that arrived while the event loop was blocked may not have been read yet.
-      pending.askUntilMs = state.nowMs + callTimeoutMs(state);
-      wakePending(state, pending, pending.askUntilMs);
+    const wasSending = pending.deliveries.some(({ status }) => status === 'queued');
+    const isOld = state.nowMs - pending.receivedMs >= 0.75 * state.view.delayPerMemberMs;
+    if (wasSending || isOld) pending.askFirst ??= 'stalled';
+    for (const delivery of pending.deliveries) release(state, delivery);
+    // The responses to an earlier question may be as old as the stall.
+    if (wasSending || pending.asking !== null) {
+      pending.asking = null;
+      wakePending(state, pending, state.nowMs);
     }
-    if (state.nowMs - pending.receivedMs < 0.75 * state.view.delayPerMemberMs) continue;
-    pending.askFirst ??= 'stalled';
-    if (pending.phase !== 'handling') continue;
-    pending.round++;
-    ask(context, pending);
   }
 }

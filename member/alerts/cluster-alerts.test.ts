@@ -62,6 +62,7 @@ function completionOf(given: Publication, by: MemberId): PeerRequest {
   return {
     kind: 'completions',
     completions: [{ ...facts, outcome: 'handled', cause: 'first-owner', owners: [A, B], register: null }],
+    progress: [],
   };
 }
 
@@ -120,12 +121,6 @@ describe('the first owner', () => {
     expect(observed(publish(1_999))).toContain('handled first-owner');
   });
 
-  test('an attempt may take up to 80% of the delay', () => {
-    const bench = joined(mine);
-    const outputs = bench.step({ kind: 'publish', publication: publication({ topic: mine }) });
-    expect(outputs.flatMap((output) => (output.kind === 'attempt' ? [output.limitMs] : []))).toEqual([1600]);
-  });
-
   test('D15 drops a second copy of the same event; an equal publication from the same member is a new event', () => {
     const bench = joined(mine);
     const given = publication({ topic: mine });
@@ -167,12 +162,13 @@ describe('the first owner', () => {
     expect(take(critical('host=a', 10))).toEqual(['h cpu OK>CRITICAL']);
     expect(take(critical('host=b', 10))).toEqual(['h cpu CRITICAL>CRITICAL']);
     expect(take(critical('host=c', 9))).toEqual(['h cpu CRITICAL>CRITICAL']);
-    for (const group of ['host=a', 'host=b', 'host=c']) expect(take(critical(group, 11))).toEqual([]);
+    for (const group of ['host=a', 'host=b', 'host=c'])
+      expect([...take(critical(group, 11)), ...attempts(bench.knowNothing())]).toEqual([]);
     const restarted = new Bench(A, { 'alert-registers': [...rows] });
     restarted.step({ kind: 'handlers', specs: [handler(mine, 'h')] });
     restarted.join();
     for (const group of ['host=a', 'host=b', 'host=c'])
-      expect(attempts(restarted.step(critical(group, 12)))).toEqual([]);
+      expect(attempts([...restarted.step(critical(group, 12)), ...restarted.knowNothing()])).toEqual([]);
     expect(attempts(restarted.step(critical('host=d', 12)))).toEqual(['h cpu CRITICAL>CRITICAL']);
   });
 
@@ -187,7 +183,7 @@ describe('the first owner', () => {
       const given = (second: number): Publication =>
         publication({ topic: mine, stateChangesOnly: true, timeNs: at(second) });
       before.step({ kind: 'publish', publication: given(1) });
-      const bench = new Bench(A, { 'alert-registers': rowsOf(before.outputs, 'alert-registers') });
+      const bench = new Bench(A, { 'alert-registers': rowsOf(before.endAttempts(), 'alert-registers') });
       bench.step({ kind: 'handlers', specs: [handler(mine, 'h')] });
       bench.step({ kind: 'members', view: view() });
       const [question] = sends(bench.step(copyOf(bench, given(3), [A, B])));
@@ -207,7 +203,7 @@ describe('the first owner', () => {
         updatedWallMs: 1,
       }));
       const states = keys.map((key) => ({ key, state: 'unknown' as const }));
-      const message = levelThere === null ? null : { kind: 'states' as const, states, registers };
+      const message = levelThere === null ? null : { kind: 'states' as const, states, registers, oldest: [] };
       const answered = bench.step({ kind: 'answer', from: B, token: question.token, message });
       expect(attempts([...answered, ...bench.pass(1_100)])).toEqual(wanted);
     },
@@ -229,7 +225,13 @@ describe('the first owner', () => {
     // This OK event is 3 s old, so another owner may already have sent it. The member asks the others before sending
     // it.
     expect(take(change('OK', 2, 3000))).toEqual([]);
-    expect(take(change('CRITICAL', 3))).toEqual(['h cpu CRITICAL>CRITICAL']);
+    // The next change waits for it, and is then compared with it.
+    const questions = bench.outputs;
+    expect(take(change('CRITICAL', 3))).toEqual([]);
+    bench.outputs = questions;
+    expect(attempts(bench.knowNothing())).toEqual(['h cpu CRITICAL>OK']);
+    expect(attempts(bench.endAttempts())).toEqual(['h cpu OK>CRITICAL']);
+    bench.endAttempts();
     expect(take(change('CRITICAL', 5))).toEqual([]);
     bench.knowNothing();
     expect(observed(bench.step(change('OK', 4)))).toContain('duplicate-dropped late');
@@ -243,7 +245,7 @@ describe('the first owner', () => {
     for (let i = 0; i < 2; i++) bench.step(copyOf(bench, publication({ topic: mine, timeNs: at(i) }), [A, B]));
     const gathered = (): number => bench.state.handlers.get(mine)?.[1]?.gathered.length ?? 0;
     expect(gathered()).toBe(2);
-    bench.state.timers.clear(`aggregate ${JSON.stringify([mine, 'sum'])}`);
+    for (const queue of bench.state.handlers.get(mine) ?? []) bench.state.timers.clear(queue);
     bench.nowMs += 3000;
     bench.step({ kind: 'wake' });
     bench.pass(1500);
@@ -266,7 +268,12 @@ describe('the first owner', () => {
       kind: 'answer',
       from: B,
       token: question.token,
-      message: { kind: 'states', states: [{ key: known.key, state: 'complete', completion: known }], registers: [] },
+      message: {
+        kind: 'states',
+        states: [{ key: known.key, state: 'complete', completion: known, register: null }],
+        registers: [],
+        oldest: [],
+      },
     });
     expect(pendingCount(bench.state, mine)).toBe(0);
     bench.nowMs += 3000;
@@ -326,8 +333,8 @@ describe('the second owner', () => {
       const outputs = bench.pass(2000);
       const [question] = sends(outputs).filter(({ message }) => message.kind === 'ask');
       if (question === undefined) throw new Error('no question');
-      const states = [state === 'handling' ? { key, state, rank: 0 } : { key, state }];
-      const message = { kind: 'states' as const, states, registers: [] };
+      const states = [state === 'handling' ? { key, state, rank: 0, handlers: [] } : { key, state }];
+      const message = { kind: 'states' as const, states, registers: [], oldest: [] };
       return [...outputs, ...bench.step({ kind: 'answer', from: B, token: question.token, message })];
     };
     for (let i = 0; i < 5; i++) expect(attempts(answer('handling'))).toEqual([]);
@@ -453,7 +460,7 @@ describe('the publisher', () => {
     let calls: readonly AlertsOutput[] = [];
     for (let i = 0; i < 40; i++)
       calls = [...calls, ...bench.step({ kind: 'publish', publication: publication({ topic, timeNs: at(i) }) })];
-    for (let round = 0; round < 100; round++) {
+    for (let round = 0; round < 200; round++) {
       const answered = sends(calls).flatMap(({ to, token, message }) => {
         if (message.kind !== 'publications') return [];
         const keys = message.copies.map(({ key }) => key);
@@ -476,9 +483,9 @@ describe('the publisher', () => {
     for (let i = 0; i < 12; i++)
       calls.push(...bench.step({ kind: 'publish', publication: publication({ topic, timeNs: at(i) }) }));
     const toB = sends(calls).filter(({ to }) => to === B);
-    expect(toB).toHaveLength(8);
+    expect(toB).toHaveLength(1);
     for (const { token } of toB) bench.step({ kind: 'answer', from: B, token, message: { kind: 'busy' } });
-    expect(peer.publications).toEqual(peer.publications.toSorted((a, b) => a - b));
+    expect(peer.publications).toEqual(Array.from({ length: 12 }, (_, i) => i + 1));
   });
 
   test('sends an event that is too large for other members without its data, and says so', () => {

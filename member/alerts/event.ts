@@ -12,6 +12,26 @@ export interface AlertEvent extends Omit<
   readonly previousLevel: Level;
 }
 
+export function toAlertEvent(publication: Publication, previousLevel: Level): AlertEvent {
+  return {
+    topic: publication.topic,
+    id: publication.event,
+    level: publication.level,
+    previousLevel,
+    timeNs: publication.timeNs,
+    durationNs: publication.durationNs,
+    message: publication.message,
+    details: publication.details,
+    series: publication.series,
+    name: publication.name,
+    task: publication.task,
+    group: publication.group,
+    tags: publication.tags,
+    fields: publication.fields,
+    recoverable: publication.recoverable,
+  };
+}
+
 /** An empty event, for testing handlers. */
 export const emptyEvent: AlertEvent = {
   topic: '',
@@ -62,10 +82,17 @@ export interface MatchContext {
  */
 export type Matcher = (context: MatchContext) => Result<boolean, string>;
 
+export interface SendLimits {
+  /** The most requests that the handler sends at once while it has a backlog. */
+  readonly concurrency: number;
+  /** How long one attempt may take. */
+  readonly timeoutMs: number;
+}
+
 /** What the core does when this handler gets an event. */
 export type HandlerEffect =
   /** The alerts core asks its caller to send the event. The result comes back as an input with `kind: 'attempted'`. */
-  | { readonly kind: 'send' }
+  | ({ readonly kind: 'send' } & SendLimits)
   /** Forwards the event to other topics. */
   | { readonly kind: 'publish'; readonly topics: readonly string[] }
   /** Combines all events within an interval into one event, and publishes it to another topic. */

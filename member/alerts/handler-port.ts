@@ -1,16 +1,35 @@
 import type { Millis } from '../base/deadline.ts';
 import type { AlertEvent, HandlerSpec } from './event.ts';
 
+/** Why an attempt failed. The kind decides what happens next (rule D18). */
+export type FailureKind =
+  /** The receiver can't be reached, or has a problem of its own. The attempt is retried. */
+  | 'unavailable'
+  /** No response came in time. The request may have arrived, so its repeats are far apart. */
+  | 'timeout'
+  /** The receiver asks for fewer requests. The handler slows down, and no other owner takes over. */
+  | 'throttled'
+  /** The refusal may depend on the member that asks, such as a wrong token. Each owner gets one try. */
+  | 'sender-refused'
+  /** Sending the event again would not help, or would do harm. */
+  | 'refused';
+
+export interface AttemptFailure {
+  readonly kind: FailureKind;
+  /** What went wrong, in the service's own words and without secrets. */
+  readonly message: string;
+  /** How long the receiver has asked the sender to wait. */
+  readonly retryAfterMs?: Millis;
+}
+
 export interface AttemptResult {
-  readonly error: string | null;
+  /** Null if the receiver has accepted the event. */
+  readonly failure: AttemptFailure | null;
   readonly durationMs: Millis;
 }
 
 /** Runs alert handlers: `post`, `log`, `tcp` … */
 export interface HandlerPort {
-  /**
-   * Makes one attempt. Calls `done` exactly once, within `limitMs`. If `limitMs` is null, the handler's own limit
-   * applies.
-   */
-  attempt(handler: HandlerSpec, event: AlertEvent, limitMs: Millis | null, done: (result: AttemptResult) => void): void;
+  /** Makes one attempt. Calls `done` exactly once, within the handler's timeout. */
+  attempt(handler: HandlerSpec, event: AlertEvent, done: (result: AttemptResult) => void): void;
 }

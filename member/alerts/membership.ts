@@ -1,10 +1,12 @@
 import type { MemberId } from '../base/ids.ts';
 import type { JsonValue } from '../base/store.ts';
 import type { AlertsTable, MembersView } from './alerts-io.ts';
-import type { HandlingContext } from './handling.ts';
+import type { StepContext } from './context.ts';
 import { forgetAsked, skipDead } from './asking.ts';
 import { isGone, newPeer } from './peers.ts';
-import { outboxRowKey, reassignOutbox } from './publishing.ts';
+import { removePending } from './pending.ts';
+import { currentOwners, reassignOutbox, sequenceRowKey, shareCopy } from './publishing.ts';
+import { pruneAnnounced } from './seen.ts';
 import type { AlertsState } from './state.ts';
 import { startSync } from './sync.ts';
 import { registersOf, toWireRegister } from './topics.ts';
@@ -13,7 +15,7 @@ import { registersOf, toWireRegister } from './topics.ts';
  * Applies a change to the list of members. Adds a `Peer` for each new member, and resumes sending to members that have
  * returned. Syncs with new and returning members, or with all live members if the owners have changed.
  */
-export function followMembers(context: HandlingContext, view: MembersView): void {
+export function followMembers(context: StepContext, view: MembersView): void {
   const { state } = context;
   const before = state.view;
   state.view = view;
@@ -45,9 +47,23 @@ export function followMembers(context: HandlingContext, view: MembersView): void
     if (isBack || haveOwnersChanged) startSync(context, peer);
   }
   if (view.members.length <= 1) state.syncedWallMs ??= state.wallMs;
-  if (haveOwnersChanged) reassignOutbox(state, context.out);
+  if (haveOwnersChanged) {
+    reassignOutbox(state, context.out);
+    shareWithNewOwners(context);
+  }
   if (gone.size > 0) forgetAsked(context, gone);
   if (hasNewDead) skipDead(context);
+}
+
+/** A backlog can outlive its owners, for example if members are replaced while a receiver is down (rule D20). */
+function shareWithNewOwners({ state, out }: StepContext): void {
+  for (const pending of state.pending.values()) {
+    const added = currentOwners(state, pending.publication.topic).filter((id) => !pending.union.has(id));
+    if (added.length === 0) continue;
+    for (const id of added) pending.union.add(id);
+    state.changedPending.add(pending);
+    shareCopy(state, out, pending, added);
+  }
 }
 
 /** Adds a new member, and queues all outbox entries that have to be sent to it. */
@@ -62,7 +78,7 @@ function addPeer(state: AlertsState, id: MemberId): ReturnType<typeof newPeer> {
  * Called when this member is removed from the cluster. Outputs the member's shared alert data so that it can be backed
  * up for the operator, then deletes that data from its state and store (rule D11).
  */
-function setAside({ state, out }: HandlingContext): void {
+function setAside({ state, out }: StepContext): void {
   const rows: [AlertsTable, string, JsonValue][] = [];
   for (const topic of state.topics.values()) {
     if (topic.isInline) continue;
@@ -71,15 +87,14 @@ function setAside({ state, out }: HandlingContext): void {
     state.topics.delete(topic.id);
   }
   for (const [table, key] of rows) out.write(table, key, null);
-  for (const sequence of state.outbox.keys()) out.write('alert-outbox', outboxRowKey(sequence), null);
-  for (const key of state.pending.keys()) out.write('alert-pending', key, null);
+  for (const sequence of state.outbox.keys()) out.write('alert-outbox', sequenceRowKey(sequence), null);
+  for (const pending of state.pending.values()) removePending(state, out, pending);
+  pruneAnnounced(state, out, 0);
   for (const key of state.completed.keys()) out.write('alert-completed', key, null);
   for (const topic of state.deletions.keys()) out.write('alert-deletions', topic.slice(0, 300), null);
-  for (const key of state.pending.keys()) state.timers.clear(`pending ${key}`);
   for (const map of [
     state.outbox,
-    state.pending,
-    state.pendingChanges,
+    state.outboxKeys,
     state.disclaimed,
     state.completed,
     state.completedHashes,
@@ -91,7 +106,6 @@ function setAside({ state, out }: HandlingContext): void {
   state.timers.clear('sync');
   state.outboxBytes = 0;
   state.ownPublications.length = 0;
-  state.pendingBytes = 0;
   state.syncedWallMs = null;
   out.afterDisk({ kind: 'set-aside', rows });
 }

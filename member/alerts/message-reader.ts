@@ -3,7 +3,9 @@
  * the core never gets an invalid one. If any part is invalid, the whole message is rejected. The error says which part
  * is invalid and what was expected.
  */
-import { isUuid } from '../base/ids.ts';
+import { present } from '../base/assert.ts';
+import { isUuid, type MemberId } from '../base/ids.ts';
+import { dropReasons } from '../base/observation.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import {
   flag,
@@ -23,12 +25,17 @@ import {
   type Check,
 } from '../base/shape.ts';
 import type { Leap } from './age.ts';
+import type { HandlerSpec } from './event.ts';
 import { isLevel } from './level.ts';
 import type {
   AskedEvent,
   AskedState,
   Completion,
   CompletionsRequest,
+  EventProgress,
+  HandlerProgress,
+  OldestPending,
+  OwnSend,
   PeerAnswer,
   PeerRequest,
   PublicationCopy,
@@ -39,7 +46,7 @@ import type {
   WireRegister,
   WireSeries,
 } from './messages.ts';
-import type { Retry } from './state.ts';
+import type { Level } from './publication.ts';
 import { fromWireValue, isInt64 } from './wire.ts';
 
 /** Returns a peer's request, or the reason it is invalid. */
@@ -90,8 +97,13 @@ const publication = message<WirePublication>({
   replay: [18, nullable(text)],
 });
 
-/** An event's group. It is optional, because earlier versions neither send nor store it. */
-const group = written({ optional: 'text' }, (value, at) => (value === undefined ? null : nullable(text)(value, at)));
+/** A field that the rows of earlier versions lack. */
+function added(check: Check): Check {
+  const wire = present(check.wire, 'the format of an added field');
+  return written(wire, (value, at) => (value === undefined ? null : check(value, at)));
+}
+
+const group = added(nullable(text));
 
 const cause = words('first-owner', 'delay-ran-out', 'owner-failed', 'membership-change');
 const copy = message<PublicationCopy>({
@@ -102,6 +114,7 @@ const copy = message<PublicationCopy>({
   ownersVersion: [5, number],
   publication: [6, publication],
   cause: [7, cause],
+  corrects: [8, added(nullable(level))],
 });
 
 const register = message<WireRegister>({
@@ -117,6 +130,7 @@ const register = message<WireRegister>({
   previousLevel: [10, level],
   updatedWallMs: [11, number],
   group: [12, group],
+  sends: [13, added(record(int64))],
 });
 
 const rank = integer(0, 2 ** 32 - 1);
@@ -139,6 +153,17 @@ const reported = message<CompletionsRequest['completions'][number]>({
   ...completionFields,
   register: [12, nullable(register)],
 });
+const handlerProgress = message<HandlerProgress>({
+  handler: [1, text],
+  state: [2, words('waiting', 'trying', 'accepted', 'unmatched', 'no-change', 'late', ...dropReasons)],
+  claim: [3, rank],
+  timeouts: [4, rank],
+  refusedBy: [5, list(member)],
+  sends: [6, record(int64)],
+});
+const progressFields = { key: [1, text], handlers: [5, list(handlerProgress)] } as const;
+const progress = message<EventProgress>({ ...progressFields, seen: [2, nullable(register)] });
+const oldest = message<OldestPending>({ topic: [1, text], event: [2, text], key: [3, text], timeNs: [4, int64] });
 const topicDeletion = message<TopicDeletion>({ topic: [1, text], atWallMs: [2, number] });
 const position = message<SyncPosition>({
   topic: [1, text],
@@ -150,7 +175,7 @@ const topicDigest = message<TopicDigest>({ topic: [1, text], registers: [2, text
 /** The wire format of each request. A request's `kind` is not encoded, because each kind has its own RPC method. */
 export const peerRequests = messages<PeerRequest>({
   publications: { sentWallMs: [1, number], copies: [2, list(copy)] },
-  completions: { completions: [1, list(reported)] },
+  completions: { completions: [1, list(reported)], progress: [2, list(progress)] },
   ask: {
     keys: [1, list(text)],
     events: [2, list(message<AskedEvent>({ topic: [1, text], event: [2, text], group: [3, text] }))],
@@ -167,9 +192,9 @@ export const peerRequests = messages<PeerRequest>({
 
 const states = messageOneOf(
   messages<AskedState, 'state'>({
-    complete: { key: [1, text], completion: [3, completion] },
-    waiting: { key: [1, text], rank: [4, rank] },
-    handling: { key: [1, text], rank: [4, rank] },
+    complete: { key: [1, text], completion: [3, completion], register: [6, nullable(register)] },
+    waiting: { ...progressFields, rank: [4, rank] },
+    handling: { ...progressFields, rank: [4, rank] },
     unknown: { key: [1, text] },
   }),
   [2, 'state'],
@@ -179,7 +204,7 @@ export const peerAnswer = messageOneOf(
   messages<PeerAnswer>({
     accepted: {},
     busy: {},
-    states: { states: [2, list(states)], registers: [3, list(register)] },
+    states: { states: [2, list(states)], registers: [3, list(register)], oldest: [7, list(oldest)] },
     'sync-part': {
       registers: [3, list(register)],
       completions: [4, list(completion)],
@@ -189,15 +214,61 @@ export const peerAnswer = messageOneOf(
   }),
 );
 
-/** A failed delivery, as it is stored until its next retry. */
-type StoredRetry = Omit<Retry, 'id' | 'publication'> & { readonly publication: WirePublication };
+/** An event that only this member has, on its way to one handler. */
+export type StoredDelivery = {
+  readonly key: string;
+  readonly publication: WirePublication;
+  readonly previousLevel: Level;
+  readonly sinceWallMs: number;
+  readonly handler: { readonly [Name in keyof HandlerSpec]: HandlerSpec[Name] };
+  readonly isInline: boolean;
+};
 
-const retry = shape({ publication, handler: text, previousLevel: level, untilWallMs: number, tries: number });
+/** The rows of store format 1 have no `handlers`. */
+export type StoredPending = PublicationCopy & {
+  readonly receivedWallMs?: number;
+  readonly union?: readonly MemberId[];
+  readonly handlers?: readonly HandlerProgress[];
+};
+
+export type StoredRegister = WireRegister & { readonly ownSend?: OwnSend | null };
+
+/** A failed delivery in store format 1. */
+type StoredRetry = Pick<StoredDelivery, 'publication' | 'previousLevel'> & { readonly handler: string };
+
+const retry = shape({ publication, handler: text, previousLevel: level });
+const delivery = shape({
+  key: text,
+  publication,
+  previousLevel: level,
+  sinceWallMs: number,
+  handler: shape({ id: text, topic: text, kind: text, options: nullable(shape({})), match: text }),
+  isInline: flag,
+});
+const pending = shape({
+  receivedWallMs: added(number),
+  union: added(list(member)),
+  handlers: added(list(handlerProgress)),
+});
+const ownSend = message<OwnSend>({
+  level: [1, level],
+  sends: [2, record(int64)],
+  name: [3, text],
+  group: [4, text],
+  tags: [5, record(text)],
+  task: [6, text],
+  recoverable: [7, flag],
+});
+const withOwnSend = shape({ ownSend: added(nullable(ownSend)) });
 const leaps = list(shape({ fromWallMs: number, toWallMs: number }));
 
 /** These validate rows read from the store. Rows in an older format are rejected. */
 export const isStoredCompletion = (value: unknown): value is Completion => completion(value, 'row') === null;
-export const isStoredRegister = (value: unknown): value is WireRegister => register(value, 'row') === null;
+export const isStoredRegister = (value: unknown): value is StoredRegister =>
+  (register(value, 'row') ?? withOwnSend(value, 'row')) === null;
+export const isStoredPending = (value: unknown): value is StoredPending =>
+  (copy(value, 'row') ?? pending(value, 'row')) === null;
+export const isStoredDelivery = (value: unknown): value is StoredDelivery => delivery(value, 'row') === null;
 export const isStoredCopy = (value: unknown): value is PublicationCopy => copy(value, 'row') === null;
 export const isStoredDeletion = (value: unknown): value is TopicDeletion => topicDeletion(value, 'row') === null;
 export const areStoredLeaps = (value: unknown): value is readonly Leap[] => leaps(value, 'row') === null;

@@ -5,6 +5,7 @@
 import type { MemberId } from '../base/ids.ts';
 import type { HandlingCause } from '../base/observation.ts';
 import type { JsonValue } from '../base/store.ts';
+import type { Outcome } from './delivery/delivery.ts';
 import type { DataSeries, Level, Publication } from './publication.ts';
 
 export type PeerRequest = PublicationsRequest | CompletionsRequest | AskRequest | DeletionRequest | SyncRequest;
@@ -28,6 +29,8 @@ export type PublicationCopy = {
   /** The topics that the event has already passed through, from first to last. */
   readonly via: readonly string[];
   readonly cause: HandlingCause;
+  /** See `Trail`. */
+  readonly corrects?: Level | null;
   /** Owners by rank, as known to the publisher when it published the event (rule D20). */
   readonly owners: readonly MemberId[];
   readonly ownersVersion: number;
@@ -41,6 +44,25 @@ export type PublicationCopy = {
 export type CompletionsRequest = {
   readonly kind: 'completions';
   readonly completions: readonly (Completion & { readonly register: WireRegister | null })[];
+  /** News about events that are still pending. Members running earlier versions neither send nor read it. */
+  readonly progress: readonly EventProgress[];
+};
+
+export type EventProgress = {
+  readonly key: string;
+  readonly handlers: readonly HandlerProgress[];
+  /** The event's state, for a member that does not own the topic and so does not have the event. */
+  readonly seen: WireRegister | null;
+};
+
+/** What one owner knows about an event's way to one handler. See `Delivery` for the fields. */
+export type HandlerProgress = {
+  readonly handler: string;
+  readonly state: 'waiting' | 'trying' | Outcome;
+  readonly claim: number;
+  readonly timeouts: number;
+  readonly refusedBy: readonly MemberId[];
+  readonly sends: Sends;
 };
 
 export type Completion = {
@@ -66,8 +88,8 @@ export type AskRequest = {
   readonly kind: 'ask';
   readonly keys: readonly string[];
   /**
-   * The events from `stateChangesOnly` nodes. For these, the asking owner also needs the last known level, to decide
-   * whether the level has changed (rule D16).
+   * The IDs of these events. The asking owner needs each one's last level, to decide whether the level has changed
+   * (rule D16), and its oldest pending event, to keep the order.
    */
   readonly events: readonly AskedEvent[];
 };
@@ -123,15 +145,30 @@ export type AskAnswer = {
   readonly states: readonly AskedState[];
   /** The responding member's last known states for the requested events, without the alert messages. */
   readonly registers: readonly WireRegister[];
+  readonly oldest: readonly OldestPending[];
+};
+
+/** The oldest event with this ID that is pending on the responding member. */
+export type OldestPending = {
+  readonly topic: string;
+  readonly event: string;
+  readonly key: string;
+  readonly timeNs: string;
 };
 
 export type AskedState =
-  | { readonly key: string; readonly state: 'complete'; readonly completion: Completion }
+  | {
+      readonly key: string;
+      readonly state: 'complete';
+      readonly completion: Completion;
+      /** The state that has come of the event, or a newer one. Members running earlier versions don't send it. */
+      readonly register: WireRegister | null;
+    }
   /**
-   * The peer has the event and is an owner with the given rank. `handling` means that a delivery attempt is running, or
-   * that the event is queued for a handler that is making progress.
+   * The peer has the event. `handling` means that it has the turn for at least one handler, and `rank` is its claim to
+   * the next turn. Members running earlier versions send no `handlers`.
    */
-  | { readonly key: string; readonly state: 'waiting' | 'handling'; readonly rank: number }
+  | ({ readonly state: 'waiting' | 'handling'; readonly rank: number } & Omit<EventProgress, 'seen'>)
   | { readonly key: string; readonly state: 'unknown' };
 
 export type SyncAnswer = {
@@ -144,7 +181,7 @@ export type SyncAnswer = {
 
 /**
  * The state of one event ID in a topic. If members disagree, the state with the latest event time wins. Ties go to the
- * higher level, then to the higher member ID (rule D23).
+ * later update, then to the higher level, then to the higher member ID (rule D23).
  */
 export type WireRegister = {
   readonly topic: string;
@@ -167,6 +204,19 @@ export type WireRegister = {
   readonly updatedWallMs: number;
   /** The event's measurement and group. Members running earlier versions neither send nor store it. */
   readonly group?: string | null;
+  /** Members running earlier versions neither send nor store it. */
+  readonly sends?: Sends;
+};
+
+/**
+ * For each member and handler, the time of the newest event with this ID that the member has sent to the handler, and
+ * that can't have left the receiver on another level (see `stale-attempts.ts`).
+ */
+export type Sends = { readonly [memberAndHandler: string]: string };
+
+/** What this member has, or may have, sent of an alert's current level. It is stored, but not sent to others. */
+export type OwnSend = Pick<Publication, 'level' | 'name' | 'group' | 'tags' | 'task' | 'recoverable'> & {
+  readonly sends: Sends;
 };
 
 /**

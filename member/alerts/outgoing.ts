@@ -27,6 +27,11 @@ export class Outgoing {
     this.#mustSync = true;
   }
 
+  /** Makes the outputs that wait for the disk also wait for the writes of earlier steps. */
+  flush(): void {
+    this.#writes ??= new Map();
+  }
+
   /** If a step writes the same row again, the last write wins. */
   write(table: AlertsTable, key: string, value: JsonValue | null): void {
     this.#writes ??= new Map();
@@ -34,7 +39,8 @@ export class Outgoing {
   }
 
   finish(): readonly AlertsOutput[] {
-    if (this.#writes === null) return this.#after.length === 0 ? this.#before : [...this.#before, ...this.#after];
+    if (this.#writes === null || (this.#writes.size === 0 && !this.#mustSync))
+      return this.#after.length === 0 ? this.#before : [...this.#before, ...this.#after];
     const durability = this.#mustSync ? 'sync' : 'group';
     // Appends to the existing array, because creating a new one in each step would be slower.
     const outputs = this.#before;

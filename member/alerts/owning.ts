@@ -1,23 +1,26 @@
 /**
- * How a topic's owners handle events (rules D18 to D20 in resources/docs/cluster.md). The first owner (rank 0) handles
- * an event immediately, while the others wait for it to report completion. If no report arrives, they check with each
- * other and take over if no owner is working on the event.
+ * How a topic's owners take in events (rules D18 to D20 in resources/docs/cluster.md). The first owner (rank 0) sends an
+ * event immediately, while the others wait for it to report completion. If no report arrives, they ask (`asking.ts`).
  */
 import type { MemberId } from '../base/ids.ts';
 import { ageMs } from './age.ts';
-import { ask, settle, untilTurnMs, wait } from './asking.ts';
-import { bringsNoChange, handle, widenCompletion } from './completing.ts';
+import { ask, settle, untilTurnMs } from './asking.ts';
+import { widenCompletion } from './completed-events.ts';
+import type { StepContext } from './context.ts';
 import { eventRef } from './event-key.ts';
-import type { HandlingContext } from './handling.ts';
-import { holdPending, newPending, persistPending } from './pending.ts';
+import { holdPending, newPending, wakePending } from './pending.ts';
 import { acknowledged, hasRoom, nextOwn } from './publishing.ts';
+import { queueForHandlers } from './shared-deliveries.ts';
+import { staleness } from './staleness.ts';
 import type { AlertsState, AskReason, EventCopy, Pending } from './state.ts';
+import { leavesToOthers } from './stopping.ts';
+import { takeTurn } from './turns.ts';
 
 /**
  * Accepts a copy of a publication from a peer or from one of this member's tasks. Returns false if this member has no
  * room for it. The sender then keeps the copy and retries later.
  */
-export function receiveCopy(context: HandlingContext, copy: EventCopy, from: MemberId, sentWallMs: number): boolean {
+export function receiveCopy(context: StepContext, copy: EventCopy, from: MemberId, sentWallMs: number): boolean {
   const { state, out } = context;
   const { key, publication } = copy;
   const done = state.completed.get(key);
@@ -28,11 +31,12 @@ export function receiveCopy(context: HandlingContext, copy: EventCopy, from: Mem
   }
   const held = state.pending.get(key);
   if (held !== undefined) {
-    out.observe({ kind: 'duplicate-dropped', ...eventRef(key, publication), from, reason: 'same-event' });
+    out.observe({ kind: 'duplicate-dropped', ...held.ref, from, reason: 'same-event' });
+    const ownerCount = held.union.size;
     for (const id of copy.owners) held.union.add(id);
-    // Store the pending event again even if it is unchanged, because the earlier write may not be on disk yet. The
-    // duplicate is acknowledged only after the new write, so the event is certain to be on disk by then.
-    persistPending(out, held);
+    if (held.union.size > ownerCount) state.changedPending.add(held);
+    // The first copy may not be on disk yet, and this one is acknowledged only when it is.
+    out.flush();
     return true;
   }
   if (!hasRoom(state)) return false;
@@ -40,23 +44,26 @@ export function receiveCopy(context: HandlingContext, copy: EventCopy, from: Mem
   const askFirst = doubt(state, { key, sentWallMs, isNewOwner });
   const pending = newPending(state, copy, { askFirst, receivedWallMs: state.wallMs });
   holdPending(state, pending);
-  persistPending(out, pending);
-  out.observe({ kind: 'publication-received', ...eventRef(key, publication), from, rank: pending.rank });
+  queueForHandlers(state, pending);
+  state.changedPending.add(pending);
+  out.observe({ kind: 'publication-received', ...pending.ref, from, rank: pending.rank });
   begin(context, pending);
   return true;
 }
 
 /**
  * Accepts the events that this member has published to topics it owns. Each event waits in the outbox until the member
- * has room for another pending event.
+ * has room for another pending event. Returns true if there was one.
  */
-export function receiveOwn(context: HandlingContext): void {
+export function receiveOwn(context: StepContext): boolean {
   const { state, out } = context;
   const { self } = state.options;
-  for (let entry = nextOwn(state); entry !== undefined; entry = nextOwn(state)) {
+  const first = nextOwn(state);
+  for (let entry = first; entry !== undefined; entry = nextOwn(state)) {
     receiveCopy(context, entry, self, state.wallMs - ageMs(state, entry.publishedWallMs));
     acknowledged(state, out, self, [entry.sequence]);
   }
+  return first !== undefined;
 }
 
 /**
@@ -79,18 +86,22 @@ function doubt(
  * ask the other owners first. Also used after a restart, when this member or another owner may already have sent the
  * event.
  */
-export function begin(context: HandlingContext, pending: Pending): void {
-  const { state } = context;
+export function begin(context: StepContext, pending: Pending): void {
+  const { state, out } = context;
+  const { ref, rank } = pending;
   const waitMs = untilTurnMs(state, pending);
-  if (waitMs > 0) return wait(context, pending, waitMs);
-  if (pending.rank === 0 && bringsNoChange(state, pending)) pending.askFirst ??= 'same-level';
-  if (pending.rank === 0 && pending.askFirst === null) return handle(context, pending, 'first-owner');
-  return ask(context, pending);
+  wakePending(state, pending, state.nowMs + (waitMs > 0 ? waitMs : state.view.delayPerMemberMs));
+  if (waitMs > 0) return out.observe({ kind: 'owner-waiting', ...ref, rank, waitMs });
+  if (rank === 0 && staleness(state, pending) === 'no-change') pending.askFirst ??= 'same-level';
+  if (rank > 0 || pending.askFirst !== null) ask(context, pending);
+  else if (!leavesToOthers(state, pending)) takeTurn(context, pending, pending.deliveries, 'first-owner');
+  return undefined;
 }
 
-/** Called when this owner times out waiting for the event's completion or for the other owners' responses. */
-export function pendingDue(context: HandlingContext, key: string): void {
+/** Called when it is time to ask the other owners, or when they have not all responded in time. */
+export function pendingDue(context: StepContext, key: string): void {
   const pending = context.state.pending.get(key);
-  if (pending?.phase === 'asking') settle(context, pending);
-  else if (pending?.phase === 'waiting') ask(context, pending);
+  if (pending === undefined) return;
+  if (pending.asking === null) ask(context, pending);
+  else settle(context, pending, pending.asking);
 }

@@ -1,18 +1,20 @@
 /**
  * Sends queued messages to the other members, in batches and in order, and retries with backoff until they respond.
- * Publications and `ask` requests ("have you handled this event?") are sent immediately. Completions ("I have handled
- * this event") are sent only once they are on disk (rule D21).
+ * A call costs far more than an entry in it, so calls of one kind keep a short gap: the first entry after a quiet time
+ * goes at once, and those that follow share the next call. Completions ("I have handled this event") are sent only once
+ * they are on disk (rule D21).
  */
 import { ageMs } from './age.ts';
 import type { MemberId } from '../base/ids.ts';
-import type { Millis } from '../base/deadline.ts';
+import { never, type Millis } from '../base/deadline.ts';
 import type { MemberStatus } from '../base/observation.ts';
 import type { AlertsOutput } from './alerts-io.ts';
-import type { Completion, PeerRequest, PublicationCopy } from './messages.ts';
+import type { Completion, CompletionsRequest, EventProgress, PeerRequest, PublicationCopy } from './messages.ts';
 import type { Outgoing } from './outgoing.ts';
-import type { AlertsState, Call, Peer, Register } from './state.ts';
-import { askedEvent, registerOfGroup, toWireRegister } from './topics.ts';
-import { toWireCopy } from './wire.ts';
+import { noSends } from './sends.ts';
+import type { AlertsState, Call, Peer, Pending, Register } from './state.ts';
+import { findRegister, registerOf, toWireRegister } from './topics.ts';
+import { toHandlerProgress, toWireCopy } from './wire.ts';
 
 /**
  * Limits for one call: the number of entries and their total size in bytes. An entry that exceeds the size limit is
@@ -20,8 +22,13 @@ import { toWireCopy } from './wire.ts';
  */
 const batchLimit = 200;
 const batchBytes = 1_000_000;
-/** Maximum number of concurrent calls carrying publications. The transport keeps them in order. */
-const callLimit = 8;
+/**
+ * The shortest time between two calls, as a share of `delayPerMemberMs` and as a limit. Members that don't own a topic
+ * only keep its state up to date, so their news can wait longer.
+ */
+const publishGap = { share: 1 / 40, limitMs: 50 };
+const ownerTellGap = { share: 1 / 20, limitMs: 100 };
+const otherTellGap = { share: 1 / 4, limitMs: 1_000 };
 const askCallLimit = 4;
 const askBatchLimit = 1_000;
 /**
@@ -38,8 +45,11 @@ export function newPeer(id: MemberId, nowMs: Millis): Peer {
   return {
     id,
     publications: [],
-    publicationCalls: 0,
+    isPublishing: false,
+    publishedMs: Number.NEGATIVE_INFINITY,
     tells: [],
+    toldMs: Number.NEGATIVE_INFINITY,
+    tellAtMs: never,
     isTelling: false,
     asks: new Set(),
     askCalls: 0,
@@ -59,23 +69,33 @@ export function flushPeers(state: AlertsState, out: Outgoing): void {
   for (const peer of state.peers.values()) {
     while (peer.asks.size > 0 && peer.askCalls < askCallLimit) sendAsk(state, out, peer);
     if (state.nowMs < peer.retryAtMs) continue;
-    while (mayPublish(peer)) sendPublications(state, out, peer);
-    if (peer.tells.length > 0 && !peer.isTelling) sendCompletions(state, out, peer);
+    while (publishAtMs(state, peer) <= state.nowMs) sendPublications(state, out, peer);
+    while (tellAtMs(state, peer) <= state.nowMs) sendCompletions(state, out, peer);
     for (const topic of peer.deletions) sendDeletion(state, out, peer, topic);
   }
 }
 
-/** An unresponsive peer gets only one call at a time, to check whether it is back. */
-function mayPublish({ publications, publicationCalls, silence }: Peer): boolean {
-  return publications.length > 0 && publicationCalls < (silence === null ? callLimit : 1);
+function gapMs({ view }: AlertsState, { share, limitMs }: typeof publishGap): Millis {
+  return Math.min(limitMs, share * view.delayPerMemberMs);
+}
+
+/** Only one call carries publications at a time, so that a failed one is never overtaken. */
+function publishAtMs(state: AlertsState, { publications, isPublishing, publishedMs }: Peer): Millis {
+  if (publications.length === 0 || isPublishing) return never;
+  return state.isStopping || publications.length >= batchLimit ? 0 : publishedMs + gapMs(state, publishGap);
+}
+
+function tellAtMs(state: AlertsState, peer: Peer): Millis {
+  if (peer.tells.length === 0 || peer.isTelling) return never;
+  return state.isStopping || peer.tells.length >= batchLimit ? 0 : peer.tellAtMs;
 }
 
 /** When queued entries can next be sent. Returns `never` if nothing is queued. */
 export function peersDeadlineMs(state: AlertsState): Millis {
-  let next = Number.POSITIVE_INFINITY;
+  let next = never;
   for (const peer of state.peers.values()) {
-    const isWaiting = mayPublish(peer) || (peer.tells.length > 0 && !peer.isTelling) || peer.deletions.size > 0;
-    if (isWaiting) next = Math.min(next, peer.retryAtMs);
+    const dueMs = peer.deletions.size > 0 ? 0 : Math.min(publishAtMs(state, peer), tellAtMs(state, peer));
+    next = Math.min(next, Math.max(dueMs, peer.retryAtMs));
   }
   return next;
 }
@@ -126,7 +146,8 @@ function sendPublications(state: AlertsState, out: Outgoing, peer: Peer): void {
     oldestMs = Math.max(oldestMs, ageMs(state, entry.publishedWallMs));
   }
   if (copies.length === 0) return;
-  peer.publicationCalls++;
+  peer.isPublishing = true;
+  peer.publishedMs = state.nowMs;
   const message: PeerRequest = { kind: 'publications', sentWallMs: state.wallMs - oldestMs, copies };
   const details: Call = { kind: 'publications', to: peer.id, sequences, halvings: peer.halvings };
   out.now(call(state, details, message, timeoutMs(state, peer, bytes)));
@@ -142,39 +163,54 @@ function timeoutMs(state: AlertsState, { halvings }: Peer, bytes: number): Milli
 
 function sendCompletions(state: AlertsState, out: Outgoing, peer: Peer): void {
   const { entries, bytes } = takeBatch(peer, peer.tells, (key) => {
-    const register = registerOfCompleted(state, state.completed.get(key));
-    return register === null ? 0 : register.message.length + register.details.length;
+    const texts = state.pending.get(key)?.publication ?? registerOfCompleted(state, state.completed.get(key));
+    return texts === null ? 0 : texts.message.length + texts.details.length;
   });
-  const completions = entries.flatMap((key) => {
+  const keys = [...new Set(entries)];
+  const completions: CompletionsRequest['completions'][number][] = [];
+  const progress: EventProgress[] = [];
+  for (const key of keys) {
     const completion = state.completed.get(key);
-    if (completion === undefined) return [];
-    const register = registerOfCompleted(state, completion);
-    const { topic, event } = completion;
-    return [{ ...completion, register: register === null ? null : toWireRegister(topic, event, register) }];
-  });
-  if (completions.length === 0) return;
-  const keys = completions.map(({ key }) => key);
+    const pending = state.pending.get(key);
+    if (completion !== undefined) {
+      const register = registerOfCompleted(state, completion);
+      const { topic, event } = completion;
+      completions.push({ ...completion, register: register === null ? null : toWireRegister(topic, event, register) });
+    } else if (pending !== undefined) progress.push(progressOf(state, pending, peer));
+  }
+  if (peer.tells.length === 0) peer.tellAtMs = never;
+  if (completions.length + progress.length === 0) return;
   peer.isTelling = true;
+  peer.toldMs = state.nowMs;
   const details: Call = { kind: 'completions', to: peer.id, keys, halvings: peer.halvings };
-  out.afterDisk(call(state, details, { kind: 'completions', completions }, timeoutMs(state, peer, bytes)));
+  out.flush();
+  out.afterDisk(call(state, details, { kind: 'completions', completions, progress }, timeoutMs(state, peer, bytes)));
 }
 
-/** The stored state of an event that has been handled. Null if a later event has overwritten it. */
+function progressOf({ options }: AlertsState, pending: Pending, peer: Peer): EventProgress {
+  const { key, publication, group, deliveries, union, receivedWallMs } = pending;
+  if (union.has(peer.id)) return { key, handlers: deliveries.map(toHandlerProgress), seen: null };
+  const register = registerOf(publication, {
+    ...{ member: options.self, key, previousLevel: 'OK', updatedWallMs: receivedWallMs, group },
+    ...{ confirmedMs: null, sends: noSends, ownSend: null },
+  });
+  return { key, handlers: [], seen: toWireRegister(publication.topic, publication.event, register) };
+}
+
+/** The stored state of an event that has been handled. Null if a later event has changed the level. */
 function registerOfCompleted(state: AlertsState, completion: Completion | undefined): Register | null {
-  const topic = completion === undefined ? undefined : state.topics.get(completion.topic);
-  if (topic === undefined || completion === undefined) return null;
-  const register = registerOfGroup(topic, completion.event, completion.group ?? '');
-  return register?.key === completion.key ? register : null;
+  if (completion === undefined) return null;
+  const register = findRegister(state, completion.topic, completion.event, completion.group ?? null);
+  return register?.level === completion.level ? register : null;
 }
 
 function sendAsk(state: AlertsState, out: Outgoing, peer: Peer): void {
   const keys = [...peer.asks].slice(0, askBatchLimit);
   for (const key of keys) peer.asks.delete(key);
-  // For `stateChangesOnly` events, also ask the peer for the event's previous level. This member needs it to tell
-  // whether the level has changed, and may not know it (rule D16).
   const events = keys.flatMap((key) => {
-    const publication = state.pending.get(key)?.publication;
-    return publication?.stateChangesOnly === true ? [askedEvent(publication)] : [];
+    const pending = state.pending.get(key);
+    if (pending === undefined) return [];
+    return [{ topic: pending.publication.topic, event: pending.publication.event, group: pending.group }];
   });
   peer.askCalls++;
   out.now(call(state, { kind: 'ask', to: peer.id, keys }, { kind: 'ask', keys, events }, callTimeoutMs(state)));
@@ -188,8 +224,10 @@ function sendDeletion(state: AlertsState, out: Outgoing, peer: Peer, topic: stri
   out.afterDisk(call(state, { kind: 'deletion', to: peer.id, topic }, message, callTimeoutMs(state)));
 }
 
-export function tell(peer: Peer, key: string): void {
+/** Queues the news about an event: its completion or, if it is still pending when the call is made, its progress. */
+export function tell(state: AlertsState, peer: Peer, key: string, isOwner: boolean): void {
   peer.tells.push(key);
+  peer.tellAtMs = Math.min(peer.tellAtMs, peer.toldMs + gapMs(state, isOwner ? ownerTellGap : otherTellGap));
   if (peer.tells.length > tellLimit) peer.tells.shift();
 }
 
@@ -200,6 +238,12 @@ export function peerAnswered(peer: Peer, answered: Call): void {
   peer.retryAtMs = Number.NEGATIVE_INFINITY;
   if (answered.kind === 'publications' || answered.kind === 'completions')
     peer.halvings = Math.max(0, peer.halvings - 1);
+}
+
+/** Ends the backoff for a peer that is evidently running. */
+export function resume({ peers, nowMs }: AlertsState, id: MemberId): void {
+  const peer = peers.get(id);
+  if (peer !== undefined) peer.retryAtMs = Math.min(peer.retryAtMs, nowMs);
 }
 
 /** Records that a call timed out. */
@@ -244,12 +288,11 @@ export function isGone(status: MemberStatus | undefined): boolean {
  * it had not heard from any peer for `delayPerMemberMs`. In that case its view of the others is stale.
  */
 export function hear(state: AlertsState, peer: Peer): boolean {
-  const peers = [...state.peers.values()];
   const wasCutOff =
     state.nowMs - state.heardMs >= state.view.delayPerMemberMs &&
-    peers.every(({ silence, goneMs }) => silence !== null || goneMs !== null);
+    [...state.peers.values()].every(({ silence, goneMs }) => silence !== null || goneMs !== null);
   state.heardMs = state.nowMs;
-  for (const back of wasCutOff ? peers : peer.goneMs === null ? [] : [peer]) {
+  for (const back of wasCutOff ? state.peers.values() : peer.goneMs === null ? [] : [peer]) {
     back.goneMs = null;
     back.silence = null;
     back.backoffMs = firstBackoffMs;
@@ -269,6 +312,7 @@ export function peerFailed(state: AlertsState, peer: Peer, failed: Call, isRejec
   if (failed.kind !== 'publications' && failed.kind !== 'completions') return;
   // If several concurrent calls fail, count them as one failure.
   if (failed.halvings === peer.halvings) peer.halvings = Math.min(mostHalvings, peer.halvings + 1);
+  if (failed.kind === 'completions') peer.tellAtMs = state.nowMs;
   if (failed.kind === 'publications') {
     const isAlone = isRejected && failed.sequences.length === 1;
     if (isAlone) peer.publications.push(...failed.sequences);

@@ -1,15 +1,19 @@
 /**
- * Pending events. A topic's owner keeps each event in memory and on disk until it knows that some owner has handled the
- * event.
+ * Pending events. A topic's owner keeps each event in memory and on disk until it knows that the event is complete for
+ * every handler. The pending events with one ID form a lane, sorted by their time.
  */
-import type { Millis } from '../base/deadline.ts';
-import { joinKey } from './event-key.ts';
+import { never, type Millis } from '../base/deadline.ts';
+import type { MemberId } from '../base/ids.ts';
+import { unqueue } from './delivery/finishing.ts';
+import { eventRef } from './event-key.ts';
+import type { StoredPending } from './message-reader.ts';
 import type { Outgoing } from './outgoing.ts';
 import { currentOwners } from './publishing.ts';
+import { joinSends, noSends, sendOf } from './sends.ts';
 import { publicationBytes } from './size.ts';
 import type { AlertsState, AskReason, EventCopy, Pending } from './state.ts';
-import { askedEvent } from './topics.ts';
-import { toWireCopy } from './wire.ts';
+import { ensureTopic, groupOf } from './topics.ts';
+import { toHandlerProgress, toWireCopy } from './wire.ts';
 
 /**
  * Creates the pending entry for a received copy of an event. Each copy lists the topic's owners, and `union` collects
@@ -18,7 +22,7 @@ import { toWireCopy } from './wire.ts';
 export function newPending(
   state: AlertsState,
   copy: EventCopy,
-  facts: { readonly askFirst: AskReason | null; readonly receivedWallMs: number; readonly union?: Pending['union'] },
+  facts: { readonly askFirst: AskReason | null; readonly receivedWallMs: number; readonly union?: readonly MemberId[] },
 ): Pending {
   const self = state.options.self;
   const union = new Set([...copy.owners, ...(facts.union ?? [])]);
@@ -31,71 +35,97 @@ export function newPending(
     trail: copy.trail,
     owners: copy.owners,
     ownersVersion: copy.ownersVersion,
+    ref: eventRef(copy.key, copy.publication),
+    group: groupOf(copy.publication),
     union,
     rank: listed >= 0 ? listed : [...union].indexOf(self),
     bytes: publicationBytes(copy.publication),
     receivedMs: state.nowMs,
     receivedWallMs: facts.receivedWallMs,
-    phase: 'waiting',
+    deliveries: [],
+    storedProgress: [],
     askFirst: facts.askFirst,
-    asked: new Set(),
-    mustYield: false,
-    hasYielded: false,
-    askUntilMs: 0,
-    unanswered: new Set(),
+    asking: null,
+    askCount: 0,
+    askedMs: never,
+    unanswered: null,
     told: null,
+    hasHadTurn: false,
     cause: 'first-owner',
-    attemptsLeft: 0,
-    hasStarted: false,
-    round: 0,
+    confirmedMs: null,
+    isBackdated: false,
+    wasSentLate: false,
+    isAnnounced: false,
+    isCounted: false,
+    completion: null,
   };
 }
 
 export function holdPending(state: AlertsState, pending: Pending): void {
+  const { topic, event, timeNs, stateChangesOnly } = pending.publication;
   state.pending.set(pending.key, pending);
   state.pendingBytes += pending.bytes;
-  if (!pending.publication.stateChangesOnly) return;
-  const row = changeRow(pending);
-  const changes = state.pendingChanges.get(row);
-  if (changes === undefined) state.pendingChanges.set(row, new Set([pending]));
-  else changes.add(pending);
+  let lanes = state.lanes.get(topic);
+  if (lanes === undefined) state.lanes.set(topic, (lanes = new Map()));
+  let lane = lanes.get(event);
+  if (lane === undefined) lanes.set(event, (lane = []));
+  const newestNs = lane.at(-1)?.publication.timeNs ?? timeNs;
+  const completeNs = ensureTopic(state, topic).events.get(event)?.timeNs ?? timeNs;
+  pending.isBackdated = !stateChangesOnly && pending.askFirst === null && (newestNs > timeNs || completeNs > timeNs);
+  lane.splice(lane.findLastIndex(({ publication }) => publication.timeNs <= timeNs) + 1, 0, pending);
 }
 
 export function removePending(state: AlertsState, out: Outgoing, pending: Pending): void {
-  if (state.pending.delete(pending.key)) state.pendingBytes -= pending.bytes;
-  const row = changeRow(pending);
-  const changes = state.pendingChanges.get(row);
-  if (changes?.delete(pending) === true && changes.size === 0) state.pendingChanges.delete(row);
-  state.timers.clear(timerOf(pending));
+  const { topic, event } = pending.publication;
+  if (!state.pending.delete(pending.key)) return;
+  state.pendingBytes -= pending.bytes;
+  for (const delivery of pending.deliveries) unqueue(state, delivery, null);
+  const lanes = state.lanes.get(topic);
+  const lane = lanes?.get(event) ?? [];
+  lane.splice(lane.indexOf(pending), 1);
+  if (lane.length === 0) lanes?.delete(event);
+  if (lanes?.size === 0) state.lanes.delete(topic);
+  state.timers.clear(pending.key);
+  state.changedPending.delete(pending);
   out.write('alert-pending', pending.key, null);
 }
 
-function changeRow({ publication }: Pending): string {
-  const { topic, event, group } = askedEvent(publication);
-  return joinKey([topic, event, group]);
+/** The pending events with this topic and ID, oldest first. */
+export function laneOf(state: AlertsState, { topic, event }: { topic: string; event: string }): readonly Pending[] {
+  return state.lanes.get(topic)?.get(event) ?? [];
 }
 
-/**
- * Whether this member is still processing an event with the same ID and group, a different level, and a timestamp
- * between `sinceNs` and this event's.
- */
-export function hasPendingBefore(state: AlertsState, pending: Pending, sinceNs: bigint): boolean {
-  const { level, timeNs } = pending.publication;
-  for (const { publication: other } of state.pendingChanges.get(changeRow(pending)) ?? [])
-    if (other.level !== level && other.timeNs > sinceNs && other.timeNs < timeNs) return true;
-  return false;
+/** The last of the wanted events that come before this one in its lane. */
+export function pendingBefore(
+  state: AlertsState,
+  pending: Pending,
+  isWanted: (earlier: Pending) => boolean,
+): Pending | undefined {
+  const lane = laneOf(state, pending.publication);
+  for (let at = lane[0] === pending ? -1 : lane.lastIndexOf(pending) - 1; at >= 0; at--) {
+    const earlier = lane[at];
+    if (earlier !== undefined && isWanted(earlier)) return earlier;
+  }
+  return undefined;
 }
 
 /** Sets the event's timeout: `pendingDue` (in owning.ts) will be called at `atMs`. */
-export function wakePending(state: AlertsState, pending: Pending, atMs: Millis): void {
-  state.timers.set(timerOf(pending), atMs, { kind: 'pending', key: pending.key });
+export function wakePending(state: AlertsState, { key }: Pending, atMs: Millis): void {
+  state.timers.set(key, atMs, { kind: 'pending', key });
 }
 
-export function timerOf({ key }: Pick<Pending, 'key'>): string {
-  return `pending ${key}`;
-}
-
-export function persistPending(out: Outgoing, pending: Pending): void {
-  const { key, union, receivedWallMs } = pending;
-  out.write('alert-pending', key, { ...toWireCopy(pending), receivedWallMs, union: [...union] });
+/** Writes the rows of the pending events that this step has changed. */
+export function persistPending({ options, changedPending }: AlertsState, out: Outgoing): void {
+  for (const pending of changedPending) {
+    const { key, union, receivedWallMs, deliveries } = pending;
+    const handlers = deliveries.flatMap((delivery) => {
+      const { status, refusedBy, isStoredAsSent } = delivery;
+      const sends = isStoredAsSent ? joinSends(delivery.sends, sendOf(options.self, delivery)) : delivery.sends;
+      const hasNews = status === 'finished' || refusedBy.length > 0 || sends !== noSends;
+      return hasNews ? [Object.assign(toHandlerProgress(delivery), { sends })] : [];
+    });
+    const row: StoredPending = Object.assign(toWireCopy(pending), { receivedWallMs, union: [...union], handlers });
+    out.write('alert-pending', key, row);
+  }
+  changedPending.clear();
 }

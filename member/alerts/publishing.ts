@@ -8,7 +8,7 @@ import { eventFacts, eventKey, eventRef } from './event-key.ts';
 import type { MemberId } from '../base/ids.ts';
 import type { Outgoing } from './outgoing.ts';
 import type { Publication } from './publication.ts';
-import type { AlertsState, EventCopy, OutboxEntry, Trail } from './state.ts';
+import type { AlertsState, EventCopy, OutboxEntry, Pending, Trail } from './state.ts';
 import { publicationBytes } from './size.ts';
 import { toWireCopy } from './wire.ts';
 
@@ -49,24 +49,47 @@ export function publishShared(
   // because events with the same ID must stay in order.
   const takesItNow = owners.includes(self) && state.ownPublications.length === 0 && hasRoom(state);
   const targets = takesItNow ? owners.filter((id) => id !== self) : owners;
-  if (targets.length > 0) {
-    const entry: OutboxEntry = {
-      sequence: state.nextSequence++,
-      key,
-      trail,
-      publication,
-      owners,
-      ownersVersion,
-      unacknowledged: new Set(targets),
-      publishedWallMs: state.wallMs,
-      bytes: publicationBytes(publication),
-    };
-    holdEntry(state, entry);
-    persistEntry(out, entry);
-    for (const id of targets) queueFor(state, id, entry.sequence);
-    dropOldest(state, out);
-  }
-  return takesItNow ? { key, trail, publication, owners, ownersVersion } : null;
+  const copy = { key, trail, publication, owners, ownersVersion };
+  // A member that is slower than the others publishes events that are complete already.
+  if (targets.length > 0 && !state.completed.has(key)) addEntry(state, out, copy, targets, state.wallMs);
+  return takesItNow ? copy : null;
+}
+
+/** Sends a pending event to owners that lack it: new ones, or those that were down for too long. */
+export function shareCopy(state: AlertsState, out: Outgoing, pending: Pending, owners: readonly MemberId[]): void {
+  const targets = owners.filter((id) => state.outboxKeys.get(pending.key)?.unacknowledged.has(id) !== true);
+  // The copy must look stale, so that its receivers ask before they send it (rule D19).
+  if (targets.length > 0) addEntry(state, out, pending, targets, state.wallMs - 2 * state.view.delayPerMemberMs);
+}
+
+function addEntry(
+  state: AlertsState,
+  out: Outgoing,
+  { key, trail, publication, owners, ownersVersion }: EventCopy,
+  targets: readonly MemberId[],
+  publishedWallMs: number,
+): void {
+  const entry: OutboxEntry = {
+    sequence: state.nextSequence++,
+    key,
+    trail,
+    publication,
+    owners,
+    ownersVersion,
+    unacknowledged: new Set(targets),
+    publishedWallMs,
+    bytes: publicationBytes(publication),
+  };
+  holdEntry(state, entry);
+  persistEntry(out, entry);
+  for (const id of targets) queueFor(state, id, entry.sequence);
+  dropOldest(state, out);
+}
+
+/** Called when an event is complete. Its owners hear of that anyway, so they no longer need a copy. */
+export function forgetPublished(state: AlertsState, out: Outgoing, key: string): void {
+  const entry = state.outboxKeys.get(key);
+  if (entry !== undefined) dropEntry(state, out, entry);
 }
 
 function queueFor(state: AlertsState, owner: MemberId, sequence: number): void {
@@ -109,26 +132,26 @@ function boundOrdinals({ ordinals, options }: AlertsState): void {
   }
 }
 
-export function outboxRowKey(sequence: number): string {
+export function sequenceRowKey(sequence: number): string {
   return String(sequence).padStart(16, '0');
 }
 
 function persistEntry(out: Outgoing, entry: OutboxEntry): void {
-  out.write('alert-outbox', outboxRowKey(entry.sequence), {
-    ...toWireCopy(entry),
-    publishedWallMs: entry.publishedWallMs,
-    targets: [...entry.unacknowledged],
-  });
+  const { sequence, publishedWallMs, unacknowledged } = entry;
+  const row = Object.assign(toWireCopy(entry), { publishedWallMs, targets: [...unacknowledged] });
+  out.write('alert-outbox', sequenceRowKey(sequence), row);
 }
 
 export function holdEntry(state: AlertsState, entry: OutboxEntry): void {
   state.outbox.set(entry.sequence, entry);
+  state.outboxKeys.set(entry.key, entry);
   state.outboxBytes += entry.bytes;
 }
 
 function dropEntry(state: AlertsState, out: Outgoing, entry: OutboxEntry): void {
   if (state.outbox.delete(entry.sequence)) state.outboxBytes -= entry.bytes;
-  out.write('alert-outbox', outboxRowKey(entry.sequence), null);
+  if (state.outboxKeys.get(entry.key) === entry) state.outboxKeys.delete(entry.key);
+  out.write('alert-outbox', sequenceRowKey(entry.sequence), null);
 }
 
 /** Drops the oldest entries until the outbox is within its count and size limits (rule D17). */

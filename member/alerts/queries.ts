@@ -3,11 +3,12 @@ import type { MemberStatus } from '../base/observation.ts';
 import { compileGlob } from '../base/glob.ts';
 import { ok, type Result } from '../base/result.ts';
 import type { EventState } from './alerts-io.ts';
+import { allQueues } from './delivery/sending.ts';
 import { levelRank } from './level.ts';
 import { ownersIn, type RankedOwner } from './owners.ts';
-import type { Level } from './publication.ts';
+import { levels, type Level } from './publication.ts';
+import { seenState, undeliveredIds } from './seen.ts';
 import type { AlertsState, OutboxEntry, Pending, Topic } from './state.ts';
-import { topicLevel } from './topics.ts';
 
 export interface TopicSummary {
   readonly id: string;
@@ -21,7 +22,7 @@ export interface TopicSummary {
 /** Undefined if the topic does not exist. */
 export function topic(state: AlertsState, id: string): TopicSummary | undefined {
   const found = state.topics.get(id);
-  return found === undefined ? undefined : summary(found);
+  return found === undefined ? undefined : summary(state, found);
 }
 
 /**
@@ -32,14 +33,21 @@ export function topics(
   state: AlertsState,
   filter: { pattern: string; minLevel: Level },
 ): Result<readonly TopicSummary[], string> {
-  const all = [...state.topics.values()].map(summary).sort((a, b) => (a.id < b.id ? -1 : 1));
+  const all = [...state.topics.values()].map((one) => summary(state, one)).sort((a, b) => (a.id < b.id ? -1 : 1));
   const high = all.filter(({ level }) => levelRank(level) >= levelRank(filter.minLevel));
   const pattern = compileGlob(filter.pattern);
   return pattern.ok ? ok(high.filter(({ id }) => pattern.value(id))) : pattern;
 }
 
-function summary(found: Topic): TopicSummary {
-  return { id: found.id, level: topicLevel(found), collected: found.collected, isInline: found.isInline };
+function summary(state: AlertsState, found: Topic): TopicSummary {
+  const counts = { ...found.levelCounts };
+  for (const event of undeliveredIds(state, found.id)) {
+    const [stored, seen] = [found.events.get(event), seenState(state, found, event)];
+    if (stored !== undefined) counts[stored.level]--;
+    if (seen !== undefined) counts[seen.level]++;
+  }
+  const level = levels.findLast((one) => counts[one] > 0) ?? 'OK';
+  return { id: found.id, level, collected: found.collected, isInline: found.isInline };
 }
 
 /**
@@ -53,19 +61,22 @@ export function topicEvents(
 ): readonly (EventState & { readonly id: string })[] | undefined {
   const found = state.topics.get(id);
   if (found === undefined) return undefined;
-  return [...found.events]
-    .filter(([, { level }]) => levelRank(level) >= levelRank(minLevel))
-    .map(([event, register]) => ({ id: event, ...stateOf(register) }))
+  return [...new Set([...found.events.keys(), ...undeliveredIds(state, id)])]
+    .flatMap((event) => {
+      const seen = seenState(state, found, event);
+      return seen === undefined || levelRank(seen.level) < levelRank(minLevel) ? [] : [{ id: event, ...stateOf(seen) }];
+    })
     .sort((a, b) => levelRank(b.level) - levelRank(a.level) || (a.id < b.id ? -1 : 1));
 }
 
 /**
- * Returns the stored state of the event with this ID in the topic. When an alert node first sees a group of points, it
+ * Returns the newest state of the event with this ID in the topic. When an alert node first sees a group of points, it
  * uses this to restore the group's alert level.
  */
 export function eventState(state: AlertsState, topicId: string, event: string): EventState | undefined {
-  const register = state.topics.get(topicId)?.events.get(event);
-  return register === undefined ? undefined : stateOf(register);
+  const found = state.topics.get(topicId);
+  const seen = found === undefined ? undefined : seenState(state, found, event);
+  return seen === undefined ? undefined : stateOf(seen);
 }
 
 function stateOf({ level, timeNs, durationNs, message, details }: EventState): EventState {
@@ -87,7 +98,7 @@ export function topicOwners(state: AlertsState, topicId: string): readonly Owner
 /** How many events in a topic this member has received as an owner and not completed yet. */
 export function pendingCount(state: AlertsState, topicId: string): number {
   let count = 0;
-  for (const { publication } of state.pending.values()) if (publication.topic === topicId) count++;
+  for (const lane of state.lanes.get(topicId)?.values() ?? []) count += lane.length;
   return count;
 }
 
@@ -106,11 +117,13 @@ export interface Waiting {
   readonly oldestMs: number;
 }
 
-export function waiting({ pending, outbox, handlers, nowMs }: AlertsState): Waiting {
+export function waiting(state: AlertsState): Waiting {
+  const { pending, outbox, nowMs } = state;
   let oldestMs = 0;
   for (const { receivedMs } of pending.values()) oldestMs = Math.max(oldestMs, nowMs - receivedMs);
   let queued = 0;
-  for (const runtimes of handlers.values()) for (const { queue } of runtimes) queued += queue.length;
+  for (const { lines } of allQueues(state))
+    for (const { deliveries } of lines.values()) for (const { status } of deliveries) if (status === 'queued') queued++;
   return { owned: pending.size, unsent: outbox.size, queued, oldestMs };
 }
 
@@ -128,8 +141,9 @@ export interface Backlog {
 export function backlog(state: AlertsState): Backlog {
   const alive = new Set(state.view.members.filter(({ status }) => status === 'alive').map(({ id }) => id));
   // If a live owner is ranked ahead of this member, that owner will send the event.
-  const isOurs = ({ phase, owners, rank }: Pending): boolean =>
-    phase === 'handling' || !owners.slice(0, rank).some((id) => alive.has(id));
+  const isOurs = ({ deliveries, owners, rank }: Pending): boolean =>
+    deliveries.some(({ status }) => status === 'queued' || status === 'running') ||
+    !owners.slice(0, rank).some((id) => alive.has(id));
   const isUnheard = ({ owners, unacknowledged }: OutboxEntry): boolean =>
     !owners.includes(state.options.self) && owners.every((id) => unacknowledged.has(id));
   let undelivered = 0;

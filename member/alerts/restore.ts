@@ -10,18 +10,20 @@ import {
   isStoredCompletion,
   isStoredCopy,
   isStoredDeletion,
+  isStoredPending,
   isStoredRegister,
-  isStoredRetry,
+  type StoredPending,
 } from './message-reader.ts';
 import type { PublicationCopy } from './messages.ts';
-import { completedLimit, hashCompletion } from './completing.ts';
+import { completedLimit, hashCompletion } from './completed-events.ts';
 import { holdPending, newPending } from './pending.ts';
 import { holdEntry } from './publishing.ts';
+import { noteAnnounced } from './seen.ts';
 import { publicationBytes, registerBytes } from './size.ts';
-import type { AlertsState, OutboxEntry, Register, Retry } from './state.ts';
+import type { AlertsState, OutboxEntry, Register } from './state.ts';
 import { ensureTopic, fromWireRegister, placeRegister } from './topics.ts';
 import { eventKey } from './event-key.ts';
-import { fromWireCopy, fromWirePublication } from './wire.ts';
+import { fromWireCopy } from './wire.ts';
 
 export function restoreTables(state: AlertsState, tables: RestoredTables): void {
   state.leaps = [...rows(tables, 'alert-leaps', areStoredLeaps)].flat();
@@ -46,8 +48,12 @@ export function restoreTables(state: AlertsState, tables: RestoredTables): void 
     hashCompletion(state, row, 1);
   }
   for (const [key, value] of tables['alert-outbox'] ?? []) restoreOutbox(state, Number(key), value);
-  for (const [, value] of tables['alert-pending'] ?? []) restorePending(state, value);
-  for (const [id, value] of tables['alert-retries'] ?? []) restoreRetry(state, id, value);
+  // Events with the same time keep the order in which they arrived.
+  const pending = [...rows(tables, 'alert-pending', isStoredPending)];
+  for (const row of pending.sort((a, b) => (a.receivedWallMs ?? 0) - (b.receivedWallMs ?? 0)))
+    restorePending(state, row);
+  for (const row of rows(tables, 'alert-announced', isStoredRegister)) noteAnnounced(state, null, row);
+  for (const [key, row] of tables['alert-retries'] ?? []) state.oldRetries.set(key, row);
 }
 
 function* rows<Row>(
@@ -86,26 +92,11 @@ function memberIds(value: unknown): readonly MemberId[] {
   return list.filter((id): id is string => typeof id === 'string').map(memberId);
 }
 
-function restorePending(state: AlertsState, value: unknown): void {
-  if (!isStoredCopy(value)) return;
-  const copy: PublicationCopy & { union?: unknown; receivedWallMs?: unknown } = value;
-  if (state.completed.has(copy.key)) return;
-  const receivedWallMs = typeof copy.receivedWallMs === 'number' ? copy.receivedWallMs : state.wallMs;
+function restorePending(state: AlertsState, row: StoredPending): void {
+  if (state.completed.has(row.key)) return;
+  const { receivedWallMs = state.wallMs, union = [], handlers = [] } = row;
   // The event may already have been handled before the restart, by this member or another one.
-  const facts = { askFirst: 'not-synced' as const, receivedWallMs, union: new Set(memberIds(copy.union)) };
-  holdPending(state, newPending(state, fromWireCopy(copy), facts));
-}
-
-function restoreRetry(state: AlertsState, id: string, value: unknown): void {
-  if (!isStoredRetry(value)) return;
-  const { publication, handler, previousLevel, untilWallMs, tries } = value;
-  const retry: Retry = {
-    id,
-    publication: fromWirePublication(publication),
-    previousLevel,
-    handler,
-    untilWallMs,
-    tries,
-  };
-  state.timers.set(`retry ${id}`, state.nowMs, { kind: 'retry', retry });
+  const pending = newPending(state, fromWireCopy(row), { askFirst: 'not-synced', receivedWallMs, union });
+  pending.storedProgress = handlers;
+  holdPending(state, pending);
 }

@@ -1,10 +1,12 @@
-import type { Millis } from '../base/deadline.ts';
+import { never, type Millis } from '../base/deadline.ts';
 import type { MemberId } from '../base/ids.ts';
-import type { AlertEvent, HandlerSpec, PreparedHandler } from './event.ts';
+import type { JsonValue } from '../base/store.ts';
+import type { Delivery, HandlerQueue, Line } from './delivery/delivery.ts';
+import type { HandlerSpec } from './event.ts';
 import type { Leap } from './age.ts';
 import type { AlertsOptions, EventState, MembersView } from './alerts-io.ts';
 import type { EventRef, HandlingCause } from '../base/observation.ts';
-import type { Completion, SyncPosition } from './messages.ts';
+import type { Completion, HandlerProgress, OwnSend, Sends, SyncPosition } from './messages.ts';
 import type { Level, Publication } from './publication.ts';
 import { Timers } from './timers.ts';
 
@@ -16,7 +18,8 @@ export interface AlertsState {
   wallMs: number;
   /** Periods that the wall clock skipped because it was set forward while this member was running. */
   leaps: readonly Leap[];
-  readonly timers: Timers<TimerTask>;
+  /** The timers of pending events are named by the event's key, and those of handlers by their queue. */
+  readonly timers: Timers<TimerTask, string | HandlerQueue>;
 
   /** The owners of each topic, cached until the members change. */
   readonly owners: Map<string, readonly MemberId[]>;
@@ -30,7 +33,22 @@ export interface AlertsState {
   newStatesBytes: number;
   hasForgottenStates: boolean;
   readonly deletions: Map<string, number>;
-  readonly handlers: Map<string, HandlerRuntime[]>;
+  /** For each topic that this member doesn't own, the events that the owners have not been able to deliver yet. */
+  readonly announced: Map<string, Map<string, Register>>;
+  /** The handlers that get new events, by topic. */
+  readonly handlers: Map<string, readonly HandlerQueue[]>;
+  /** The queues of handlers that have stopped and still have events, by `handlerName`. */
+  readonly drainingQueues: Map<string, HandlerQueue>;
+  /** What `runQueues` must look at before the step ends. */
+  readonly changedLines: Set<Line>;
+  readonly changedQueues: Set<HandlerQueue>;
+  /** The pending events whose row must be written before the step ends. */
+  readonly changedPending: Set<Pending>;
+  nextDelivery: number;
+  /** The size of the queued events that only this member has. */
+  queuedBytes: number;
+  /** Rows of the `alert-retries` table whose handler has not started yet. */
+  readonly oldRetries: Map<string, JsonValue>;
   /**
    * Handlers whose topic was deleted while this member was not in a cluster. As in Kapacitor 1.5.4, they are still
    * listed but get no events until they are replaced.
@@ -38,6 +56,8 @@ export interface AlertsState {
   readonly deaf: Set<HandlerSpec>;
 
   readonly outbox: Map<number, OutboxEntry>;
+  /** The outbox entries by their event's key. */
+  readonly outboxKeys: Map<string, OutboxEntry>;
   outboxBytes: number;
   /**
    * Outbox entries whose recipient is this member itself, because it owns their topic. They wait here until there is
@@ -51,11 +71,8 @@ export interface AlertsState {
    */
   readonly ordinals: Map<string, { count: number; atMs: Millis }>;
   readonly pending: Map<string, Pending>;
-  /**
-   * Pending events from `stateChangesOnly` nodes, by event ID and group. The stored state (`Register`) doesn't reflect
-   * them yet, because it is updated only after this member has finished with an event.
-   */
-  readonly pendingChanges: Map<string, Set<Pending>>;
+  /** The pending events by topic and event ID, sorted by their time. */
+  readonly lanes: Map<string, Map<string, Pending[]>>;
   pendingBytes: number;
   /**
    * Events that another member asked about before this member had received them, each with the time of the request. The
@@ -71,11 +88,8 @@ export interface AlertsState {
   /** Hashes of the completed events' keys, by topic and minute. Members compare them when they sync. */
   readonly completedHashes: Map<string, Map<number, [number, number, number]>>;
 
-  /**
-   * The handler for each running delivery attempt, by attempt number. The event being delivered is stored on the
-   * handler rather than in this map, because a large `Map` can keep deleted entries in memory for a long time.
-   */
-  readonly attempts: Map<number, HandlerRuntime>;
+  /** The running attempts, by their number. */
+  readonly attempts: Map<number, Delivery>;
   nextAttempt: number;
   readonly peers: Map<MemberId, Peer>;
   readonly calls: Map<number, Call>;
@@ -83,6 +97,7 @@ export interface AlertsState {
 
   /** True if this member is about to stop. Other owners then handle the events that it has not begun to handle. */
   isStopping: boolean;
+  stopSendingAtMs: Millis;
   /**
    * When this member finished its first sync with all other live members after startup. Events published before then
    * may already have been handled by those members (rule D19).
@@ -93,6 +108,8 @@ export interface AlertsState {
    * a buffer, so this member asks the other owners before handling it.
    */
   doubtUntilMs: Millis;
+  /** When this member last noticed that it had stalled. */
+  stalledMs: Millis;
   /**
    * The time at which the next heartbeat should wake this core. Waking much later means that the event loop was
    * blocked.
@@ -120,7 +137,7 @@ export interface Topic {
   hash: string | null;
 }
 
-/** The state of one event ID (rule D23). */
+/** The state of one event ID (rule D23). In a shared topic, it is that of the last complete event (see `seen.ts`). */
 export interface Register extends EventState {
   readonly member: string;
   readonly key: string;
@@ -132,10 +149,12 @@ export interface Register extends EventState {
    */
   readonly group: string | null;
   /**
-   * The last time that this member handled a fresh event (not a late or reprocessed one) with this level. Null if
-   * another member handled the event, or if it was handled before this member last started.
+   * When this member last sent this level. Null if another member sent it, or if it was sent before this member last
+   * started.
    */
   readonly confirmedMs: Millis | null;
+  sends: Sends;
+  ownSend: OwnSend | null;
 }
 
 /**
@@ -150,6 +169,8 @@ export interface Trail {
    * from a task, always `first-owner`.
    */
   readonly cause: HandlingCause;
+  /** Set if the event repeats the current level after a stale attempt. It holds the stale level (rule D31). */
+  readonly corrects?: Level;
 }
 
 /**
@@ -192,80 +213,62 @@ export type AskReason = 'stale-copy' | 'stalled' | 'not-synced' | 'newer-owner' 
  * owners keeps the first copy that it received.
  */
 export interface Pending extends EventCopy {
-  /** The owners listed in any copy of the event, and this member (rule D20). */
+  readonly ref: EventRef;
+  /** The event's measurement and group, as one string. */
+  readonly group: string;
+  /** The owners listed in any copy of the event, those added since, and this member (rule D20). */
   readonly union: Set<MemberId>;
   readonly rank: number;
   readonly bytes: number;
   readonly receivedMs: Millis;
   readonly receivedWallMs: number;
-  phase: 'waiting' | 'asking' | 'handling';
+  /** One for each handler of the topic, including those that have finished. */
+  readonly deliveries: Delivery[];
+  /** What was known about the deliveries before a restart. It is applied when their handlers start. */
+  storedProgress: readonly HandlerProgress[];
   /** Why this member must ask all other owners before it handles the event. Null if there is no need to ask first. */
   askFirst: AskReason | null;
-  readonly asked: Set<MemberId>;
+  /** The question that is under way. */
+  asking: AskRound | null;
+  askCount: number;
+  /** When this member first asked about the event. */
+  askedMs: Millis;
   /**
-   * True if another owner is already handling the event, or should go first. This member then waits another
-   * `delayPerMemberMs`.
+   * Owners that did not respond to the last question, or null if there was none. Any of them may already have delivered
+   * a different level for this event ID.
    */
-  mustYield: boolean;
-  hasYielded: boolean;
-  askUntilMs: Millis;
-  /**
-   * Owners that could not be asked or did not respond. Any of them may already have delivered a different level for
-   * this event ID.
-   */
-  readonly unanswered: Set<MemberId>;
-  /**
-   * The newest state that the other owners reported for this event ID and group. Null if they were not asked or
-   * reported none.
-   */
+  unanswered: readonly MemberId[] | null;
+  /** The newest state that the other owners have reported for this event ID and group. */
   told: Register | null;
+  hasHadTurn: boolean;
   cause: HandlingCause;
-  /** How many deliveries of this event are still queued or running. */
-  attemptsLeft: number;
-  /** True once any of these deliveries has begun. */
-  hasStarted: boolean;
-  /**
-   * Each entry in a handler's queue records the `round` in which it was queued, and is skipped if that round is over.
-   * So incrementing this withdraws the event from all the queues.
-   */
-  round: number;
+  /** See `Register`. */
+  confirmedMs: Millis | null;
+  /** True if the event is sent in any case, and was fresh when it arrived although a newer one was known. */
+  isBackdated: boolean;
+  /** True if an attempt of this member may have arrived after the handler had got a newer event. */
+  wasSentLate: boolean;
+  /** True once the members that don't own the topic have been told about the event. */
+  isAnnounced: boolean;
+  /** True once the event is included in the topic's `collected` count. */
+  isCounted: boolean;
+  /** Another owner's completion. The event stays pending only until this member's running attempts have ended. */
+  completion: Completion | null;
 }
 
-export interface HandlerRuntime {
-  readonly spec: HandlerSpec;
-  readonly prepared: PreparedHandler;
-  readonly queue: QueuedEvent[];
-  running: { readonly attempt: number; readonly item: QueuedEvent } | null;
-  /** When this handler last began or finished a delivery attempt. */
-  movedMs: Millis;
-  /** Events that an `aggregate` handler has collected in the current interval. They are lost if the member stops. */
-  readonly gathered: Publication[];
-}
-
-export interface QueuedEvent {
-  readonly event: AlertEvent;
-  /**
-   * Identifies the event in observations. It is built once and reused, because every observation about the event needs
-   * it.
-   */
-  readonly ref: EventRef;
-  /**
-   * The event's `Pending` entry, if this member is handling it as one of the topic's owners in a cluster. Otherwise
-   * null.
-   */
-  readonly work: Pending | null;
-  readonly round: number;
-  readonly retry: Retry | null;
-}
-
-/** A failed delivery that is retried until it succeeds or the retry period expires (rule D18). */
-export interface Retry {
-  readonly id: string;
-  readonly publication: Publication;
-  readonly previousLevel: Level;
-  readonly handler: string;
-  readonly untilWallMs: number;
-  tries: number;
+/** One question to the other owners about a pending event, and what their answers have said so far. */
+export interface AskRound {
+  readonly awaited: Set<MemberId>;
+  readonly unanswered: MemberId[];
+  readonly untilMs: Millis;
+  /** The deliveries whose turn another owner has, or may take first. */
+  readonly taken: Set<Delivery>;
+  /** The owners that have tried and given up their turn. */
+  readonly unable: MemberId[];
+  /** True if it is up to another owner to complete the event, in case no handler needs it any more. */
+  isOutranked: boolean;
+  /** True if another owner has an earlier event with the same ID, which has not arrived here. */
+  lacksEarlier: boolean;
 }
 
 /** The call state and outgoing queues for one peer. */
@@ -273,9 +276,14 @@ export interface Peer {
   readonly id: MemberId;
   /** The outbox entries to send, in order. */
   publications: number[];
-  publicationCalls: number;
-  /** Keys of completed events that the peer has not been told about yet. */
+  isPublishing: boolean;
+  /** When the last call with publications was sent. */
+  publishedMs: Millis;
+  /** Keys of the events whose completion or progress the peer has not been told about yet. */
   readonly tells: string[];
+  /** When the last call with completions was sent, and when the next one is due. */
+  toldMs: Millis;
+  tellAtMs: Millis;
   isTelling: boolean;
   readonly asks: Set<string>;
   askCalls: number;
@@ -316,8 +324,8 @@ export type Call = { readonly to: MemberId } & (
 
 export type TimerTask =
   | { readonly kind: 'pending'; readonly key: string }
-  | { readonly kind: 'aggregate'; readonly runtime: HandlerRuntime }
-  | { readonly kind: 'retry'; readonly retry: Retry }
+  | { readonly kind: 'aggregate'; readonly queue: HandlerQueue }
+  | { readonly kind: 'queue'; readonly queue: HandlerQueue }
   | { readonly kind: 'ask-again'; readonly key: string; readonly peer: MemberId }
   | { readonly kind: 'sync'; readonly peer: MemberId | null }
   | { readonly kind: 'prune' };
@@ -353,15 +361,24 @@ export function emptyState(options: AlertsOptions): AlertsState {
     newStatesBytes: 0,
     hasForgottenStates: false,
     deletions: new Map(),
+    announced: new Map(),
     handlers: new Map(),
+    drainingQueues: new Map(),
+    changedLines: new Set(),
+    changedQueues: new Set(),
+    changedPending: new Set(),
+    nextDelivery: 1,
+    queuedBytes: 0,
+    oldRetries: new Map(),
     deaf: new Set(),
     outbox: new Map(),
+    outboxKeys: new Map(),
     outboxBytes: 0,
     ownPublications: [],
     nextSequence: 1,
     ordinals: new Map(),
     pending: new Map(),
-    pendingChanges: new Map(),
+    lanes: new Map(),
     pendingBytes: 0,
     disclaimed: new Map(),
     completed: new Map(),
@@ -373,8 +390,10 @@ export function emptyState(options: AlertsOptions): AlertsState {
     calls: new Map(),
     nextToken: 1,
     isStopping: false,
+    stopSendingAtMs: never,
     syncedWallMs: null,
     doubtUntilMs: Number.NEGATIVE_INFINITY,
+    stalledMs: Number.NEGATIVE_INFINITY,
     expectedByMs: Number.POSITIVE_INFINITY,
     heardMs: Number.NEGATIVE_INFINITY,
   };

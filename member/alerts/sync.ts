@@ -6,7 +6,7 @@
  */
 import { ownersOf } from './owners.ts';
 import { joinKey } from './event-key.ts';
-import type { HandlingContext } from './handling.ts';
+import type { StepContext } from './context.ts';
 import type { MemberId } from '../base/ids.ts';
 import { hex8, textHash } from './murmur3.ts';
 import type {
@@ -18,10 +18,12 @@ import type {
   TopicDigest,
   WireRegister,
 } from './messages.ts';
-import { isCompletedForgotten, receiveCompletion } from './completing.ts';
+import { isCompletedForgotten } from './completed-events.ts';
+import { receiveCompletion } from './completing.ts';
 import { call, isReachable } from './peers.ts';
+import { mergeComplete } from './stale-attempts.ts';
 import type { AlertsState, Peer, Topic } from './state.ts';
-import { forgetEvents, fromWireRegister, mergeRegister, registersHash, registersOf, toWireRegister } from './topics.ts';
+import { forgetEvents, fromWireRegister, registersHash, registersOf, toWireRegister } from './topics.ts';
 
 /** The maximum size of a sync response's entries, measured as JSON. Keeps the whole response below 1 MiB. */
 const answerLimitBytes = 900_000;
@@ -29,13 +31,13 @@ const digestLimitBytes = 200_000;
 const callTimeoutMs = 10_000;
 
 /** Starts fetching missing data from a peer, unless a sync with that peer is already in progress. */
-export function startSync(context: HandlingContext, peer: Peer): void {
+export function startSync(context: StepContext, peer: Peer): void {
   if (peer.sync !== null) return;
   peer.sync = { after: null, upTo: null, resume: null, registers: 0, completions: 0 };
   requestPart(context, peer);
 }
 
-function requestPart({ state, out }: HandlingContext, peer: Peer): void {
+function requestPart({ state, out }: StepContext, peer: Peer): void {
   const round = peer.sync;
   if (round === null) return;
   const topics: TopicDigest[] = [];
@@ -177,13 +179,13 @@ function addRegisters(parts: AnswerParts, topic: Topic): boolean {
 }
 
 /** Merges a peer's sync response, then requests the next part or ends the round. */
-export function syncAnswered(context: HandlingContext, peer: Peer, answer: SyncAnswer): void {
+export function syncAnswered(context: StepContext, peer: Peer, answer: SyncAnswer): void {
   const { state, out } = context;
   const round = peer.sync;
   if (round === null) return;
   for (const deletion of answer.deletions) applyDeletion(context, deletion);
   for (const wire of answer.registers)
-    if (mergeRegister(state, out, wire.topic, wire.event, fromWireRegister(wire))) round.registers++;
+    if (mergeComplete(context, wire.topic, wire.event, fromWireRegister(wire))) round.registers++;
   for (const completion of answer.completions) {
     if (isCompletedForgotten(state, completion.atWallMs) || state.completed.has(completion.key)) continue;
     receiveCompletion(context, completion, null);
@@ -204,7 +206,7 @@ export function syncAnswered(context: HandlingContext, peer: Peer, answer: SyncA
 }
 
 /** Marks this member as up to date once it has synced with all other live, responsive members. */
-export function noteSynced({ state, out }: HandlingContext): void {
+export function noteSynced({ state, out }: StepContext): void {
   if (state.syncedWallMs !== null || !state.view.isInitialized) return;
   const alive = state.view.members.filter(({ id, status }) => id !== state.options.self && status === 'alive');
   const peers = alive.flatMap(({ id }) => state.peers.get(id) ?? []);
@@ -216,7 +218,7 @@ export function noteSynced({ state, out }: HandlingContext): void {
 }
 
 /** Called when a sync request fails. Retries soon if the peer seems alive, and otherwise when it comes back. */
-export function syncFailed({ state }: HandlingContext, peer: Peer): void {
+export function syncFailed({ state }: StepContext, peer: Peer): void {
   peer.sync = null;
   const isAlive = state.view.members.some(({ id, status }) => id === peer.id && status === 'alive');
   if (isAlive)
@@ -230,7 +232,7 @@ export function syncFailed({ state }: HandlingContext, peer: Peer): void {
  * Applies a topic deletion, which may have been made on this member or another one. Does nothing if this deletion, or
  * a later one, is already known (rule D23).
  */
-export function applyDeletion({ state, out }: HandlingContext, { topic, atWallMs }: TopicDeletion): void {
+export function applyDeletion({ state, out }: StepContext, { topic, atWallMs }: TopicDeletion): void {
   if ((state.deletions.get(topic) ?? Number.NEGATIVE_INFINITY) >= atWallMs) return;
   state.deletions.set(topic, atWallMs);
   out.write('alert-deletions', topic.slice(0, 300), { topic, atWallMs });

@@ -1,7 +1,7 @@
 import { never, type Millis } from '../base/deadline.ts';
 
-interface Entry<Task> {
-  readonly id: string;
+interface Entry<Task, Id = unknown> {
+  readonly id: Id;
   readonly atMs: Millis;
   readonly order: number;
   readonly task: Task;
@@ -11,24 +11,39 @@ interface Entry<Task> {
  * Named deadlines, sorted by time and then by the order in which they were set. Reusing a name reschedules its
  * deadline. The old heap entry is skipped when it reaches the top.
  */
-export class Timers<Task> {
-  readonly #heap: Entry<Task>[] = [];
-  readonly #current = new Map<string, Entry<Task>>();
+export class Timers<Task, Id = string> {
+  readonly #heap: Entry<Task, Id>[] = [];
+  readonly #current = new Map<Id, Entry<Task, Id>>();
   #order = 0;
 
-  set(id: string, atMs: Millis, task: Task): void {
-    const entry: Entry<Task> = { id, atMs, order: this.#order++, task };
+  get size(): number {
+    return this.#current.size;
+  }
+
+  set(id: Id, atMs: Millis, task: Task): void {
+    const entry: Entry<Task, Id> = { id, atMs, order: this.#order++, task };
     this.#current.set(id, entry);
     this.#push(entry);
   }
 
-  clear(id: string): void {
+  clear(id: Id): void {
     this.#current.delete(id);
   }
 
   nextMs(): Millis {
     this.#dropStale();
     return this.#heap[0]?.atMs ?? never;
+  }
+
+  /** The payload of the earliest timer, whether or not it is due. */
+  peek(): Task | undefined {
+    this.#dropStale();
+    return this.#heap[0]?.task;
+  }
+
+  /** The payloads of all timers, in no particular order. */
+  tasks(): readonly Task[] {
+    return Array.from(this.#current.values(), ({ task }) => task);
   }
 
   /** Removes the earliest timer that is due and returns its payload (`task`). Returns undefined if none is due. */
@@ -46,7 +61,7 @@ export class Timers<Task> {
       this.#pop();
   }
 
-  #push(entry: Entry<Task>): void {
+  #push(entry: Entry<Task, Id>): void {
     const heap = this.#heap;
     let at = heap.length;
     heap.push(entry);

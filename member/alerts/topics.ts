@@ -2,9 +2,11 @@ import type { EventState } from './alerts-io.ts';
 import { levelRank } from './level.ts';
 import { joinKey } from './event-key.ts';
 import { textHash } from './murmur3.ts';
-import type { AskedEvent, WireRegister } from './messages.ts';
+import type { StoredRegister } from './message-reader.ts';
+import type { WireRegister } from './messages.ts';
 import type { Outgoing } from './outgoing.ts';
-import { levels, type Level, type Publication } from './publication.ts';
+import type { Level, Publication } from './publication.ts';
+import { noSends } from './sends.ts';
 import { registerBytes } from './size.ts';
 import type { AlertsState, Register, Topic } from './state.ts';
 
@@ -21,11 +23,6 @@ export function ensureTopic(state: AlertsState, id: string): Topic {
   const made = newTopic(id, false);
   state.topics.set(id, made);
   return made;
-}
-
-/** The worst level of a topic's events. OK if there are none. */
-export function topicLevel(topic: Topic): Level {
-  return levels.findLast((level) => topic.levelCounts[level] > 0) ?? 'OK';
 }
 
 export function setRegister(topic: Topic, event: string, register: Register): void {
@@ -54,13 +51,19 @@ export function dropOtherGroups(topic: Topic, out: Outgoing | null): void {
   }
 }
 
-/** Compares two event states (registers) by event time, then level, then member (rule D23). Positive if `a` wins. */
+/** Compares two event states (registers) by event time, update, level and member (rule D23). Positive if `a` wins. */
 export function compareRegisters(a: Register, b: Register): number {
   if (a.timeNs !== b.timeNs) return a.timeNs > b.timeNs ? 1 : -1;
+  if (a.updatedWallMs !== b.updatedWallMs) return a.updatedWallMs - b.updatedWallMs;
   if (a.level !== b.level) return levelRank(a.level) - levelRank(b.level);
   if (a.member !== b.member) return a.member > b.member ? 1 : -1;
   const [groupOfA, groupOfB] = [a.group ?? '', b.group ?? ''];
   return groupOfA === groupOfB ? 0 : groupOfA > groupOfB ? 1 : -1;
+}
+
+export function newerOf(a: Register | undefined, b: Register | undefined): Register | undefined {
+  if (a === undefined || b === undefined) return a ?? b;
+  return compareRegisters(a, b) >= 0 ? a : b;
 }
 
 /**
@@ -71,6 +74,17 @@ export function registerOfGroup(topic: Topic, event: string, group: string): Reg
   const newest = topic.events.get(event);
   if (newest === undefined || newest.group === group) return newest;
   return topic.otherGroups.get(rowKey(topic, event, group))?.register;
+}
+
+/** Like `registerOfGroup`, for a topic that may not exist and a group that may be unknown. */
+export function findRegister(
+  state: AlertsState,
+  id: string,
+  event: string,
+  group: string | null,
+): Register | undefined {
+  const topic = state.topics.get(id);
+  return topic === undefined || group === null ? undefined : registerOfGroup(topic, event, group);
 }
 
 /**
@@ -96,9 +110,22 @@ export function mergeRegister(
     if (group === null) continue;
     const row = rowKey(topic, event, group);
     const other = topic.otherGroups.get(row);
-    out.write('alert-registers', row, other === undefined ? null : toWireRegister(topic.id, event, other.register));
+    out.write('alert-registers', row, other === undefined ? null : toStoredRegister(topic.id, event, other.register));
   }
   return true;
+}
+
+/** Saves a change to the `sends` or `ownSend` of a stored event state. */
+export function rewriteRegister(
+  state: AlertsState,
+  out: Outgoing,
+  id: string,
+  event: string,
+  register: Register,
+): void {
+  const topic = ensureTopic(state, id);
+  const row = topic.events.get(event) === register ? rowKey(topic, event) : rowKey(topic, event, register.group ?? '');
+  out.write('alert-registers', row, toStoredRegister(id, event, register));
 }
 
 /**
@@ -146,9 +173,16 @@ export function setLocalState(
   given: EventState,
   previousLevel: Level,
 ): void {
-  const member = state.options.self;
-  const facts = { member, key: '', previousLevel, updatedWallMs: state.wallMs, group: null, confirmedMs: null };
-  const register = registerOf(given, facts);
+  const register = registerOf(given, {
+    member: state.options.self,
+    key: '',
+    previousLevel,
+    updatedWallMs: state.wallMs,
+    group: null,
+    confirmedMs: null,
+    sends: noSends,
+    ownSend: null,
+  });
   setRegister(topic, event, register);
   persistRegister(state, out, topic, event, register);
 }
@@ -156,13 +190,8 @@ export function setLocalState(
 function persistRegister(state: AlertsState, out: Outgoing, topic: Topic, event: string, register: Register): void {
   state.newStatesBytes += registerBytes(event, register);
   if (!state.options.persistTopics && !state.view.isInitialized) return;
-  const row = toWireRegister(topic.id, event, register);
+  const row = toStoredRegister(topic.id, event, register);
   out.write(topic.isInline ? 'alert-inline' : 'alert-registers', rowKey(topic, event), row);
-}
-
-/** Identifies an event (topic, event ID and group) when asking other owners for its last level. */
-export function askedEvent(publication: Publication): AskedEvent {
-  return { topic: publication.topic, event: publication.event, group: groupOf(publication) };
 }
 
 /** Measurement and group as one string. It is part of an event's identity (rule D15). */
@@ -172,8 +201,27 @@ export function groupOf({ name, group }: Publication): string {
 
 export function registerOf(given: EventState, facts: Omit<Register, keyof EventState>): Register {
   const { level, timeNs, durationNs, message, details } = given;
-  const { member, key, previousLevel, updatedWallMs, group, confirmedMs } = facts;
-  return { level, timeNs, durationNs, message, details, member, key, previousLevel, updatedWallMs, group, confirmedMs };
+  const { member, key, previousLevel, updatedWallMs, group, confirmedMs, sends, ownSend } = facts;
+  return {
+    level,
+    timeNs,
+    durationNs,
+    message,
+    details,
+    member,
+    key,
+    previousLevel,
+    updatedWallMs,
+    group,
+    confirmedMs,
+    sends,
+    ownSend,
+  };
+}
+
+function toStoredRegister(topic: string, event: string, register: Register): StoredRegister {
+  const wire = toWireRegister(topic, event, register);
+  return register.ownSend === null ? wire : Object.assign(wire, { ownSend: register.ownSend });
 }
 
 export function toWireRegister(topic: string, event: string, register: Register): WireRegister {
@@ -191,10 +239,11 @@ export function toWireRegister(topic: string, event: string, register: Register)
     previousLevel,
     updatedWallMs,
     group,
+    sends: register.sends,
   };
 }
 
-export function fromWireRegister(wire: WireRegister): Register {
+export function fromWireRegister(wire: StoredRegister): Register {
   const { level, message, details, member, key, previousLevel, updatedWallMs } = wire;
   return {
     level,
@@ -208,6 +257,8 @@ export function fromWireRegister(wire: WireRegister): Register {
     updatedWallMs,
     group: wire.group ?? null,
     confirmedMs: null,
+    sends: wire.sends ?? noSends,
+    ownSend: wire.ownSend ?? null,
   };
 }
 
@@ -242,7 +293,7 @@ export function forgetEvents(state: AlertsState, out: Outgoing, topicId: string,
     if (register.updatedWallMs > upToWallMs) placeRegister(topic, event, register);
   for (const { row, event, register } of registersOf(topic)) {
     if (before.get(row)?.register !== register)
-      out.write('alert-registers', row, toWireRegister(topicId, event, register));
+      out.write('alert-registers', row, toStoredRegister(topicId, event, register));
     before.delete(row);
   }
   for (const row of before.keys()) out.write('alert-registers', row, null);

@@ -1,5 +1,6 @@
 import type { JsonValue } from '../base/store.ts';
-import type { PublicationCopy, WirePublication, WireSeries } from './messages.ts';
+import type { Delivery } from './delivery/delivery.ts';
+import type { HandlerProgress, PublicationCopy, WirePublication, WireSeries } from './messages.ts';
 import type { DataSeries, DataValue, Publication } from './publication.ts';
 import type { EventCopy } from './state.ts';
 
@@ -52,13 +53,27 @@ export function fromWirePublication(wire: WirePublication): Publication {
 }
 
 export function toWireCopy({ key, trail, owners, ownersVersion, publication }: EventCopy): PublicationCopy {
-  const { ordinal, via, cause } = trail;
-  return { key, ordinal, via, cause, owners, ownersVersion, publication: toWirePublication(publication) };
+  const { ordinal, via, cause, corrects = null } = trail;
+  return { key, ordinal, via, cause, corrects, owners, ownersVersion, publication: toWirePublication(publication) };
 }
 
 export function fromWireCopy(wire: PublicationCopy): EventCopy {
-  const { key, ordinal, via, cause, owners, ownersVersion, publication } = wire;
-  return { key, trail: { ordinal, via, cause }, owners, ownersVersion, publication: fromWirePublication(publication) };
+  const { key, ordinal, via, cause, corrects = null, owners, ownersVersion, publication } = wire;
+  const trail = corrects === null ? { ordinal, via, cause } : { ordinal, via, cause, corrects };
+  return { key, trail, owners, ownersVersion, publication: fromWirePublication(publication) };
+}
+
+export function toHandlerProgress({
+  line,
+  status,
+  outcome,
+  claim,
+  timeouts,
+  refusedBy,
+  sends,
+}: Delivery): HandlerProgress {
+  const state = outcome ?? (status === 'queued' || status === 'running' ? 'trying' : 'waiting');
+  return { handler: line.queue.spec.id, state, claim, timeouts, refusedBy, sends };
 }
 
 function toWireSeries(series: DataSeries): WireSeries {

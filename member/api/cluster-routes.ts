@@ -38,7 +38,26 @@ export interface ClusterTopics {
     readonly pending: number;
     readonly handlers: number;
   }[];
+  /** The handlers, inline ones too, that have events waiting or have had a failure. Left out while empty. */
+  readonly backlogs?: readonly HandlerBacklogView[];
 }
+
+export type HandlerBacklogView = {
+  readonly topic: string;
+  readonly handler: string;
+  readonly kind: string;
+  /** The events that the receiver has not accepted yet. Every owner of a topic counts them all. */
+  readonly waiting: number;
+  /** The ID of the event that has waited longest, and for how long. */
+  readonly 'oldest-event': string | null;
+  readonly 'oldest-ms': number;
+  /** True if this member's last attempt for a waiting event has failed. */
+  readonly failing: boolean;
+  readonly 'last-error': string | null;
+  readonly 'last-error-time': string | null;
+  /** How many events this member has given up on since it started. */
+  readonly 'given-up': number;
+};
 
 /** The response to `GET /cluster/traffic`: the gossip traffic sent since the member started. */
 export interface ClusterTraffic {

@@ -124,6 +124,8 @@ export type AlertObservation =
         readonly rank: number;
         readonly waitedMs: number;
         readonly silent: readonly string[];
+        /** The owners that tried first and did not get through to the receiver. Missing if there are none. */
+        readonly unable?: readonly string[];
       })
   /**
    * This member handled an event. `cause` is missing or `first-owner` in the normal case: the first owner (rank 0)
@@ -148,6 +150,15 @@ export type AlertObservation =
         readonly handler: string;
         readonly handlerKind: string;
         readonly durationMs: number;
+        readonly error: string | null;
+        /** After a failure, the time until this member's next attempt. Missing if it will make none. */
+        readonly retryInMs?: number;
+      })
+  /** A handler will not get this event. `error` is the handler's last error. */
+  | ({ readonly kind: 'delivery-dropped' } & EventRef & {
+        readonly handler: string;
+        readonly handlerKind: string;
+        readonly reason: DropReason;
         readonly error: string | null;
       })
   | ({ readonly kind: 'completion-received' } & EventRef & { readonly by: string })
@@ -180,6 +191,22 @@ export type TaskObservation =
  * which an event may be delivered twice (rule D25).
  */
 export type HandlingCause = 'first-owner' | 'delay-ran-out' | 'owner-failed' | 'membership-change';
+
+/** Why a handler gives up on an event (rule D18). */
+export const dropReasons = [
+  /** The receiver has refused the event for good. */
+  'refused',
+  /** The attempts have failed for as long as `handler-retry-for` allows. */
+  'expired',
+  /** The event has waited too long, and a newer one with the same ID is sent instead. */
+  'superseded',
+  /** The receiver is failing, and the event repeats the level of the ones before and after it. */
+  'merged',
+  'queue-full',
+  'handler-deleted',
+] as const;
+
+export type DropReason = (typeof dropReasons)[number];
 
 /** How one member sees another, according to gossip. */
 export type MemberStatus = 'alive' | 'suspect' | 'dead' | 'left';

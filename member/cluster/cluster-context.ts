@@ -64,7 +64,7 @@ export class ClusterContext {
   constructor(options: ClusterOptions, stored: StoredState) {
     this.options = options;
     this.departed = new Map(stored.departed);
-    this.handlers = new HandlerTable(this.clock, stored.handlers);
+    this.handlers = new HandlerTable(this.clock, stored.handlers, options.keptTombstones);
     for (const invitation of stored.invitations) this.invitations.set(invitation.member, invitation);
     this.membership.merge({ members: stored.members, removed: stored.removed });
     this.identity = stored.identity ?? this.#firstIdentity();

@@ -27,6 +27,8 @@ export interface ClusterOptions {
    * ended (invariant 3 in resources/docs/cluster.md).
    */
   readonly fullSyncIntervalMs: Millis;
+  /** How many tombstones of deleted handlers are always kept (rule D12). The simulator lowers it, to reach the limit. */
+  readonly keptTombstones?: number;
   /** A secret that both the adding member and the new member must know (rule D28). Empty means none. */
   readonly joinSecret: string;
   /**

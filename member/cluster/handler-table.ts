@@ -18,15 +18,17 @@ const chunkBytes = 1024 * 1024;
  * The number of recent tombstones that are always kept, because a member restored from a backup may still have the
  * deleted handlers.
  */
-const keptTombstones = 500;
+const usualKeptTombstones = 500;
 
 export class HandlerTable {
   readonly #entries = new Map<string, HandlerEntry>();
   readonly #clock: HybridClock;
+  readonly #keptTombstones: number;
   #digest: string | undefined;
 
-  constructor(clock: HybridClock, stored: readonly HandlerEntry[]) {
+  constructor(clock: HybridClock, stored: readonly HandlerEntry[], keptTombstones = usualKeptTombstones) {
     this.#clock = clock;
+    this.#keptTombstones = keptTombstones;
     for (const entry of stored) {
       clock.observe(entry.stamp);
       this.#entries.set(entry.key, entry);
@@ -92,11 +94,11 @@ export class HandlerTable {
 
   /**
    * Returns a function that tests whether a tombstone is old enough to be dropped once all members have acknowledged
-   * it. The newest `keptTombstones` are always kept.
+   * it. The newest ones are always kept.
    */
   droppable(): (tombstone: { readonly stamp: Stamp }) => boolean {
     const stamps = this.tombstones().map(({ stamp }) => stamp);
-    const oldestKept = stamps.sort((a, b) => compareStamps(b, a))[keptTombstones - 1];
+    const oldestKept = stamps.sort((a, b) => compareStamps(b, a))[this.#keptTombstones - 1];
     return ({ stamp }) => oldestKept !== undefined && compareStamps(stamp, oldestKept) < 0;
   }
 

@@ -15,7 +15,7 @@ export const ownVersionRanges: VersionRanges = {
   // Version 1 of the RPC protocol is not supported, because it did not use TLS.
   rpc: { min: 2, max: 2 },
   metadata: { min: 1, max: 1 },
-  store: { min: 1, max: 1 },
+  store: { min: 1, max: 2 },
 };
 
 export interface VersionMismatch {

@@ -18,7 +18,7 @@ import { clusterRoutes } from '../shell/http/routes/cluster.ts';
 import { configRoutes } from '../shell/http/routes/config.ts';
 import { debugVarsRoutes, type MemberFigures, type Statistic } from '../shell/http/routes/debug-vars.ts';
 import { handlerTestRoutes } from '../shell/http/routes/handler-tests.ts';
-import { healthRoutes } from '../shell/http/routes/health.ts';
+import { healthRoutes, type HealthApi } from '../shell/http/routes/health.ts';
 import { logRoutes } from '../shell/http/routes/logs.ts';
 import { recordingRoutes } from '../shell/http/routes/recordings.ts';
 import { replayRoutes } from '../shell/http/routes/replays.ts';
@@ -71,13 +71,13 @@ import { openAdmission, type Admitting } from '../shell/users/open-admission.ts'
 import { createEnvironments } from '../shell/tasks/environments.ts';
 import { startRecordings, type Recordings } from './recordings.ts';
 import { savedChanges } from './saved-changes.ts';
-import { healthProblems, warningsOf } from './warnings.ts';
+import { healthProblems, publicWarnings, warningsOf } from './warnings.ts';
 import type { RpcService } from '../shell/rpc/rpc-service.ts';
 import { MemoryGuard } from '../shell/memory/memory-guard.ts';
 import { listSetAside } from '../shell/store/set-aside.ts';
 import { createScalingClusters, type ScalingClusters } from '../shell/autoscale/scaling-clusters.ts';
 import { createServiceTests } from '../shell/http/service-tests.ts';
-import { ClusterStatistics } from '../shell/statistics/cluster-statistics.ts';
+import { ClusterStatistics, handlerErrors } from '../shell/statistics/cluster-statistics.ts';
 import { memberStatistics, startStatsWriter, statisticsOf } from '../shell/statistics/statistics.ts';
 import { systemClock } from '../shell/time/system-clock.ts';
 import { TaskService } from '../shell/tasks/task-service.ts';
@@ -231,11 +231,14 @@ export async function startServices(options: ServicesOptions): Promise<Result<Se
 }
 
 /** Immediately applies configuration changes made through the API to the alert handlers. */
-function followConfig({ live, handlers }: Base): void {
-  for (const section of [...alertServices.keys(), 'alert'].filter(isSectionName))
-    live.onChange(section, { apply: handlers.reload });
-  live.onChange('httppost', { problem: endpointProblem, apply: handlers.reload });
-  live.onChange('mqtt', { problem: (changed) => mqttProblem(live.current(), changed), apply: handlers.reload });
+function followConfig({ live, handlers, member }: Base): void {
+  const apply = (): void => {
+    handlers.reload();
+    member.handlers.reconfigure();
+  };
+  for (const section of [...alertServices.keys(), 'alert'].filter(isSectionName)) live.onChange(section, { apply });
+  live.onChange('httppost', { problem: endpointProblem, apply });
+  live.onChange('mqtt', { problem: (changed) => mqttProblem(live.current(), changed), apply });
 }
 
 function serverInfo({ member, options }: Base): ServerInfo {
@@ -455,7 +458,12 @@ function routesOf(parts: Parts): readonly Route[] {
     ...writeRoutes(writeApi(parts)),
     ...taskRoutes(tasks, (id) => parts.recordings.replays.running(id)),
     ...topicRoutes({ topics: member.topics, handlers: changes.handlers, prepareHandler: handlers.prepare }),
-    ...handlerTestRoutes({ ...handlers, handlers: member.handlers, wallNs: systemClock.wallNs }),
+    ...handlerTestRoutes({
+      ...handlers,
+      handlers: member.handlers,
+      wallNs: systemClock.wallNs,
+      nowMs: systemClock.nowMs,
+    }),
     ...clusterRoutes({
       view: () => member.clusterView(),
       topics: () => member.topics.owners(),
@@ -482,7 +490,7 @@ function routesOf(parts: Parts): readonly Route[] {
     ...replayRoutes(parts.recordings.replays),
     ...logRoutes({ log, newId: randomUUID }),
     ...debugVarsRoutes(debugVars(parts)),
-    ...healthRoutes({ problems: () => healthProblems(parts), statistics: () => allStatistics(parts) }),
+    ...healthRoutes(healthApi(parts)),
     {
       method: 'POST',
       pattern: `${basePath}/subscriptions`,
@@ -522,6 +530,14 @@ function debugVars(parts: Parts): Parameters<typeof debugVarsRoutes>[0] {
     figures: () => figuresOf(parts),
     statistics: () => runningStatistics(parts),
     commandLine: options.commandLine,
+  };
+}
+
+function healthApi(parts: Parts): HealthApi {
+  return {
+    problems: () => healthProblems(parts),
+    warnings: () => publicWarnings(warningsOf(parts), parts.live.current()),
+    statistics: () => [...allStatistics(parts), ...handlerErrors(parts.member.topics.handlerBacklogs())],
   };
 }
 

@@ -39,6 +39,13 @@ export function warningsOf(parts: WarningParts): readonly string[] {
   ];
 }
 
+/** `/health` needs no login, so a member that asks for one gives away only the number of its warnings there. */
+export function publicWarnings(warnings: readonly string[], { http }: Pick<MemberConfig, 'http'>): readonly string[] {
+  if (warnings.length === 0 || (!http['auth-enabled'] && http['owner-secret'] === '')) return warnings;
+  const count = warnings.length === 1 ? '1 warning' : `${warnings.length} warnings`;
+  return [`this member has ${count}; see GET /kapacitor/v1/cluster`];
+}
+
 /** Reasons why this member can't be relied on right now. */
 export function healthProblems({
   enduring,

@@ -9,7 +9,7 @@ import { emptyEvent, type AlertEvent } from '../alerts/event.ts';
 import type { HandlerEnvironment } from './environment.ts';
 import { handlerForm, type FormText } from './form.ts';
 import { textOf } from './json-parts.ts';
-import { send, type AlertService, type ServiceKind, type TestOptions, type Verdict } from './handler-kind.ts';
+import { sending, type AlertService, type ServiceKind, type TestOptions, type Verdict } from './handler-kind.ts';
 import { readOptions, secretOptions, type Options, type ReadOptions } from './options.ts';
 import type { Answer, HttpAnswer, OutgoingRequest } from './ports.ts';
 import type { ScriptHandler, ScriptOptions } from './script.ts';
@@ -51,6 +51,8 @@ interface ServiceDefinition<Name extends string, S extends Section<Fields>, O ex
   readonly testEvent?: (options: TestOptions) => Partial<AlertEvent>;
   /** The error to report while the service is disabled, if Kapacitor 1.5.4 has a specific message for that case. */
   readonly notEnabled?: string;
+  /** The most requests that one handler sends at once while it has a backlog. Default: 4. */
+  readonly concurrency?: number;
   /** HTTP statuses that mean success. Default: 200. */
   readonly accepted?: readonly number[];
   /** Checks the response of a service that has its own error format. Returns the error, or null on success. */
@@ -125,7 +127,7 @@ export function alertService<const Name extends string, S extends Section<Fields
     if (!prepared.ok) return prepared;
     const { options, render } = prepared.value;
     return ok({
-      effect: send,
+      effect: sending(definition.concurrency ?? 4),
       render: (event, environment) =>
         definition.ignoresInfo === true && event.level === 'INFO' ? ok(null) : render(event, environment),
       ...verdict(current.config, secretOptions(schema, options)),

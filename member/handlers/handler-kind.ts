@@ -5,7 +5,7 @@ import type { JsonValue } from '../base/store.ts';
 import { eventJson } from './event-json.ts';
 import type { AlertEvent, HandlerEffect, HandlerSpec } from '../alerts/event.ts';
 import type { HandlerEnvironment } from './environment.ts';
-import type { Answer, OutgoingRequest } from './ports.ts';
+import { attemptTimeoutMs, type Answer, type OutgoingRequest } from './ports.ts';
 import type { HandlerForm } from './form.ts';
 import type { JsonObject } from './json-parts.ts';
 import type { ScriptHandler } from './script.ts';
@@ -84,7 +84,10 @@ export interface RunnableHandler extends Verdict {
   readonly render: (event: AlertEvent, environment: HandlerEnvironment) => Result<OutgoingRequest | null, string>;
 }
 
-export const send: HandlerEffect = { kind: 'send' };
+/** `concurrency` is the most requests that a handler of this kind sends at once, unless the configuration sets another. */
+export function sending(concurrency: number, timeoutMs = attemptTimeoutMs): HandlerEffect {
+  return { kind: 'send', concurrency, timeoutMs };
+}
 
 /** The event as one line of JSON, as `post`, `log`, `tcp` and `exec` send it. */
 export function eventLine(event: AlertEvent): Result<string, string> {

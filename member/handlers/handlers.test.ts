@@ -6,7 +6,7 @@ import type { AlertEvent, HandlerSpec } from '../alerts/event.ts';
 import { loadConfig } from '../config/config.ts';
 import { utc } from '../base/time-zone.ts';
 import type { HandlerEnvironment } from './environment.ts';
-import { checkHandlerSpec, HandlerRunner, prepareHandler } from './handlers.ts';
+import { checkHandlerSpec, HandlerRunner, prepareForCore, prepareHandler } from './handlers.ts';
 import type { HandlerPorts, OutgoingRequest } from './ports.ts';
 import { handlerKinds } from './registry.ts';
 
@@ -254,10 +254,28 @@ timestamp = true`),
   });
 });
 
+test('[alert] handler-concurrency replaces the limit of a kind, and a post keeps its own timeout', () => {
+  const environment = environmentOf('data_dir = "/data"\n[alert]\nhandler-concurrency = { exec = 4 }');
+  const prepare = prepareForCore(
+    () => environment,
+    () => ok(() => ok(true)),
+  );
+  const effects = [spec('exec', {}), spec('slack', {}), spec('post', { timeout: 90e9 })].map((one) => prepare(one));
+  expect(effects).toMatchObject([
+    { value: { effect: { concurrency: 4 } } },
+    { value: { effect: { concurrency: 1, timeoutMs: 30_000 } } },
+    { value: { effect: { concurrency: 64, timeoutMs: 90_000 } } },
+  ]);
+  for (const limits of ['{ exec = 0 }', '{ pigeon = 2 }', '{ post = 1.5 }'])
+    expect(() => environmentOf(`data_dir = "/data"\n[alert]\nhandler-concurrency = ${limits}`)).toThrow(
+      'whole numbers from 1 to 999',
+    );
+});
+
 describe('attempts', () => {
   const ports: HandlerPorts = {
     http: async (request) => ok({ status: request.url.endsWith('bad') ? 500 : 204, body: 'broken' }),
-    tcp: async () => ({ ok: false, error: 'connection refused' }),
+    tcp: async () => ({ ok: false, error: { kind: 'unavailable', reason: 'connection refused' } }),
     append: async () => ok(null),
     exec: async () => ok({ failure: 'exit status 3', output: 'run\n' }),
     mail: async () => ok({ refusal: null }),
@@ -269,18 +287,25 @@ describe('attempts', () => {
 
   test('an attempt returns null or what went wrong', async () => {
     expect(await runner.run(spec('post', { url: 'http://h/good' }), event, null)).toBe(null);
-    expect(await runner.run(spec('post', { url: 'http://h/bad', 'capture-response': true }), event, null)).toBe(
-      'POST returned non 2xx status code 500: broken',
-    );
-    expect(await runner.run(spec('tcp', {}), event, null)).toBe('tcp handler failed to connect: connection refused');
-    expect(await runner.run(spec('exec', {}), event, null)).toBe('exec command failed: exit status 3: run');
+    expect(await runner.run(spec('post', { url: 'http://h/bad', 'capture-response': true }), event, null)).toEqual({
+      kind: 'unavailable',
+      message: 'POST returned non 2xx status code 500: broken',
+    });
+    expect(await runner.run(spec('tcp', {}), event, null)).toEqual({
+      kind: 'unavailable',
+      message: 'tcp handler failed to connect: connection refused',
+    });
+    expect(await runner.run(spec('exec', {}), event, null)).toEqual({
+      kind: 'refused',
+      message: 'exec command failed: exit status 3: run',
+    });
     expect(await runner.run(spec('log', { path: '/tmp/x' }), event, null)).toBe(null);
   });
 
   test('if a port throws, the attempt returns the reason', async () => {
     const broken = { ...ports, tcp: () => Promise.reject(new RangeError('Port should be < 65536')) };
     const reason = await new HandlerRunner(broken, emptyEnvironment).run(spec('tcp', {}), event, null);
-    expect(reason).toContain('RangeError: Port should be < 65536');
+    expect(reason?.message).toContain('RangeError: Port should be < 65536');
   });
 
   /** Sends an event through each handler, and returns all requests in order. */
@@ -379,7 +404,10 @@ describe('attempts', () => {
       { to: 'smtp.example.com', isExample: true, line: 'MAIL FROM kapacitor@example.com', body: event.details },
     ]);
     const off = new HandlerRunner(ports, emptyEnvironment);
-    expect(await off.run(spec('slack', {}), event, null)).toBe('service is not enabled');
+    expect(await off.run(spec('slack', {}), event, null)).toEqual({
+      kind: 'sender-refused',
+      message: 'service is not enabled',
+    });
   });
 
   test('secrets are masked before a request reaches the inbox', async () => {

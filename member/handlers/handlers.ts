@@ -2,16 +2,19 @@
  * Validates alert handler definitions, formats events for each receiver, and sends them.
  *
  * Definitions are accepted or rejected with the same messages as in Kapacitor 1.5.4. Formatting has no side effects.
- * Sending uses the I/O functions in `HandlerPorts`, returns an error string or null, and never throws. This module does
+ * Sending uses the I/O functions in `HandlerPorts`, returns the failure or null, and never throws. This module does
  * not deal with topics, owners or queues. Those belong to the alerts core, which uses `prepareForCore`.
  */
 import { errorStack } from '../base/error-text.ts';
 import { err, ok, type Result } from '../base/result.ts';
 import { allow, sizeProblem } from '../base/work.ts';
-import type { AlertEvent, HandlerSpec, Matcher, PrepareHandler } from '../alerts/event.ts';
+import type { AlertEvent, HandlerEffect, HandlerSpec, Matcher, PrepareHandler } from '../alerts/event.ts';
+import type { AttemptFailure } from '../alerts/handler-port.ts';
+import { isObject } from '../base/shape.ts';
 import { goQuote } from '../base/go-quote.ts';
 import type { HandlerEnvironment } from './environment.ts';
 import type { AlertService, Delivery, RunnableHandler, TestOptions } from './handler-kind.ts';
+import { failureOf } from './failure.ts';
 import { hideSecrets } from './hide-secrets.ts';
 import { testToInbox, toInbox, wayOf, withExamples } from './inbox.ts';
 import type { HandlerPorts } from './ports.ts';
@@ -63,12 +66,21 @@ export function prepareHandler(spec: HandlerSpec, environment: HandlerEnvironmen
  */
 export function prepareForCore(environment: () => HandlerEnvironment, compileMatch: CompileMatch): PrepareHandler {
   return (spec) => {
-    const runnable = prepareHandler(spec, environment());
+    const current = environment();
+    const runnable = prepareHandler(spec, current);
     if (!runnable.ok) return runnable;
-    if (spec.match === '') return ok({ effect: runnable.value.effect, matches: null });
+    const effect = withConcurrency(runnable.value.effect, spec.kind, current);
+    if (spec.match === '') return ok({ effect, matches: null });
     const matches = compileMatch(spec.match);
-    return matches.ok ? ok({ effect: runnable.value.effect, matches: matches.value }) : matches;
+    return matches.ok ? ok({ effect, matches: matches.value }) : matches;
   };
+}
+
+/** Applies `[alert] handler-concurrency`. */
+function withConcurrency(effect: HandlerEffect, kind: string, { config }: HandlerEnvironment): HandlerEffect {
+  const limits = isObject(config['alert']) ? config['alert']['handler-concurrency'] : undefined;
+  const limit = isObject(limits) ? limits[kind] : undefined;
+  return effect.kind === 'send' && limit !== undefined ? { ...effect, concurrency: Number(limit) } : effect;
 }
 
 /** Runs handlers. Each handler definition is validated and made runnable only once per `HandlerEnvironment`. */
@@ -97,17 +109,18 @@ export class HandlerRunner {
    * Makes one delivery attempt: renders the event, sends it and checks the response. Resolves to null on success and
    * never rejects.
    */
-  async run(spec: HandlerSpec, event: AlertEvent, limitMs: number | null): Promise<string | null> {
+  async run(spec: HandlerSpec, event: AlertEvent, limitMs: number | null): Promise<AttemptFailure | null> {
     try {
       const deliveries = this.#deliveries(spec, event);
-      if (!deliveries.ok) return deliveries.error;
+      // Another member's configuration may differ, for example in whether the service is enabled.
+      if (!deliveries.ok) return { kind: 'sender-refused', message: deliveries.error };
       for (const delivery of deliveries.value) {
-        const problem = await this.#deliver(delivery, limitMs);
-        if (problem !== null) return problem;
+        const failure = await this.#deliver(delivery, limitMs);
+        if (failure !== null) return failure;
       }
       return null;
     } catch (error) {
-      return errorStack(error);
+      return { kind: 'sender-refused', message: errorStack(error) };
     }
   }
 
@@ -143,17 +156,22 @@ export class HandlerRunner {
     const { request } = delivery.value;
     const { inbox } = environment;
     const isCaught = inbox !== null && wayOf(request, inbox) === 'inbox';
-    return await this.#deliver(
+    const failure = await this.#deliver(
       isCaught ? { ...delivery.value, request: testToInbox(request, inbox.url) } : delivery.value,
       limitMs,
     );
+    return failure?.message ?? null;
   }
 
-  async #deliver({ request, judge, failed, secrets }: Delivery, limitMs: number | null): Promise<string | null> {
+  async #deliver(
+    { request, judge, failed, secrets }: Delivery,
+    limitMs: number | null,
+  ): Promise<AttemptFailure | null> {
     // The cast is safe because `request.port` names the function that accepts this type of request.
     const answer = await this.#ports[request.port](request as never, limitMs);
-    const problem = answer.ok ? judge(answer.value) : failed(answer.error);
-    return problem === null ? null : shown(problem, secrets);
+    if (!answer.ok) return { kind: answer.error.kind, message: shown(failed(answer.error.reason), secrets) };
+    const problem = judge(answer.value);
+    return problem === null ? null : failureOf(answer.value, shown(problem, secrets));
   }
 }
 

@@ -6,7 +6,11 @@
  * If a server requires a login, the credentials go in the request's `server` field. They must not go in `message`,
  * which may be displayed.
  */
+import type { FailureKind } from '../alerts/handler-port.ts';
 import type { Result } from '../base/result.ts';
+
+/** The default timeout, so that a hung receiver can't block its handler forever. Kapacitor 1.5.4 has no timeout. */
+export const attemptTimeoutMs = 30_000;
 
 export type OutgoingRequest =
   HttpRequest | TcpRequest | AppendRequest | ExecRequest | MailRequest | MqttRequest | KafkaRequest | TrapRequest;
@@ -36,6 +40,8 @@ export interface HttpAnswer {
   readonly status: number;
   /** The response body. Only the first 64 KiB are kept. */
   readonly body: string;
+  /** From the `Retry-After` header. */
+  readonly retryAfterMs?: number | undefined;
 }
 
 /** Opens a connection, writes the body and closes the connection. */
@@ -145,22 +151,31 @@ export interface TrapVariable {
 export interface DeliveryAnswer {
   /** Why the server rejected the login or the message. Null if it accepted the message. */
   readonly refusal: string | null;
+  /** True if the server has said that it may accept the message later. */
+  readonly isTemporary?: boolean;
+}
+
+/** Why a request got no response. */
+export interface SendFailure {
+  /** `timeout` only if the request may have arrived, and `sender-refused` if this member can't make it at all. */
+  readonly kind: Extract<FailureKind, 'unavailable' | 'timeout' | 'sender-refused'>;
+  readonly reason: string;
 }
 
 export type Answer = HttpAnswer | TcpAnswer | ExecAnswer | DeliveryAnswer | null;
 
 /**
- * The ports (I/O interfaces) that execute handler requests. `limitMs` is the request timeout. If it is null, programs
- * run without a timeout and other requests use their default timeout. HTTP, mail, MQTT and Kafka connections are kept
+ * The ports (I/O interfaces) that execute handler requests. `limitMs` is the request timeout. If it is null, the
+ * request's own timeout applies, or else the default for its kind. HTTP, mail, MQTT and Kafka connections are kept
  * open for reuse.
  */
 export interface HandlerPorts {
-  http(request: HttpRequest, limitMs: number | null): Promise<Result<HttpAnswer, string>>;
-  tcp(request: TcpRequest, limitMs: number | null): Promise<Result<TcpAnswer, string>>;
-  append(request: AppendRequest): Promise<Result<null, string>>;
-  exec(request: ExecRequest, limitMs: number | null): Promise<Result<ExecAnswer, string>>;
-  mail(request: MailRequest, limitMs: number | null): Promise<Result<DeliveryAnswer, string>>;
-  mqtt(request: MqttRequest, limitMs: number | null): Promise<Result<DeliveryAnswer, string>>;
-  kafka(request: KafkaRequest, limitMs: number | null): Promise<Result<DeliveryAnswer, string>>;
-  snmp(request: TrapRequest, limitMs: number | null): Promise<Result<DeliveryAnswer, string>>;
+  http(request: HttpRequest, limitMs: number | null): Promise<Result<HttpAnswer, SendFailure>>;
+  tcp(request: TcpRequest, limitMs: number | null): Promise<Result<TcpAnswer, SendFailure>>;
+  append(request: AppendRequest): Promise<Result<null, SendFailure>>;
+  exec(request: ExecRequest, limitMs: number | null): Promise<Result<ExecAnswer, SendFailure>>;
+  mail(request: MailRequest, limitMs: number | null): Promise<Result<DeliveryAnswer, SendFailure>>;
+  mqtt(request: MqttRequest, limitMs: number | null): Promise<Result<DeliveryAnswer, SendFailure>>;
+  kafka(request: KafkaRequest, limitMs: number | null): Promise<Result<DeliveryAnswer, SendFailure>>;
+  snmp(request: TrapRequest, limitMs: number | null): Promise<Result<DeliveryAnswer, SendFailure>>;
 }

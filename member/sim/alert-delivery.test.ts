@@ -24,7 +24,7 @@ describe('alerts are delivered exactly once', { timeout: 120_000 }, () => {
 
   test("when more alerts are published at once than a single member's handler queue can hold", async () => {
     const lab = await DeliveryLab.open();
-    lab.world.handlerBehaviour = { minMs: 1, jitterMs: 1, failureRate: 0 };
+    lab.world.receiver.behaviour = { minMs: 1, jitterMs: 1, failureRate: 0 };
     for (let i = 0; i < 5_500; i++) lab.publish();
     await lab.world.run(60_000);
     expect(lab.deliveryCounts()).toEqual({ 1: 5_500 });
@@ -32,7 +32,7 @@ describe('alerts are delivered exactly once', { timeout: 120_000 }, () => {
 
   test('when one alert comes each second and the receiver needs 1.1 s for each', async () => {
     const lab = await DeliveryLab.open();
-    lab.world.handlerBehaviour = { minMs: 1_100, jitterMs: 0, failureRate: 0 };
+    lab.world.receiver.behaviour = { minMs: 1_100, jitterMs: 0, failureRate: 0 };
     for (let i = 0; i < 60; i++) {
       lab.publish();
       await lab.world.run(1_000);

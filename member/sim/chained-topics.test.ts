@@ -34,7 +34,7 @@ async function problemsOf(
     world.track(present(lab.member(0).member, 'a running member').handlers.create(spec), ({ ok }) => (isDone = ok));
     expect(await world.run(5_000, () => isDone)).toBe(true);
   }
-  world.handlerBehaviour = { minMs: receiverMs, jitterMs: 50, failureRate: 0 };
+  world.receiver.behaviour = { minMs: receiverMs, jitterMs: 50, failureRate: 0 };
   const faults = new FaultInjector(world, ledger);
   faults.start(kinds, 3_000);
   for (let i = 0; i < 40; i++) {

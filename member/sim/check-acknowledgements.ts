@@ -81,8 +81,8 @@ function checkAlerts(
       for (const { key, topic, timeNs, owners } of request.completions) {
         // A completion is another owner's notice that it has handled the event. A member that has already started
         // handling the event need not store that notice, because it will store its own completion when it finishes.
-        const isOwner = owners.some((owner) => owner === self) && !hasBegun(topic, timeNs);
-        if (isOwner && !store.rows('alert-completed').has(key)) return `completion ${key}`;
+        const isMissing = owners.some((owner) => owner === self) && !store.rows('alert-completed').has(key);
+        if (isMissing && !hasBegun(topic, timeNs)) return `completion ${key}`;
       }
       return null;
     default:

@@ -7,15 +7,15 @@ import { goodLink } from './sim-network.ts';
 import type { SimMember, SimWorld } from './sim-world.ts';
 
 /**
- * Invariant 1: in the absence of faults and membership changes, each of a topic's handlers sends each event exactly
- * once.
+ * Invariant 1: while the members and their links work, each receiver accepts each event exactly once, unless a request
+ * has timed out or the handler has reported that it gave up.
  */
 export function checkExactlyOnce(ledger: Ledger, handlersOf: (topic: string) => readonly string[]): void {
   for (const event of ledger.events.values()) {
     for (const handler of handlersOf(event.topic)) {
       const count = deliveriesBy(event, handler);
-      if (count !== 1)
-        ledger.violate(1, `${nameOf(event)} was delivered ${count} times by ${handler}: ${storyOf(event)}`);
+      const isRight = count === 0 ? event.droppedBy.has(handler) : count === 1 || event.hasTimedOut;
+      if (!isRight) ledger.violate(1, `${nameOf(event)} was delivered ${count} times by ${handler}: ${storyOf(event)}`);
     }
   }
 }
@@ -30,7 +30,7 @@ export function checkNothingLost(ledger: Ledger, handlersOf: (topic: string) => 
     const keepers = [...event.durableAt].filter((member) => !gone.has(member));
     if (keepers.length === 0 || [...event.owners].every((owner) => gone.has(owner))) continue;
     for (const handler of handlersOf(event.topic)) {
-      if (deliveriesBy(event, handler) > 0) continue;
+      if (deliveriesBy(event, handler) > 0 || event.droppedBy.has(handler)) continue;
       const where = `was on disk at ${keepers.join(', ')} and never delivered by ${handler}`;
       ledger.violate(2, `${nameOf(event)} ${where}: ${storyOf(event)}`);
     }

@@ -1,7 +1,7 @@
 /** The random options for one simulator run, all derived from its seed. */
 import { randomBelow, randomFloat, type Random } from '../base/random.ts';
 import { goodLink, type LinkQuality } from './sim-network.ts';
-import type { HandlerBehaviour } from './sim-world.ts';
+import type { HandlerBehaviour } from './sim-receiver.ts';
 import type { ClockSkew } from './sim-process.ts';
 
 const faultKinds = [
@@ -17,6 +17,7 @@ const faultKinds = [
   'clock-jump',
   'clock-leap',
   'membership',
+  'receiver',
 ] as const;
 
 export type FaultKind = (typeof faultKinds)[number];
@@ -32,6 +33,11 @@ export interface DrawnOptions {
   readonly link: LinkQuality;
   readonly handlers: HandlerBehaviour;
   readonly eventEveryMs: number;
+  /** The average time between two changes of a `stateChangesOnly` alert's level. */
+  readonly changeEveryMs: number;
+  /** Whether the members give the same change different timestamps. */
+  readonly areTimesUnaligned: boolean;
+  readonly keptTombstones: number;
   /** Length of each event's details in characters. */
   readonly detailsLength: number;
   readonly safetyMs: number;
@@ -47,14 +53,15 @@ export type RunLength = 'short' | 'long';
 export function drawOptions(random: Random, length: RunLength): DrawnOptions {
   const below = (limit: number): number => randomBelow(random, limit);
   const chance = (share: number): boolean => randomFloat(random) < share;
-  const isCalm = chance(0.15);
+  // In a calm run the members and their links work, so nothing may be repeated or out of order.
+  const isCalm = chance(0.25);
   const isLossy = !isCalm && chance(0.4);
   const sizes = length === 'short' ? [2, 3, 3, 3, 3, 3, 4] : [2, 3, 3, 3, 4, 4, 5];
   const members = sizes[below(sizes.length)] ?? 3;
   const delayPerMemberMs = [500, 1_000, 2_000, 3_000][below(4)] ?? 2_000;
-  const areHandlersSlow = !isCalm && chance(0.2);
+  const areHandlersSlow = chance(0.2);
   // Whether the alert receiver is too slow, so that events queue up at the first owner.
-  const isReceiverSlow = !isCalm && chance(0.15);
+  const isReceiverSlow = chance(0.15);
   const areEventsLarge = chance(0.1);
   return {
     members,
@@ -62,7 +69,7 @@ export function drawOptions(random: Random, length: RunLength): DrawnOptions {
     redundancy: below(4),
     delayPerMemberMs,
     fullSyncIntervalMs: length === 'short' ? 6_000 : 20_000,
-    faults: isCalm ? [] : faultKinds.filter(() => chance(0.4)),
+    faults: faultKinds.filter((kind) => (kind === 'receiver' ? chance(0.6) : !isCalm && chance(0.35))),
     link: isLossy
       ? {
           lossRate: randomFloat(random) * 0.2,
@@ -77,6 +84,9 @@ export function drawOptions(random: Random, length: RunLength): DrawnOptions {
       failureRate: chance(0.3) ? 0.2 : 0,
     },
     eventEveryMs: [areEventsLarge ? 200 : 50, 200, 500, 1_000][below(4)] ?? 200,
+    changeEveryMs: [800, 2_000, 6_000][below(3)] ?? 2_000,
+    areTimesUnaligned: chance(0.5),
+    keptTombstones: chance(0.7) ? 1 : 500,
     detailsLength: areEventsLarge ? 100_000 : 0,
     safetyMs: length === 'short' ? 6_000 + below(8_000) : 25_000 + below(40_000),
     faultEveryMs: length === 'short' ? 800 + below(2_500) : 1_500 + below(6_000),

@@ -2,6 +2,7 @@
 import type { FaultKind } from './drawn-options.ts';
 import type { Fault, Ledger, MembershipOperation } from './ledger.ts';
 import { goodLink } from './sim-network.ts';
+import type { ReceiverFault } from './sim-receiver.ts';
 import type { SimMember, SimWorld } from './sim-world.ts';
 
 export class FaultInjector {
@@ -34,7 +35,8 @@ export class FaultInjector {
     network.healAll();
     network.quality = goodLink;
     network.breakRate = 0;
-    this.#world.handlerBehaviour = { minMs: 1, jitterMs: 10, failureRate: 0 };
+    this.#world.receiver.behaviour = { minMs: 1, jitterMs: 10, failureRate: 0 };
+    this.#world.receiver.faults.clear();
     for (const member of members.values()) {
       member.store.slownessMs = 4;
       this.#world.hangRpc(member, false);
@@ -127,7 +129,26 @@ export class FaultInjector {
         return target.process.jumpWallClock(world.between(1, 3) * 3_600_000);
       case 'membership':
         return this.#changeMembership(target);
+      case 'receiver':
+        return this.#failReceiver(target);
     }
+  }
+
+  #failReceiver(target: SimMember): void {
+    const world = this.#world;
+    const mode = world.pick(['down', 'status-503', 'status-429', 'status-403', 'hang'] as const) ?? 'down';
+    const fault: ReceiverFault = {
+      mode,
+      member: mode === 'status-403' || world.chance(0.5) ? target.name : null,
+      handler: world.chance(0.3) ? 'stable-2/tcp' : null,
+    };
+    this.#for(
+      `receiver-${mode}`,
+      fault.member,
+      world.between(500, 15_000),
+      () => world.receiver.faults.add(fault),
+      () => world.receiver.faults.delete(fault),
+    );
   }
 
   #stop(target: SimMember): void {

@@ -5,11 +5,13 @@ import { isObject } from '../base/shape.ts';
 import type { StoreWrite } from '../base/store.ts';
 import { checkAcknowledgement } from './check-acknowledgements.ts';
 import type { LeavingAnswer } from './sim-rpc.ts';
-import type { Delivery, SimMember, SimWorld, Witness } from './sim-world.ts';
+import { goodLink } from './sim-network.ts';
+import type { Delivery } from './sim-receiver.ts';
+import type { SimMember, SimWorld, Witness } from './sim-world.ts';
 
 /** A violation of an invariant from resources/docs/cluster.md. Invariant number 0 is used for all other failures. */
 export interface Violation {
-  readonly invariant: 0 | 1 | 2 | 3 | 4 | 5 | 6 | 7;
+  readonly invariant: 0 | 1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9;
   readonly atMs: number;
   readonly text: string;
 }
@@ -28,6 +30,10 @@ export interface LoggedEvent {
   readonly handled: { readonly member: string; readonly atMs: number; readonly cause: HandlingCause }[];
   /** True once a member has reported something that explains a duplicate delivery, such as a takeover. */
   hasSecondOnRecord: boolean;
+  /** True if a request has timed out. It may have arrived, and is made again. */
+  hasTimedOut: boolean;
+  /** The handlers that have reported that they gave up on the event, or merged it with a repeat. */
+  readonly droppedBy: Set<string>;
 }
 
 /** How many times the handler has delivered the event. */
@@ -54,7 +60,25 @@ export interface MembershipOperation {
   isDone: boolean;
 }
 
+/** An event in a member's outbox or among its pending events. */
+export interface StoredEvent {
+  readonly topic: string;
+  readonly event: string;
+  readonly timeNs: bigint;
+}
+
+/** A check that follows the run as it happens. */
+export interface LedgerWatcher extends Partial<Witness> {
+  onStored?(member: string, event: StoredEvent): void;
+}
+
+/** How long after a fault the members may still act on it, for example by regarding a member as dead. */
+const aftermathMs = 12_000;
+
 export class Ledger implements Witness {
+  readonly watchers: LedgerWatcher[] = [];
+  /** True if the network loses or delays packets. */
+  #isLossy = false;
   readonly events = new Map<bigint, LoggedEvent>();
   readonly faults: Fault[] = [];
   readonly operations: MembershipOperation[] = [];
@@ -93,6 +117,14 @@ export class Ledger implements Witness {
     return fault;
   }
 
+  /** Whether a fault of a member or a link was at work in this period. Faults of the receiver don't count. */
+  wasDisturbed(fromMs: number, toMs = Infinity, isIgnored: (fault: Fault) => boolean = () => false): boolean {
+    const isAtWork = (fault: Fault): boolean => fault.fromMs <= toMs && fault.toMs + aftermathMs >= fromMs;
+    return (
+      this.#isLossy || this.faults.some((one) => !one.kind.startsWith('receiver') && isAtWork(one) && !isIgnored(one))
+    );
+  }
+
   published(timeNs: bigint, topic: string, member: string): void {
     let event = this.events.get(timeNs);
     if (event === undefined) {
@@ -106,6 +138,8 @@ export class Ledger implements Witness {
         deliveries: [],
         handled: [],
         hasSecondOnRecord: false,
+        hasTimedOut: false,
+        droppedBy: new Set(),
       };
       this.events.set(timeNs, event);
     }
@@ -114,6 +148,8 @@ export class Ledger implements Witness {
 
   onObservation(member: SimMember, observation: StampedObservation, atMs: number): void {
     this.onTrace?.(`${atMs.toFixed(1)} ${member.name} ${traceText(observation)}`);
+    this.#isLossy ||= this.#world !== undefined && this.#world.network.quality !== goodLink;
+    for (const watcher of this.watchers) watcher.onObservation?.(member, observation, atMs);
     switch (observation.kind) {
       case 'cluster-state':
         if (observation.cause === 'start') this.starts.push({ member: member.name, atMs });
@@ -128,6 +164,14 @@ export class Ledger implements Witness {
           cause: observation.cause ?? 'first-owner',
         });
         return;
+      case 'delivery-dropped':
+        this.#eventOf(observation.eventTime)?.droppedBy.add(`${observation.topic}/${observation.handler}`);
+        return;
+      case 'handler-attempt': {
+        const event = observation.error === 'timeout' ? this.#eventOf(observation.eventTime) : undefined;
+        if (event !== undefined) event.hasSecondOnRecord = event.hasTimedOut = true;
+        return;
+      }
       // Record a takeover as soon as it begins, because the member may deliver and then crash before it reports
       // `handled`.
       case 'owner-took-over':
@@ -149,7 +193,12 @@ export class Ledger implements Witness {
     }
   }
 
+  onAttempt(attempt: Delivery): void {
+    for (const watcher of this.watchers) watcher.onAttempt?.(attempt);
+  }
+
   onDelivery(delivery: Delivery): void {
+    for (const watcher of this.watchers) watcher.onDelivery?.(delivery);
     this.events.get(delivery.event.timeNs)?.deliveries.push(delivery);
     const { atMs, member, handler, event } = delivery;
     this.onTrace?.(`${atMs.toFixed(1)} ${member} delivers ${event.id} ${event.timeNs} by ${handler}`);
@@ -164,10 +213,14 @@ export class Ledger implements Witness {
     if (problem !== null) this.violate(5, `${member.name} acknowledged what is not on its disk: ${problem}`);
   }
 
-  onDurable(member: string, { table, value }: StoreWrite): void {
-    if (table !== 'alert-outbox' && table !== 'alert-pending') return;
-    const timeNs = isObject(value) && isObject(value['publication']) ? value['publication']['timeNs'] : undefined;
-    if (typeof timeNs === 'string') this.events.get(BigInt(timeNs))?.durableAt.add(member);
+  onDurable(member: string, write: StoreWrite): void {
+    for (const watcher of this.watchers) watcher.onDurable?.(member, write);
+    const { table, value } = write;
+    const isEvent = (table === 'alert-outbox' || table === 'alert-pending') && isObject(value);
+    const { topic, event, timeNs } = isEvent && isObject(value['publication']) ? value['publication'] : {};
+    if (typeof topic !== 'string' || typeof event !== 'string' || typeof timeNs !== 'string') return;
+    this.events.get(BigInt(timeNs))?.durableAt.add(member);
+    for (const watcher of this.watchers) watcher.onStored?.(member, { topic, event, timeNs: BigInt(timeNs) });
   }
 
   onFatal(member: SimMember, reason: string): void {

@@ -37,7 +37,7 @@ async function lostLevels(seed: number): Promise<readonly string[]> {
   await world.run(60_000);
   const delivered = [...lab.ledger.events.values()].flatMap(({ deliveries }) => deliveries);
   return [...levels].flatMap(([event, level]) => {
-    const last = delivered.filter((delivery) => delivery.event.id === event).at(-1);
+    const last = delivered.toSorted((a, b) => a.atMs - b.atMs).findLast((delivery) => delivery.event.id === event);
     return last?.event.level === level ? [] : [`seed ${seed}: ${event} is ${level}, told was ${last?.event.level}`];
   });
 }
@@ -63,10 +63,13 @@ test('a returning owner sends a level change, even though the other owner sent a
   // This repeated CRITICAL must not be delivered. `first` has just sent a CRITICAL itself, so it knows that the level
   // is unchanged.
   await change('CRITICAL');
+  const told = () =>
+    [...lab.ledger.events.values()].flatMap(({ deliveries }) => deliveries.map(({ event }) => event.level));
+  expect(told()).toEqual(['CRITICAL', 'OK', 'CRITICAL']);
+  // `second` can't tell whether its OK arrived before or after that CRITICAL, so it has the level sent again (rule D31).
   world.start(second);
   await world.run(20_000);
-  const delivered = [...lab.ledger.events.values()].flatMap(({ deliveries }) => deliveries);
-  expect(delivered.map(({ event }) => event.level)).toEqual(['CRITICAL', 'OK', 'CRITICAL']);
+  expect(told()).toEqual(['CRITICAL', 'OK', 'CRITICAL', 'CRITICAL']);
 });
 
 test('delivers the last level of each event ID, whatever fails meanwhile', { timeout: 120_000 }, async () => {

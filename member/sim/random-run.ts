@@ -3,6 +3,8 @@
  * faults. After that, the cluster must converge within the time that resources/docs/cluster.md allows.
  */
 import { seededRandom } from '../base/random.ts';
+import { OwnerJudge } from './check-owners.ts';
+import { ReceiverJudge } from './check-receiver.ts';
 import {
   checkConvergence,
   checkExactlyOnce,
@@ -15,7 +17,7 @@ import { drawOptions, drawSkew, suspicionMaxMs, type DrawnOptions, type RunLengt
 import { FaultInjector } from './fault-injector.ts';
 import { foundCluster } from './found-cluster.ts';
 import { deliveriesBy, Ledger, type Violation } from './ledger.ts';
-import { goodLink } from './sim-network.ts';
+import { LevelChanges } from './level-changes.ts';
 import { SimWorld } from './sim-world.ts';
 import { handlersOf, Workload } from './workload.ts';
 
@@ -27,6 +29,7 @@ export interface RunReport {
   /** Counts of what happened in the run. A run without events or faults proves nothing. */
   readonly done: {
     readonly events: number;
+    readonly levelChanges: number;
     readonly deliveries: number;
     readonly secondDeliveries: number;
     readonly faults: number;
@@ -46,24 +49,32 @@ export async function runSeed(seed: number, length: RunLength, onTrace?: (line: 
   ledger.watch(world);
   const injector = new FaultInjector(world, ledger);
   const workload = new Workload(world, ledger);
+  const changes = new LevelChanges(world);
+  const receiverJudge = new ReceiverJudge(ledger, changes);
+  ledger.watchers.push(receiverJudge, new OwnerJudge(world, ledger));
   watchRemoved(world, ledger);
   watchDeaths(world, ledger);
   for (let i = 0; i < options.members + options.spares; i++) world.create(`m${i + 1}`, drawSkew(draw));
   await foundCluster(world, ledger, injector, options.members);
   world.network.quality = options.link;
-  world.handlerBehaviour = options.handlers;
+  world.receiver.behaviour = options.handlers;
   workload.start(options);
-  workload.startHandlerChanges(3_000);
+  changes.start(options);
+  workload.startHandlerChanges(1_000);
   injector.start(options.faults, options.faultEveryMs);
   await world.run(options.safetyMs);
   workload.isOver = true;
+  changes.isOver = true;
   injector.heal();
-  await world.run(suspicionMaxMs(world.members.size) + 2 * options.fullSyncIntervalMs);
+  await settle(world, ledger, options);
   checkAll(world, ledger, options);
+  receiverJudge.check();
+  workload.checkDeletions();
   if (workload.published === 0) ledger.violate(0, 'nothing was published');
   if (options.faults.length > 0 && injector.count === 0) ledger.violate(0, 'no fault was injected');
   const done = {
     events: ledger.events.size,
+    levelChanges: changes.alerts.reduce((sum, { episodes }) => sum + episodes.length, 0),
     ...countDeliveries(ledger),
     faults: injector.count,
     memberOperations: ledger.operations.length,
@@ -73,12 +84,27 @@ export async function runSeed(seed: number, length: RunLength, onTrace?: (line: 
   return { seed, length, options, violations: ledger.violations, done };
 }
 
+/** Longer than the wait after repeated timeouts, for two events in a row. */
+const drainLimitMs = 15 * 60_000;
+
+/** Lets the members deliver their backlog, and then gives them the time that invariant 3 allows for agreeing. */
+async function settle(world: SimWorld, ledger: Ledger, options: DrawnOptions): Promise<void> {
+  const waitingAt = (): readonly string[] =>
+    [...world.members.values()].flatMap(({ name, member }) => {
+      const { owned = 0, unsent = 0, queued = 0 } = member?.topics.waiting() ?? {};
+      return owned + unsent + queued > 0 ? [name] : [];
+    });
+  const endMs = world.nowMs + drainLimitMs;
+  // A sync can reveal a stale attempt, whose correction is one more event to deliver.
+  do {
+    while (waitingAt().length > 0 && world.nowMs < endMs) await world.run(1_000);
+    await world.run(suspicionMaxMs(world.members.size) + 2 * options.fullSyncIntervalMs);
+  } while (waitingAt().length > 0 && world.nowMs < endMs);
+  for (const name of waitingAt()) ledger.violate(2, `${name} still has events waiting, long after the last fault`);
+}
+
 function checkAll(world: SimWorld, ledger: Ledger, options: DrawnOptions): void {
-  const isCalm =
-    options.faults.length === 0 &&
-    options.link === goodLink &&
-    options.handlers.jitterMs < options.delayPerMemberMs / 2;
-  if (isCalm) checkExactlyOnce(ledger, handlersOf);
+  if (!ledger.wasDisturbed(0)) checkExactlyOnce(ledger, handlersOf);
   checkNothingLost(ledger, handlersOf);
   checkSecondDeliveries(ledger, handlersOf, options.delayPerMemberMs);
   checkConvergence(world, ledger);

@@ -13,7 +13,8 @@ import { isLevel } from '../alerts/level.ts';
 import type { StampedObservation } from '../base/observation.ts';
 import type { Result } from '../base/result.ts';
 import { simPublication } from './sim-publication.ts';
-import { SimWorld, type Delivery, type SimMember, type Witness, type WorldSettings } from './sim-world.ts';
+import type { Delivery } from './sim-receiver.ts';
+import { SimWorld, type SimMember, type Witness, type WorldSettings } from './sim-world.ts';
 
 export interface Turn {
   readonly command: string;
@@ -108,7 +109,7 @@ class Stage implements Witness {
       case 'owners':
         return this.#owners(this.#member(first), second);
       case 'handlers-take':
-        this.#world.handlerBehaviour = { minMs: Number(first), jitterMs: 0, failureRate: 0 };
+        this.#world.receiver.behaviour = { minMs: Number(first), jitterMs: 0, failureRate: 0 };
         return;
       case 'clock':
         this.#member(first).process.jumpWallClock(Number(second) * 1_000);

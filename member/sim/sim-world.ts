@@ -1,11 +1,9 @@
 /** Simulated members on a simulated network. They run the real member code, and only their I/O is simulated. */
-import type { AlertEvent, HandlerSpec } from '../alerts/event.ts';
 import type { Publication } from '../alerts/publication.ts';
 import type { StampedObservation } from '../base/observation.ts';
 import { randomBelow, randomFloat, seededRandom, type Random } from '../base/random.ts';
 import { ok } from '../base/result.ts';
 import type { StoreWrite } from '../base/store.ts';
-import type { HandlerPort } from '../alerts/handler-port.ts';
 import type { Member, MemberOptions } from '../daemon/compose/member.ts';
 import { startMember } from '../daemon/compose/start-member.ts';
 import { lanSettings, type GossipSettings } from '../gossip/settings.ts';
@@ -14,15 +12,9 @@ import { simCipher } from './sim-cipher.ts';
 import { SimGossipNetwork } from './sim-gossip-network.ts';
 import { SimNetwork } from './sim-network.ts';
 import { SimProcess, type ClockSkew } from './sim-process.ts';
+import { SimReceiver, simSendLimits, type ReceiverWitness } from './sim-receiver.ts';
 import { SimRpc, type LeavingAnswer } from './sim-rpc.ts';
 import { SimStore } from './sim-store.ts';
-
-/** How a member's handlers behave. */
-export interface HandlerBehaviour {
-  readonly minMs: number;
-  readonly jitterMs: number;
-  readonly failureRate: number;
-}
 
 export interface WorldSettings {
   readonly redundancy: number;
@@ -32,14 +24,7 @@ export interface WorldSettings {
   readonly gossipSettings?: GossipSettings;
   /** Defaults to the limits that a real member uses. */
   readonly alertLimits?: Required<MemberOptions>['alertLimits'];
-}
-
-/** An event that a handler has sent. It counts as delivered even if the member crashes right afterwards. */
-export interface Delivery {
-  readonly atMs: number;
-  readonly member: string;
-  readonly handler: string;
-  readonly event: AlertEvent;
+  readonly keptTombstones?: number;
 }
 
 export interface SimMember {
@@ -53,9 +38,8 @@ export interface SimMember {
   id: string;
 }
 
-export interface Witness {
+export interface Witness extends ReceiverWitness {
   onObservation(member: SimMember, observation: StampedObservation, atMs: number): void;
-  onDelivery(delivery: Delivery): void;
   onAnswer?(leaving: LeavingAnswer): void;
   /** Called when one of the member's rows has reached its disk. */
   onDurable?(member: string, write: StoreWrite): void;
@@ -68,7 +52,7 @@ export class SimWorld {
   readonly network: SimNetwork;
   readonly settings: WorldSettings;
   readonly members = new Map<string, SimMember>();
-  handlerBehaviour: HandlerBehaviour = { minMs: 2, jitterMs: 20, failureRate: 0 };
+  readonly receiver: SimReceiver;
   readonly #gossip: SimGossipNetwork;
   readonly #rpc: SimRpc;
   readonly #witness: Witness;
@@ -79,6 +63,7 @@ export class SimWorld {
     this.settings = settings;
     this.#witness = witness;
     this.network = new SimNetwork(this.scheduler, this.random);
+    this.receiver = new SimReceiver(this.random, () => this.nowMs, witness);
     this.#gossip = new SimGossipNetwork(this.network);
     this.#rpc = new SimRpc(this.network, (leaving) => witness.onAnswer?.(leaving));
   }
@@ -117,7 +102,7 @@ export class SimWorld {
       cipher: simCipher,
       store: store.port(process),
       setAside: { write: (_name, _content, done) => process.later(3, () => done(ok(undefined))) },
-      handlers: this.#handlerPort(target),
+      handlers: this.receiver.port(target.name, process),
     });
     if (!started.ok) throw new Error(`${target.name}: ${started.error}`);
     const member = started.value;
@@ -200,7 +185,7 @@ export class SimWorld {
       addresses: { gossip: `${host}:9090`, rpc: `${host}:9091`, api: `${host}:9092` },
       roles: ['worker'],
       ...this.settings,
-      handlerRetryForMs: 0,
+      handlerRetryForMs: 86_400_000,
       persistTopics: true,
       joinSecret: '',
       isReachableFromOutside: false,
@@ -212,7 +197,7 @@ export class SimWorld {
         const topics = options?.['topics'];
         const isPublishing = kind === 'publish' && Array.isArray(topics);
         return ok({
-          effect: isPublishing ? { kind: 'publish', topics: topics.map(String) } : { kind: 'send' },
+          effect: isPublishing ? { kind: 'publish', topics: topics.map(String) } : { kind: 'send', ...simSendLimits },
           matches: null,
         });
       },
@@ -220,30 +205,5 @@ export class SimWorld {
       onFatal: (reason) => this.#witness.onFatal(target, reason),
       onStayOut: (reason) => this.#witness.onFatal(target, reason),
     };
-  }
-
-  #handlerPort(target: SimMember): HandlerPort {
-    const { process } = target;
-    return {
-      attempt: (handler, event, limitMs, done) => {
-        const { minMs, jitterMs, failureRate } = this.handlerBehaviour;
-        const wantedMs = minMs + randomFloat(this.random) * jitterMs;
-        const isTooSlow = limitMs !== null && wantedMs > limitMs;
-        const durationMs = isTooSlow ? limitMs : wantedMs;
-        const sentMs = durationMs * randomFloat(this.random);
-        process.later(sentMs, () => this.#deliver(target, handler, event));
-        const error = isTooSlow ? 'timeout' : this.chance(failureRate) ? 'status 500' : null;
-        process.later(durationMs, () => done({ error, durationMs }));
-      },
-    };
-  }
-
-  #deliver(target: SimMember, handler: HandlerSpec, event: AlertEvent): void {
-    this.#witness.onDelivery({
-      atMs: this.nowMs,
-      member: target.name,
-      handler: `${handler.topic}/${handler.id}`,
-      event,
-    });
   }
 }

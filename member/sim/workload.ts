@@ -2,7 +2,7 @@
 import type { HandlerSpec } from '../alerts/event.ts';
 import type { Level } from '../alerts/publication.ts';
 import type { Result } from '../base/result.ts';
-import type { OperationError } from '../daemon/compose/member.ts';
+import type { Member, OperationError } from '../daemon/compose/member.ts';
 import type { DrawnOptions } from './drawn-options.ts';
 import type { Ledger } from './ledger.ts';
 import { simPublication } from './sim-publication.ts';
@@ -33,8 +33,11 @@ export function stableHandlers(): readonly HandlerSpec[] {
 export class Workload {
   readonly #world: SimWorld;
   readonly #ledger: Ledger;
+  readonly #publishAtMs = new Map<SimMember, number>();
   #count = 0;
   #handlerCount = 0;
+  /** The handlers whose deletion was acknowledged, as `id=kind`. */
+  readonly #deleted = new Set<string>();
   isOver = false;
   published = 0;
   handlerChanges = 0;
@@ -77,7 +80,10 @@ export class Workload {
       timeNs: 1_000_000_000n + BigInt(this.#count),
     });
     for (const member of world.members.values()) {
-      world.scheduler.after(world.between(0, 300), () => {
+      // A task may lag behind the others, but never overtakes itself.
+      const atMs = Math.max(world.nowMs + world.between(0, 300), (this.#publishAtMs.get(member) ?? 0) + 0.01);
+      this.#publishAtMs.set(member, atMs);
+      world.scheduler.after(atMs - world.nowMs, () => {
         if (member.process.state !== 'running' || !isReady(member, event.topic)) return;
         this.published++;
         this.#ledger.published(event.timeNs, event.topic, member.name);
@@ -103,10 +109,26 @@ export class Workload {
     };
     const kind = `kind-${this.#handlerCount}`;
     const isReplaced = existing !== undefined && world.chance(0.3);
-    const isDeleted = existing !== undefined && !isReplaced && world.chance(0.4);
-    if (isDeleted) this.#track(target, member.handlers.delete(churnTopic, existing.id));
+    const isDeleted = existing !== undefined && !isReplaced && world.chance(0.7);
+    if (isDeleted) this.#delete(member, existing);
     else if (isReplaced) this.#track(target, member.handlers.replace(churnTopic, existing.id, { ...existing, kind }));
     else this.#track(target, member.handlers.create(spec), spec);
+  }
+
+  #delete(member: Member, { id, kind }: HandlerSpec): void {
+    this.#world.track(member.handlers.delete(churnTopic, id), ({ ok }) => {
+      if (!ok) return;
+      this.handlerChanges++;
+      this.#deleted.add(`${id}=${kind}`);
+    });
+  }
+
+  /** Invariant 5: a deleted handler stays deleted. A member that joins may bring it back on purpose (rule D9). */
+  checkDeletions(): void {
+    if (this.#ledger.faults.some(({ kind }) => kind === 'add' || kind === 'remove')) return;
+    for (const { name, member } of this.#world.members.values())
+      for (const { id, kind } of member?.handlers.list(churnTopic) ?? [])
+        if (this.#deleted.has(`${id}=${kind}`)) this.#ledger.violate(5, `${name} has the deleted handler ${id} again`);
   }
 
   /**
@@ -128,7 +150,7 @@ export class Workload {
  * Whether the member is in a cluster and has all of the topic's handlers. A member that was removed may have started a
  * new cluster that has none.
  */
-function isReady({ member }: SimMember, topic: string): boolean {
+export function isReady({ member }: SimMember, topic: string): boolean {
   return (
     member?.clusterView().state === 'initialized' && member.handlers.list(topic).length === handlersOf(topic).length
   );

@@ -4,6 +4,7 @@ import type { MemberStatus } from '../../base/observation.ts';
 import type { AlertsEvent, AlertsOptions, AlertsOutput, MembersView, RestoredTables } from '../alerts-io.ts';
 import { createAlerts, type Alerts } from '../alerts.ts';
 import type { HandlerEffect, HandlerSpec, MatchContext } from '../event.ts';
+import type { AttemptFailure } from '../handler-port.ts';
 import { ownersOf } from '../owners.ts';
 import type { AlertsState } from '../state.ts';
 
@@ -30,7 +31,7 @@ const matches: Readonly<Record<string, (context: MatchContext) => boolean>> = {
 function effectOf(spec: HandlerSpec): HandlerEffect {
   const topics = spec.options?.['topics'];
   if (spec.kind === 'publish' && Array.isArray(topics)) return { kind: 'publish', topics: topics.map(String) };
-  if (spec.kind !== 'aggregate') return { kind: 'send' };
+  if (spec.kind !== 'aggregate') return { kind: 'send', concurrency: 64, timeoutMs: 30_000 };
   return {
     kind: 'aggregate',
     intervalNs: 1_000_000_000n,
@@ -54,7 +55,7 @@ export class Bench {
       {
         self,
         persistTopics: true,
-        handlerRetryForMs: 0,
+        handlerRetryForMs: 86_400_000,
         prepareHandler: (spec) => {
           const match = matches[spec.match];
           return ok({ effect: effectOf(spec), matches: match === undefined ? null : (context) => ok(match(context)) });
@@ -117,16 +118,21 @@ export class Bench {
     return sends(this.outputs).flatMap(({ to, token, message }) => {
       if (message.kind !== 'ask') return [];
       const states = message.keys.map((key) => ({ key, state: 'unknown' as const }));
-      return this.step({ kind: 'answer', from: to, token, message: { kind: 'states', states, registers: [] } });
+      return this.step({
+        kind: 'answer',
+        from: to,
+        token,
+        message: { kind: 'states', states, registers: [], oldest: [] },
+      });
     });
   }
 
   /** Completes all handler attempts that the last step started. */
-  endAttempts(error: string | null = null): readonly AlertsOutput[] {
+  endAttempts(failure: AttemptFailure | null = null): readonly AlertsOutput[] {
     const ended: AlertsOutput[] = [];
     for (const output of this.outputs)
       if (output.kind === 'attempt')
-        ended.push(...this.step({ kind: 'attempted', attempt: output.attempt, error, durationMs: 1 }));
+        ended.push(...this.step({ kind: 'attempted', attempt: output.attempt, failure, durationMs: 1 }));
     return ended;
   }
 }

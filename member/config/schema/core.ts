@@ -20,10 +20,21 @@ import {
   webAddress,
   zeroIsDefault,
   type Check,
+  type MapValue,
 } from '../../base/config-fields.ts';
+import { handlerKind } from '../../handlers/registry.ts';
 
 const tlsVersion: Check<string> = (version) =>
   version === '' || /^(?:TLS)?1\.[0-3]$/i.test(version) ? null : 'one of "1.0", "1.1", "1.2", "1.3"';
+
+/** A limit from the environment is a string. */
+const concurrencyLimits: Check<MapValue> = (limits) =>
+  Object.entries(limits).every(
+    ([kind, limit]) =>
+      handlerKind(kind) !== undefined && typeof limit !== 'object' && /^[1-9]\d{0,2}$/.test(`${limit}`),
+  )
+    ? null
+    : 'a table of handler kinds and whole numbers from 1 to 999, such as { post = 8 }';
 
 export const top = {
   hostname: text('The name under which other members and InfluxDB reach this member.', 'localhost', {
@@ -176,14 +187,26 @@ export const alert = {
     check: positiveDuration,
     tradeOff: { gain: 'Less traffic between members.', price: 'A missed change stays unnoticed for longer.' },
   }),
-  // Our own option (rule D18): how long to retry a failed handler. 0 means no retries, as in Kapacitor 1.5.4.
-  'handler-retry-for': duration('How long a failed handler is retried. 0 means one attempt only.', '0s', {
-    check: notNegativeDuration,
-    tradeOff: {
-      gain: 'Alerts arrive even if their receiver was down for a while.',
-      price: 'Some of them arrive very late.',
+  // Our own options (rule D18). Kapacitor 1.5.4 makes one attempt, and sends one request at a time.
+  'handler-retry-for': duration(
+    'How long an event is retried while its receiver fails. 0 means one attempt only, so alerts can be lost.',
+    '24h',
+    {
+      check: notNegativeDuration,
+      tradeOff: {
+        gain: 'Alerts arrive even if their receiver was down for a long time.',
+        price: 'Some of them arrive very late.',
+      },
     },
-  }),
+  ),
+  'handler-concurrency': map(
+    'How many requests a handler with a backlog may send at once, by its kind, such as `{ post = 8, exec = 4 }`.',
+    undefined,
+    {
+      check: concurrencyLimits,
+      tradeOff: { gain: 'A burst of alerts arrives sooner.', price: 'The receiver gets more requests at once.' },
+    },
+  ),
   // Our own options, which a lab uses to capture alerts. If `redirect-to` is not empty, handlers and `httpPost` nodes
   // send their requests to that URL instead of to their targets.
   'redirect-to': text('Sends every alert to this URL instead of to its target. Labs use it for their inbox.'),

@@ -39,6 +39,8 @@ const tables: readonly AlertsTable[] = [
   'alert-outbox',
   'alert-pending',
   'alert-completed',
+  'alert-deliveries',
+  'alert-announced',
   'alert-retries',
   'alert-leaps',
 ];
@@ -115,9 +117,9 @@ export class AlertsLink {
     const { store, handlers, onObservation, onSynced, send } = this.#options;
     switch (output.kind) {
       case 'attempt': {
-        const { attempt, handler, event, limitMs } = output;
-        return handlers.attempt(handler, event, limitMs, ({ error, durationMs }) =>
-          this.step({ kind: 'attempted', attempt, error, durationMs }),
+        const { attempt, handler, event } = output;
+        return handlers.attempt(handler, event, ({ failure, durationMs }) =>
+          this.step({ kind: 'attempted', attempt, failure, durationMs }),
         );
       }
       case 'persist':

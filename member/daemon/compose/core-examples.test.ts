@@ -70,7 +70,7 @@ test("alerts pass a published event to its topic's handler", () => {
     self: memberId('f74f3547-efaf-4e6e-8b05-fb12b19f8287'),
     persistTopics: true,
     handlerRetryForMs: 0,
-    prepareHandler: () => ok({ effect: { kind: 'send' }, matches: null }),
+    prepareHandler: () => ok({ effect: { kind: 'send', concurrency: 1, timeoutMs: 30_000 }, matches: null }),
   };
   const { performed } = run('alerts/alerts.ts', { createAlerts, options, publication: publication({ topic: 'cpu' }) });
   expect(performed).toContain('attempt');

@@ -27,6 +27,7 @@ export function handlersApi(cluster: ClusterLink, alerts: AlertsLink): HandlersA
     create: async (spec) => withSpec(spec, await change(spec.topic, { kind: 'create', definition: spec })),
     replace: async (topic, id, spec) =>
       withSpec(spec, await change(topic, { kind: 'replace', topic, id, definition: spec })),
+    reconfigure: () => alerts.step({ kind: 'reconfigured' }),
     delete: (topic, id) => change(topic, { kind: 'delete', topic, id }),
   };
 }

@@ -1,6 +1,7 @@
 /** The interface through which the HTTP routes, the tasks and the main program use a running member. */
 import type { AlertsOptions, EventState } from '../../alerts/alerts-io.ts';
 import type { HandlerSpec, PrepareHandler } from '../../alerts/event.ts';
+import type { HandlerBacklog } from '../../alerts/handler-backlogs.ts';
 import type { Level, Publication } from '../../alerts/publication.ts';
 import type { Backlog, TopicSummary, Waiting } from '../../alerts/queries.ts';
 import type { ClusterTopics, ClusterView } from '../../api/cluster-routes.ts';
@@ -84,6 +85,8 @@ export interface TopicsApi {
   /** Reports the alerts that are still in this member's queues. */
   backlog(): Backlog;
   waiting(): Waiting;
+  /** The handlers that have events waiting, or have had a failure. */
+  handlerBacklogs(): readonly HandlerBacklog[];
 }
 
 /**
@@ -99,6 +102,8 @@ export interface HandlersApi {
   replace(topic: string, id: string, spec: HandlerSpec): Promise<Result<HandlerSpec, OperationError>>;
   /** Deleting an unknown handler succeeds too. */
   delete(topic: string, id: string): Promise<Result<void, OperationError>>;
+  /** Call this when the configuration of the alert services has changed. Waiting retries are made at once. */
+  reconfigure(): void;
 }
 
 export interface ObservationsApi {

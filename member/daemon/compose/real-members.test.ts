@@ -78,9 +78,9 @@ async function start(name: string, { gossip = 0, rpc: rpcPort = 0, clockMs = 0 }
       },
     },
     handlers: {
-      attempt(handler, event, _limitMs, done) {
+      attempt(handler, event, done) {
         attempts.push(`${handler.id} ${event.id}`);
-        setImmediate(() => done({ error: null, durationMs: 1 }));
+        setImmediate(() => done({ failure: null, durationMs: 1 }));
       },
     },
   };
@@ -107,7 +107,7 @@ function memberOptions(gossip: string, rpc: string): MemberOptions {
     redundancy: 2,
     delayPerMemberMs: 2_000,
     fullSyncIntervalMs: 60_000,
-    handlerRetryForMs: 0,
+    handlerRetryForMs: 60_000,
     persistTopics: true,
     joinSecret: '',
     isReachableFromOutside: false,
@@ -115,7 +115,7 @@ function memberOptions(gossip: string, rpc: string): MemberOptions {
     clusteringRefusal: null,
     importedIds: null,
     gossipSettings: lanSettings,
-    prepareHandler: () => ok({ effect: { kind: 'send' }, matches: null }),
+    prepareHandler: () => ok({ effect: { kind: 'send', concurrency: 1, timeoutMs: 30_000 }, matches: null }),
     run: 'run',
     onFatal: (reason) => expect.unreachable(reason),
     onStayOut: (reason) => expect.unreachable(reason),

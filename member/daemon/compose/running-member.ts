@@ -1,6 +1,7 @@
 import { assert } from '../../base/assert.ts';
 import type { HandlerSpec } from '../../alerts/event.ts';
 import type { CallResult } from '../../alerts/alerts-io.ts';
+import { backlogWarnings } from '../../alerts/handler-backlogs.ts';
 import type { PeerRequest } from '../../alerts/messages.ts';
 import type { Publication } from '../../alerts/publication.ts';
 import type { ClusterView } from '../../api/cluster-routes.ts';
@@ -33,13 +34,16 @@ const metadataTimeoutMs = 1_000;
 const tooManyStates =
   'topics hold more alert IDs than fit in memory, so the state of the oldest ones is discarded: give the member more memory, or use IDs that repeat';
 
+const noRetries =
+  '[alert] handler-retry-for = "0s": an alert is lost if its one attempt fails; remove the option to retry for a day';
+
 /**
  * How long shutdown waits for the other members to be notified. Members that miss the notification detect the shutdown
  * by probing.
  */
 const leaveTimeoutMs = 1_000;
 
-/** How long shutdown waits for running handlers. After that, other owners send the unfinished alerts again. */
+/** How long shutdown waits for running handlers. After that, other owners or the next start send those alerts again. */
 const finishTimeoutMs = 3_000;
 
 const removalNote =
@@ -117,7 +121,12 @@ export class RunningMember implements Member {
   }
 
   warnings(): readonly string[] {
-    return [...this.#cluster.core.warnings(), ...(this.#alerts.state.hasForgottenStates ? [tooManyStates] : [])];
+    return [
+      ...this.#cluster.core.warnings(),
+      ...(this.#alerts.state.hasForgottenStates ? [tooManyStates] : []),
+      ...(this.#options.handlerRetryForMs === 0 ? [noRetries] : []),
+      ...backlogWarnings(this.topics.handlerBacklogs()),
+    ];
   }
 
   addMember(rpcAddress: string): Promise<Result<AddedMember, OperationError>> {

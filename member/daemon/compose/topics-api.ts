@@ -1,3 +1,4 @@
+import { handlerBacklogs } from '../../alerts/handler-backlogs.ts';
 import {
   backlog,
   eventState,
@@ -9,6 +10,7 @@ import {
   waiting,
 } from '../../alerts/queries.ts';
 import type { ClusterTopics } from '../../api/cluster-routes.ts';
+import { formatRfc3339 } from '../../base/rfc3339.ts';
 import type { AlertsLink } from './alerts-link.ts';
 import type { TopicsApi } from './member.ts';
 
@@ -22,6 +24,7 @@ export function topicsApi(alerts: AlertsLink): TopicsApi {
     delete: (id) => alerts.step({ kind: 'delete-topic', topic: id }),
     owners: () => ownersView(alerts),
     backlog: () => backlog(alerts.state),
+    handlerBacklogs: () => handlerBacklogs(alerts.state),
     waiting: () => waiting(alerts.state),
   };
 }
@@ -37,6 +40,18 @@ function ownersView({ state }: AlertsLink): ClusterTopics {
       owners: topicOwners(state, id).map((owner) => ({ id: owner.id, rank: owner.rank, status: owner.status })),
       pending: pendingCount(state, id),
       handlers: state.handlers.get(id)?.length ?? 0,
+    })),
+    backlogs: handlerBacklogs(state).map(({ topic: id, handler, kind, waiting: count, oldest, ...rest }) => ({
+      topic: id,
+      handler,
+      kind,
+      waiting: count,
+      'oldest-event': oldest?.event ?? null,
+      'oldest-ms': Math.round(oldest?.ageMs ?? 0),
+      failing: rest.isFailing,
+      'last-error': rest.lastError?.message ?? null,
+      'last-error-time': rest.lastError && formatRfc3339(BigInt(Math.trunc(rest.lastError.atWallMs)) * 1_000_000n),
+      'given-up': rest.givenUp.count,
     })),
   };
 }

@@ -33,6 +33,8 @@ export const discord = alertService({
     { ...overridable, builtIn: { default: true }, allowsTable: true },
   ),
   address: ['url'],
+  // A webhook takes only a few messages a second.
+  concurrency: 1,
   example: { url: 'https://discord.com/api/webhooks/example' },
   options: {
     workspace: option.text(),

@@ -1,7 +1,7 @@
 /** `exec`: runs a program for each event, with the event as JSON on its standard input. */
 import { ok } from '../../base/result.ts';
 import { handlerForm } from '../form.ts';
-import { eventLine, send, type HandlerKind } from '../handler-kind.ts';
+import { eventLine, sending, type HandlerKind } from '../handler-kind.ts';
 import { textOf } from '../json-parts.ts';
 import { list, readOptions, text } from '../options.ts';
 import * as script from '../script.ts';
@@ -15,7 +15,8 @@ export const exec: HandlerKind = {
     if (!options.ok) return options;
     const { prog, args } = options.value;
     return ok({
-      effect: send,
+      // Few scripts are written to run beside themselves.
+      effect: sending(1),
       render: (event) => {
         const line = eventLine(event);
         return line.ok ? ok({ port: 'exec', program: prog, args, input: line.value }) : line;

@@ -33,6 +33,7 @@ export const kafka = alertService({
     { ...overridable, builtIn: { id: 'default' }, soleIsBuiltIn: true },
   ),
   address: ['brokers'],
+  concurrency: 16,
   example: { brokers: ['kafka.example.com:9092'] },
   options: { cluster: option.text(), topic: option.text(), template: option.text() },
   form: {

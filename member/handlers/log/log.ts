@@ -1,7 +1,7 @@
 /** `log`: appends one line of JSON per event to a file. */
 import { err, ok } from '../../base/result.ts';
 import { handlerForm } from '../form.ts';
-import { eventLine, send, type HandlerKind } from '../handler-kind.ts';
+import { eventLine, sending, type HandlerKind } from '../handler-kind.ts';
 import { textOf } from '../json-parts.ts';
 import { fileMode, readOptions, text } from '../options.ts';
 import * as script from '../script.ts';
@@ -20,7 +20,7 @@ export const log: HandlerKind = {
     if (!path.startsWith('/') && !/^[A-Za-z]:[\\/]/.test(path))
       return err(`log path must be absolute: ${path} is not absolute`);
     return ok({
-      effect: send,
+      effect: sending(1),
       render: (event) => {
         const line = eventLine(event);
         return line.ok ? ok({ port: 'append', path, mode, body: line.value }) : line;

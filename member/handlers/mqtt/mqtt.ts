@@ -28,6 +28,7 @@ export const mqtt = alertService({
     { ...overridable, builtIn: { name: 'default' }, soleIsBuiltIn: true },
   ),
   address: ['url'],
+  concurrency: 16,
   example: { url: 'tcp://mqtt.example.com:1883' },
   options: {
     'broker-name': option.text(),

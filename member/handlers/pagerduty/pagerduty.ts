@@ -19,6 +19,7 @@ export const pagerduty = alertService({
     ...global,
   }),
   address: ['url'],
+  concurrency: 16,
   options: { 'service-key': option.secret() },
   form: {
     title: 'PagerDuty v1',

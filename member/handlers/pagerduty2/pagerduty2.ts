@@ -19,6 +19,7 @@ export const pagerduty2 = alertService({
     ...global,
   }),
   address: ['url'],
+  concurrency: 16,
   options: {
     'routing-key': option.secret(),
     links: option.list(option.group({ href: option.text(), text: option.text() })),

@@ -10,7 +10,7 @@ import type { TimeZone } from '../../base/time-zone.ts';
 import { encodeBase64 } from '../../base/base64.ts';
 import type { HandlerEnvironment, HttpPostEndpoint } from '../environment.ts';
 import { handlerForm } from '../form.ts';
-import { eventLine, send, type ServiceKind } from '../handler-kind.ts';
+import { eventLine, sending, type ServiceKind } from '../handler-kind.ts';
 import { jsonPost } from '../http-request.ts';
 import { recordOf, textOf } from '../json-parts.ts';
 import * as option from '../options.ts';
@@ -54,7 +54,7 @@ export const post: ServiceKind<'httppost', typeof section> = {
     const options = option.readOptions('*httppost.HandlerConfig', schema, spec.options);
     if (!options.ok) return options;
     return ok({
-      effect: send,
+      effect: sending(64, timeoutOf(options.value) ?? undefined),
       render: (event, environment) => render(event, options.value, environment),
       judge: (answer) => judge(answer, options.value['capture-response']),
       failed: (reason) => `failed to POST alert data: ${reason}`,
@@ -153,6 +153,10 @@ function placeOf(url: string): string {
   return path === '' || path === '/' ? host : path;
 }
 
+function timeoutOf({ timeout }: PostOptions): number | null {
+  return timeout > 0n ? Math.max(1, Number(timeout / 1_000_000n)) : null;
+}
+
 function isSuccess(status: number): boolean {
   return Math.floor(status / 100) === 2;
 }
@@ -177,7 +181,7 @@ function render(event: AlertEvent, options: PostOptions, environment: HandlerEnv
     url: endpoint?.url ?? options.url,
     headers: withoutRepeats(headers),
     body: body.value,
-    timeoutMs: options.timeout > 0n ? Math.max(1, Number(options.timeout / 1_000_000n)) : null,
+    timeoutMs: timeoutOf(options),
     tls: { ca: '', cert: '', key: '', isInsecure: options['skip-ssl-verification'] },
   });
 }

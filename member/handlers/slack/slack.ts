@@ -27,6 +27,8 @@ export const slack = alertService({
     { ...overridable, builtIn: { default: true, username: 'kapacitor' }, allowsTable: true },
   ),
   address: ['url'],
+  // Slack takes one message a second.
+  concurrency: 1,
   example: { url: 'https://hooks.slack.com/services/example' },
   options: {
     workspace: option.text(),

@@ -37,6 +37,8 @@ export const smtp = alertService({
     ...globalWithState,
   }),
   address: ['host', 'port'],
+  // All mails share one connection.
+  concurrency: 1,
   example: { host: 'smtp.example.com', from: 'kapacitor@example.com', to: ['you@example.com'] },
   options: { to: option.list(option.text()) },
   form: {

@@ -24,6 +24,8 @@ export const snmptrap = alertService({
     retries: int('Has no effect here. Each trap is sent once.', 1),
   }),
   address: ['addr'],
+  // A trap has no response to wait for.
+  concurrency: 1,
   example: { addr: 'snmp.example.com:162' },
   options: {
     'trap-oid': option.text(),

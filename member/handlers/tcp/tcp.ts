@@ -1,7 +1,7 @@
 /** `tcp`: opens a connection for each event, and sends the event as a line of JSON followed by an empty line. */
 import { ok } from '../../base/result.ts';
 import { handlerForm } from '../form.ts';
-import { eventLine, send, type HandlerKind } from '../handler-kind.ts';
+import { eventLine, sending, type HandlerKind } from '../handler-kind.ts';
 import { withTarget } from '../json-parts.ts';
 import { readOptions, text } from '../options.ts';
 import * as script from '../script.ts';
@@ -14,7 +14,7 @@ export const tcp: HandlerKind = {
     const options = readOptions('*alert.TCPHandlerConfig', schema, spec.options);
     if (!options.ok) return options;
     return ok({
-      effect: send,
+      effect: sending(8),
       render: (event) => {
         const line = eventLine(event);
         return line.ok ? ok({ port: 'tcp', address: options.value.address, body: `${line.value}\n` }) : line;

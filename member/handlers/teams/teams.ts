@@ -19,6 +19,8 @@ export const teams = alertService({
     ...globalWithState,
   }),
   address: ['channel-url'],
+  // A webhook takes only a few messages a second.
+  concurrency: 1,
   example: { 'channel-url': 'https://example.webhook.office.com/webhookb2/example' },
   options: { 'channel-url': option.secret() },
   form: {

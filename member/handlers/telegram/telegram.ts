@@ -20,6 +20,8 @@ export const telegram = alertService({
     ...globalWithState,
   }),
   address: ['url'],
+  // A chat takes one message a second.
+  concurrency: 1,
   example: { token: 'example', 'chat-id': '@ops' },
   options: {
     'chat-id': option.text(),

@@ -26,8 +26,7 @@ test("a stored event that is handled while the member starts is sent with the me
     logger: createLog({ sink, level: 'error', now: () => 0 }),
   });
   const post = { topic: 't', id: 'inbox', kind: 'post', options: { url: 'http://127.0.0.1:1/' }, match: '' };
-  const attempt = (): Promise<void> =>
-    new Promise((resolve) => handlers.port.attempt(post, event, null, () => resolve()));
+  const attempt = (): Promise<void> => new Promise((resolve) => handlers.port.attempt(post, event, () => resolve()));
   const first = attempt();
   memberId = 'member-1';
   await first;
@@ -50,7 +49,7 @@ test('close() waits for a delivery that is in progress', async () => {
   });
   const post = { topic: 't', id: 'inbox', kind: 'post', options: { url: 'http://127.0.0.1:1/' }, match: '' };
   const order: string[] = [];
-  handlers.port.attempt(post, event, null, () => order.push('delivered'));
+  handlers.port.attempt(post, event, () => order.push('delivered'));
   const closed = handlers.close(60_000).then(() => order.push('closed'));
   await nextTurn();
   respond();

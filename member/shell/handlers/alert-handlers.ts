@@ -1,7 +1,7 @@
 /** Runs this member's alert handlers, and checks their definitions against the current configuration. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { PrepareHandler } from '../../alerts/event.ts';
-import type { HandlerPort } from '../../alerts/handler-port.ts';
+import type { AlertEvent, HandlerSpec, PrepareHandler } from '../../alerts/event.ts';
+import type { AttemptFailure, HandlerPort } from '../../alerts/handler-port.ts';
 import type { MemberConfig } from '../../config/config.ts';
 import type { HandlerEnvironment } from '../../handlers/environment.ts';
 import type { AlertService, TestOptions } from '../../handlers/handler-kind.ts';
@@ -28,6 +28,8 @@ export interface AlertHandlers {
   readonly port: HandlerPort;
   /** Sends a service's test message. Returns null on success, otherwise the error message. */
   readonly test: (service: AlertService, options: TestOptions) => Promise<string | null>;
+  /** Makes one attempt with a test event. Returns null on success, otherwise the error message. */
+  readonly testHandler: (spec: HandlerSpec, event: AlertEvent) => Promise<string | null>;
   /** Call this after the configuration has changed. */
   readonly reload: () => void;
   /** Waits up to `limitMs` for delivery attempts in progress, then closes all connections. */
@@ -57,20 +59,20 @@ export function createAlertHandlers(options: AlertHandlersOptions): AlertHandler
   return {
     prepare: prepareForCore(environment, (text) => compileMatch(text, systemClock)),
     port: {
-      attempt(spec, event, limitMs, done) {
+      attempt(spec, event, done) {
         const startedAt = systemClock.nowMs();
-        const run = (): Promise<string | null> => runner.run(spec, event, limitMs);
-        const attempt = (hasStarted ? run() : (starting ??= start()).then(run)).then((error) => {
+        const run = (): Promise<AttemptFailure | null> => runner.run(spec, event, null);
+        const attempt = (hasStarted ? run() : (starting ??= start()).then(run)).then((failure) => {
           open.delete(attempt);
-          const settle = (): void => done({ error, durationMs: systemClock.nowMs() - startedAt });
-          if (error === null) return settle();
+          const settle = (): void => done({ failure, durationMs: systemClock.nowMs() - startedAt });
+          if (failure === null) return settle();
           logger.error(
             'handler failed',
             ['topic', spec.topic],
             ['handler', spec.id],
             ['kind', spec.kind],
             ['event', event.id],
-            ['err', error],
+            ['err', failure.message],
           );
           // An attempt may fail before it sends anything. If such failures were reported synchronously, the event loop
           // would be blocked until every queued event had failed.
@@ -82,6 +84,10 @@ export function createAlertHandlers(options: AlertHandlersOptions): AlertHandler
     test(service, given) {
       runner.setEnvironment(environment());
       return runner.test(service, given, systemClock.wallNs(), testLimitMs);
+    },
+    async testHandler(spec, event) {
+      runner.setEnvironment(environment());
+      return (await runner.run(spec, event, testLimitMs))?.message ?? null;
     },
     reload: () => runner.setEnvironment(environment()),
     async close(limitMs) {

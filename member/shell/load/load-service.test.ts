@@ -87,7 +87,9 @@ class FakeMember {
           },
         },
         prepareHandler: ({ kind }) =>
-          kind === 'log' ? ok({ effect: { kind: 'send' }, matches: null }) : err(`unsupported action kind "${kind}"`),
+          kind === 'log'
+            ? ok({ effect: { kind: 'send', concurrency: 1, timeoutMs: 30_000 }, matches: null })
+            : err(`unsupported action kind "${kind}"`),
       },
       store: {
         rows: () => [...this.rows],

@@ -3,6 +3,7 @@
  * took over, and what was delivered twice or lost. A healthy cluster logs nothing. For events that come in bursts, such
  * as many takeovers from a dead member, the first is logged immediately, followed by one line per minute with a count.
  */
+import type { HandlerBacklog } from '../../alerts/handler-backlogs.ts';
 import type { MemberStatus, Observation } from '../../base/observation.ts';
 import type { LogField, LogValue } from './log-event.ts';
 import type { Logger } from './log.ts';
@@ -15,6 +16,7 @@ export interface LoggedMember {
   clusterView(): {
     readonly members: readonly { readonly id: string; readonly rpc: string; readonly status: MemberStatus }[];
   };
+  readonly topics: { handlerBacklogs(): readonly HandlerBacklog[] };
   readonly observations: { watch(listener: (observation: Observation) => void): () => void };
 }
 
@@ -32,12 +34,16 @@ interface Burst {
 }
 
 const burstMs = 60_000;
+/** A backlog is logged this long after a failure, and then once a minute. Most failures are over before that. */
+const firstBacklogMs = 10_000;
 
 export class ClusterLog {
   readonly #member: LoggedMember;
   readonly #logger: Logger;
   readonly #unwatch: () => void;
   readonly #bursts = new Map<string, Burst>();
+  /** Runs from a handler's failure until no handler has a backlog any more. */
+  #backlogTimer: NodeJS.Timeout | undefined;
   readonly #warned = new Set<string>();
   /**
    * Each member's RPC address. The log shows it, because people recognize hosts more easily than IDs. Addresses of
@@ -68,6 +74,7 @@ export class ClusterLog {
 
   dispose(): void {
     this.#unwatch();
+    clearTimeout(this.#backlogTimer);
     for (const { timer } of this.#bursts.values()) clearTimeout(timer);
   }
 
@@ -86,6 +93,24 @@ export class ClusterLog {
       case 'publications-dropped': {
         const { reason, count } = observation;
         return this.#burst(`dropped ${reason}`, () => error('alerts were dropped', ['reason', reason]), count);
+      }
+      case 'handler-attempt':
+        if (observation.error !== null)
+          this.#backlogTimer ??= setTimeout(() => this.#backlogs(), firstBacklogMs).unref();
+        return undefined;
+      case 'delivery-dropped': {
+        const { topic, handler, event, level, reason, error: last } = observation;
+        const what: LogField[] = [
+          ['handler', `${topic}/${handler}`],
+          ['reason', reason],
+          ['event', event],
+          ['level', level],
+        ];
+        return this.#burst(`gave up ${topic} ${handler} ${reason}`, () =>
+          reason === 'merged'
+            ? info('merged a repeated alert, because its receiver is failing', ...what)
+            : error('gave up on an alert', ...what, ['err', last ?? '']),
+        );
       }
       case 'address-conflict':
         return this.#burst(`conflict ${observation.member}`, () => conflict(observation));
@@ -143,12 +168,29 @@ export class ClusterLog {
     );
   }
 
-  #tookOver({ silent, waitedMs, topic, event }: Of<'owner-took-over'>): void {
+  #backlogs(): void {
+    const failing = this.#member.topics.handlerBacklogs().filter(({ isFailing }) => isFailing);
+    for (const { topic, handler, waiting, oldest, lastError } of failing)
+      this.#write(
+        error(
+          'alerts are waiting for their receiver',
+          ['handler', `${topic}/${handler}`],
+          ['waiting', waiting],
+          ['oldest', oldest?.event ?? ''],
+          ['waited', duration(oldest?.ageMs ?? 0)],
+          ['err', lastError?.message ?? ''],
+        ),
+      );
+    this.#backlogTimer = failing.length === 0 ? undefined : setTimeout(() => this.#backlogs(), burstMs).unref();
+  }
+
+  #tookOver({ silent, unable = [], waitedMs, topic, event }: Of<'owner-took-over'>): void {
     const reason = silent
       .map((id) => {
         const status = this.#statusOf(id);
         return `${this.#name(id)} ${status === 'left' ? 'has stopped' : `is ${status}`}`;
       })
+      .concat(unable.map((id) => `${this.#name(id)} did not get through to the receiver`))
       .join(', ');
     this.#burst(`took over ${reason}`, () =>
       info(

@@ -3,48 +3,52 @@ import { execFile, spawn, type ChildProcess, type ChildProcessWithoutNullStreams
 import { existsSync } from 'node:fs';
 import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
-import type { ExecAnswer } from '../../handlers/ports.ts';
+import type { ExecAnswer, SendFailure } from '../../handlers/ports.ts';
 import { batchCall, findBatchFile } from './batch-file.ts';
 
 /** How much of a program's output to keep: enough for an error message. */
 const keptOutputBytes = 64 * 1024;
+/** The errors of a system that has run out of processes, memory or file handles for the moment. */
+const shortages: ReadonlySet<string> = new Set(['EAGAIN', 'ENOMEM', 'EMFILE', 'ENFILE']);
 
 /**
- * Runs a program and kills it when the timeout expires (null means no timeout). Returns an error if the program could
- * not be started or timed out.
+ * Runs a program and kills it when the timeout expires (null means no timeout). Returns an error only if the program
+ * could not be started, because one that has run must not be run again.
  */
 export function runCommand(command: {
   readonly program: string;
   readonly args: readonly string[];
   readonly input: string;
   readonly limitMs: number | null;
-}): Promise<Result<ExecAnswer, string>> {
+}): Promise<Result<ExecAnswer, SendFailure>> {
   const { program, limitMs } = command;
   return new Promise((resolve) => {
     let output = '';
     let timer: NodeJS.Timeout | undefined;
-    const finish = (result: Result<ExecAnswer, string>): void => {
+    const finish = (result: Result<ExecAnswer, SendFailure>): void => {
       clearTimeout(timer);
       resolve(result);
     };
     const started = startProgram(program, command.args);
-    if (!started.ok) return finish(started);
+    if (!started.ok) return finish(err({ kind: 'sender-refused', reason: started.error }));
     const child = started.value;
     for (const stream of [child.stdout, child.stderr]) {
       stream.setEncoding('utf8');
-      stream.on('error', (error) => finish(err(error.message)));
+      stream.on('error', (error) => finish(ok({ failure: error.message, output })));
       stream.on('data', (text: string) => {
         if (output.length < keptOutputBytes) output += text.slice(0, keptOutputBytes - output.length);
       });
     }
-    child.on('error', (error) => finish(err(error.message)));
+    child.on('error', ({ code = '', message: reason }: NodeJS.ErrnoException) =>
+      finish(err({ kind: shortages.has(code) ? 'unavailable' : 'sender-refused', reason })),
+    );
     child.on('close', (code, signal) => {
       const failure = code === 0 ? '' : endText(code, signal);
       finish(ok({ failure, output }));
     });
     if (limitMs !== null) {
       timer = setTimeout(() => {
-        finish(err(`took longer than ${limitMs} ms`));
+        finish(ok({ failure: `took longer than ${limitMs} ms`, output }));
         killProgram(child);
       }, limitMs);
     }

@@ -24,6 +24,9 @@ const needed: Readonly<Record<string, HandlerSpec['options']>> = {
 /** Whether the sender can detect a failing receiver. It can't for SNMP traps, which are not acknowledged. */
 const isHeard = (kind: string): boolean => kind !== 'snmptrap';
 
+const isWebService = ({ kind, address }: { kind: string; address: readonly string[] }): boolean =>
+  address.some((key) => key.endsWith('url')) && kind !== 'mqtt';
+
 let sender: HttpSender;
 let ports: OpenHandlerPorts;
 const sockets = new Set<Socket>();
@@ -76,8 +79,12 @@ function runnerFor(port: number): HandlerRunner {
 
 const secretOf = (key: string): string => `hush-${key}`;
 
-function attempt(runner: HandlerRunner, kind: string, limitMs: number): Promise<string | null> {
+function failureOf(runner: HandlerRunner, kind: string, limitMs: number) {
   return runner.run({ id: 'h', topic: 't', kind, options: needed[kind] ?? {}, match: '' }, event, limitMs);
+}
+
+async function attempt(runner: HandlerRunner, kind: string, limitMs: number): Promise<string | null> {
+  return (await failureOf(runner, kind, limitMs))?.message ?? null;
 }
 
 /**
@@ -91,7 +98,7 @@ const answering =
 
 describe.each(services)('$kind', ({ kind, name, section, address }) => {
   const secrets = Object.keys(section.fields).filter((key) => section.fields[key]?.secret);
-  const isWeb = address.some((key) => key.endsWith('url')) && kind !== 'mqtt';
+  const isWeb = isWebService({ kind, address });
 
   /** Checks an error message: it must contain the given substring, be short, and reveal no secrets. */
   const faults = (problem: string | null, part: string): readonly string[] => {
@@ -142,4 +149,31 @@ describe.each(services)('$kind', ({ kind, name, section, address }) => {
     const problem = await attempt(runnerFor(port), kind, isWeb ? 20_000 : 400);
     expect(faults(problem, isWeb ? 'answered with status 500: ' : kind)).toEqual([]);
   });
+});
+
+test.each(services.filter(isWebService))('$kind says which failures are worth a retry, and when', async ({ kind }) => {
+  const answers: [number, Record<string, string>][] = [
+    [503, {}],
+    [408, {}],
+    [429, { 'Retry-After': '7' }],
+    [503, { Date: 'Sat, 26 Dec 2026 10:00:00 GMT', 'Retry-After': 'Sat, 26 Dec 2026 10:02:00 GMT' }],
+    [403, {}],
+    [400, { 'Retry-After': '7' }],
+  ];
+  const next = answers.values();
+  const server = createServer((request, response) => {
+    const [status, headers] = next.next().value ?? [];
+    request.resume().on('end', () => response.writeHead(status ?? 200, headers).end());
+  });
+  const runner = runnerFor(await listening(server));
+  const seen = [];
+  for (const _ of answers) seen.push(await failureOf(runner, kind, 20_000));
+  expect(seen.map((failure) => [failure?.kind, failure?.retryAfterMs])).toEqual([
+    ['unavailable', undefined],
+    ['unavailable', undefined],
+    ['throttled', 7_000],
+    ['unavailable', 120_000],
+    ['sender-refused', undefined],
+    ['refused', undefined],
+  ]);
 });

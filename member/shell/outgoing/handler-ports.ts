@@ -2,19 +2,28 @@
 import { errorText } from '../../base/error-text.ts';
 import { hidePasswords } from '../../base/hide-passwords.ts';
 import { err, ok, type Result } from '../../base/result.ts';
-import type { DeliveryAnswer, HandlerPorts, HttpAnswer, HttpRequest } from '../../handlers/ports.ts';
+import {
+  attemptTimeoutMs,
+  type DeliveryAnswer,
+  type HandlerPorts,
+  type HttpAnswer,
+  type HttpRequest,
+  type SendFailure,
+} from '../../handlers/ports.ts';
 import { runCommand } from './command-runner.ts';
 import { createFileAppender } from './file-appender.ts';
 import type { HttpSender } from './http-sender.ts';
 import { createKafkaSender } from './kafka-sender.ts';
+import { SendTimeout } from './kept-connections.ts';
 import { createMailSender } from './mail-sender.ts';
 import { createMqttSender } from './mqtt-sender.ts';
 import { readTls } from './read-tls.ts';
+import { retryAfterMs } from './retry-after.ts';
 import { sendTcp } from './tcp-sender.ts';
 import { sendTrap } from './trap-sender.ts';
 
-/** The default timeout, so that a hung receiver can't block its handler forever. Kapacitor 1.5.4 has no timeout. */
-const usualLimitMs = 30_000;
+/** A program may do more than send a message, but one that hangs must not block its handler for good. */
+const programLimitMs = 3_600_000;
 const keptAnswerBytes = 64 * 1024;
 
 export interface OpenHandlerPorts extends HandlerPorts {
@@ -24,17 +33,21 @@ export interface OpenHandlerPorts extends HandlerPorts {
 
 export function createHandlerPorts(sender: HttpSender): OpenHandlerPorts {
   const [mail, mqtt, kafka] = [createMailSender(), createMqttSender(), createKafkaSender()];
+  const append = createFileAppender();
   return {
     http: (request, limitMs) => sendHttp(sender, request, limitMs),
     async tcp({ address, body, isAnswered = false }, limitMs) {
-      const answer = await sendTcp({ address, text: body, timeoutMs: limitMs ?? usualLimitMs, isAnswered });
+      const answer = await sendTcp({ address, text: body, timeoutMs: limitMs ?? attemptTimeoutMs, isAnswered });
       return answer.ok ? ok({ text: answer.value }) : answer;
     },
-    append: createFileAppender(),
-    exec: (request, limitMs) => runCommand({ ...request, limitMs }),
-    mail: (request, limitMs) => settled(mail.send(request, limitMs ?? usualLimitMs)),
-    mqtt: (request, limitMs) => settled(mqtt.send(request, limitMs ?? usualLimitMs)),
-    kafka: (request, limitMs) => settled(kafka.send(request, limitMs ?? usualLimitMs)),
+    async append(request) {
+      const appended = await append(request);
+      return appended.ok ? appended : err({ kind: 'unavailable', reason: appended.error });
+    },
+    exec: (request, limitMs) => runCommand({ ...request, limitMs: limitMs ?? programLimitMs }),
+    mail: (request, limitMs) => settled(mail.send(request, limitMs ?? attemptTimeoutMs)),
+    mqtt: (request, limitMs) => settled(mqtt.send(request, limitMs ?? attemptTimeoutMs)),
+    kafka: (request, limitMs) => settled(kafka.send(request, limitMs ?? attemptTimeoutMs)),
     snmp: (request) => settled(sendTrap(request)),
     close() {
       mail.close();
@@ -44,11 +57,11 @@ export function createHandlerPorts(sender: HttpSender): OpenHandlerPorts {
   };
 }
 
-async function settled(sent: Promise<DeliveryAnswer>): Promise<Result<DeliveryAnswer, string>> {
+async function settled(sent: Promise<DeliveryAnswer>): Promise<Result<DeliveryAnswer, SendFailure>> {
   try {
     return ok(await sent);
   } catch (error) {
-    return err(errorText(error));
+    return err({ kind: error instanceof SendTimeout ? 'timeout' : 'unavailable', reason: errorText(error) });
   }
 }
 
@@ -56,21 +69,23 @@ async function sendHttp(
   sender: HttpSender,
   request: HttpRequest,
   limitMs: number | null,
-): Promise<Result<HttpAnswer, string>> {
+): Promise<Result<HttpAnswer, SendFailure>> {
   const { method, url, headers, body, timeoutMs } = request;
   const tls = request.tls === undefined ? ok(undefined) : readTls(request.tls);
-  if (!tls.ok) return tls;
+  if (!tls.ok) return err({ kind: 'sender-refused', reason: tls.error });
   const outcome = await sender.exchange({
     method,
     url,
     headers: Object.fromEntries(headers),
     body,
-    timeoutMs: Math.min(timeoutMs ?? Infinity, limitMs ?? usualLimitMs),
+    timeoutMs: Math.min(timeoutMs ?? limitMs ?? attemptTimeoutMs, limitMs ?? Infinity),
     keptBodyBytes: keptAnswerBytes,
     tls: tls.value,
   });
-  if (outcome.kind !== 'failed') return ok({ status: outcome.status, body: outcome.body });
+  if (outcome.kind !== 'failed')
+    return ok({ status: outcome.status, body: outcome.body, retryAfterMs: retryAfterMs(outcome.headers, Date.now()) });
   // Strip the query string from the error message, because it may contain a secret key.
   const shownUrl = hidePasswords(url);
-  return err(outcome.reason.replaceAll(shownUrl, shownUrl.replace(/\?.*$/s, '')));
+  const reason = outcome.reason.replaceAll(shownUrl, shownUrl.replace(/\?.*$/s, ''));
+  return err({ kind: outcome.cause === 'invalid' ? 'sender-refused' : (outcome.cause ?? 'unavailable'), reason });
 }

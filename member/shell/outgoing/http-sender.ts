@@ -50,7 +50,12 @@ export type OutgoingOutcome =
       readonly body: string;
       readonly headers: Readonly<Record<string, string>>;
     }
-  | { readonly kind: 'failed'; readonly reason: string };
+  | {
+      readonly kind: 'failed';
+      readonly reason: string;
+      /** `invalid`: the request could not be made. `timeout`: it was sent, and no response came in time. */
+      readonly cause?: 'invalid' | 'timeout';
+    };
 
 export interface HttpSender {
   send(request: OutgoingRequest, done: (outcome: OutgoingOutcome) => void): void;
@@ -156,7 +161,7 @@ export function createHttpSender(environment: Environment = process.env): HttpSe
   const send = (request: OutgoingRequest, done: (outcome: OutgoingOutcome) => void, isRetry = false): void => {
     const target = targetOf(request.url);
     if (typeof target === 'string') {
-      queueMicrotask(() => done({ kind: 'failed', reason: target }));
+      queueMicrotask(() => done({ kind: 'failed', reason: target, cause: 'invalid' }));
       return;
     }
     let outgoing: ClientRequest;
@@ -165,7 +170,7 @@ export function createHttpSender(environment: Environment = process.env): HttpSe
       outgoing = target.protocol === 'http:' ? httpRequest(options) : httpsRequest(options);
     } catch (error) {
       // The runtime rejected a header, so the request was never sent.
-      queueMicrotask(() => done({ kind: 'failed', reason: errorText(error) }));
+      queueMicrotask(() => done({ kind: 'failed', reason: errorText(error), cause: 'invalid' }));
       return;
     }
     settle(outgoing, request, isRetry, done, () => send(request, done, true));
@@ -213,8 +218,9 @@ function settle(
     request.signal?.removeEventListener('abort', onAbort);
     done(outcome);
   };
-  const giveUp = (why: string): void => {
-    finish({ kind: 'failed', reason: `${shownRequest(request)}: ${why}` });
+  const giveUp = (why: string, mayHaveArrived = false): void => {
+    const reason = `${shownRequest(request)}: ${why}`;
+    finish(mayHaveArrived ? { kind: 'failed', reason, cause: 'timeout' } : { kind: 'failed', reason });
     // Don't pass an error to `destroy`. If the response is already complete, Node would emit the error on the socket,
     // which has no error listener.
     outgoing.destroy();
@@ -222,7 +228,10 @@ function settle(
   const onAbort = (): void => giveUp('the request was cancelled');
   request.signal?.addEventListener('abort', onAbort);
   if (request.timeoutMs !== null)
-    timer = setTimeout(() => giveUp(`timeout of ${request.timeoutMs} ms exceeded`), request.timeoutMs);
+    timer = setTimeout(
+      () => giveUp(`timeout of ${request.timeoutMs} ms exceeded`, outgoing.socket?.connecting === false),
+      request.timeoutMs,
+    );
   outgoing.on('error', (error: NodeJS.ErrnoException) => {
     // The server had already closed this reused connection, so it never saw the request. Retry on a new connection.
     // Another reused one could fail too, because servers close all idle connections at the same time.

@@ -1,6 +1,6 @@
 /** Sends messages to Kafka clusters. The library is loaded when the first message is sent. */
 import type { Producer } from 'kafkajs';
-import type { KafkaRequest } from '../../handlers/ports.ts';
+import type { DeliveryAnswer, KafkaRequest } from '../../handlers/ports.ts';
 import { KeptConnections, type KeptSender } from './kept-connections.ts';
 import { tlsSettings } from './read-tls.ts';
 
@@ -26,7 +26,7 @@ export function createKafkaSender(): KeptSender<KafkaRequest> {
         } catch (error) {
           const refusal = refusalOf(error);
           if (refusal === undefined) throw error;
-          return { refusal };
+          return refusal;
         }
       }),
     close: () => connections.close(),
@@ -54,8 +54,9 @@ async function open({ brokers, timeoutMs, tls }: KafkaRequest['server']): Promis
 }
 
 /** Finds the broker's own error message. After a retry, the library may have wrapped it in other errors. */
-function refusalOf(error: unknown): string | undefined {
+function refusalOf(error: unknown): DeliveryAnswer | undefined {
   for (let cause = error; cause instanceof Error; cause = cause.cause)
-    if (cause.name === 'KafkaJSProtocolError') return cause.message;
+    if (cause.name === 'KafkaJSProtocolError')
+      return { refusal: cause.message, isTemporary: Reflect.get(cause, 'retriable') === true };
   return undefined;
 }

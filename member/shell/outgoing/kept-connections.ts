@@ -11,6 +11,9 @@ export interface KeptSender<Request> {
   close(): void;
 }
 
+/** The server has not answered in time. It may have received the message. */
+export class SendTimeout extends Error {}
+
 interface Kept<Connection> {
   readonly connection: Promise<Connection>;
   users: number;
@@ -79,7 +82,7 @@ export class KeptConnections<Settings, Connection> {
 async function withinLimit<T>(work: Promise<T>, limitMs: number): Promise<T> {
   let timer: NodeJS.Timeout | undefined;
   const expiry = new Promise<never>((_, reject) => {
-    timer = setTimeout(() => reject(new Error(`timeout of ${limitMs} ms exceeded`)), limitMs);
+    timer = setTimeout(() => reject(new SendTimeout(`timeout of ${limitMs} ms exceeded`)), limitMs);
   });
   try {
     return await Promise.race([work, expiry]);

@@ -27,7 +27,7 @@ export function createMailSender(): KeptSender<MailRequest> {
           });
           return { refusal: null };
         } catch (error) {
-          if (isRefusal(error)) return { refusal: error.message };
+          if (isRefusal(error)) return { refusal: error.message, isTemporary: error.responseCode < 500 };
           throw error;
         }
       }),
@@ -54,6 +54,6 @@ async function open({ host, port, username, password, isInsecure }: Server) {
 }
 
 /** Whether the server itself rejected the message. */
-function isRefusal(error: unknown): error is Error {
+function isRefusal(error: unknown): error is Error & { readonly responseCode: number } {
   return error instanceof Error && typeof Reflect.get(error, 'responseCode') === 'number';
 }

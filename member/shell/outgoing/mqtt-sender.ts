@@ -7,6 +7,7 @@ import { tlsSettings } from './read-tls.ts';
 const dialLimitMs = 30_000;
 const idleMs = 5 * 60_000;
 const protocol311 = 4;
+const serverUnavailable = 3;
 
 interface Broker {
   readonly client: MqttClient;
@@ -54,7 +55,8 @@ async function open(
     client.on('error', (error) => {
       failure = error;
       // Broker errors have numeric codes, while network errors have string codes.
-      if (typeof Reflect.get(error, 'code') === 'number') resolve({ refusal: error.message });
+      const code: unknown = Reflect.get(error, 'code');
+      if (typeof code === 'number') resolve({ refusal: error.message, isTemporary: code === serverUnavailable });
       else reject(error);
     });
   });

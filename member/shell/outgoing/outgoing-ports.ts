@@ -157,7 +157,7 @@ export async function mqttProblem(before: MemberConfig, after: MemberConfig): Pr
     if (!enabled || before.mqtt.some((held) => held.enabled && held.name === name && held.url === url)) continue;
     const address = URL.canParse(url) ? new URL(url).host : url;
     const reached = await sendTcp({ address, text: '', timeoutMs: brokerLimitMs });
-    if (!reached.ok) return `MQTT broker ${JSON.stringify(name)}: ${reached.error}`;
+    if (!reached.ok) return `MQTT broker ${JSON.stringify(name)}: ${reached.error.reason}`;
   }
   return undefined;
 }

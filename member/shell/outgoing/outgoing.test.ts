@@ -69,7 +69,7 @@ test('if a server does not answer in time, the request fails once', async () => 
       resolve();
     });
   });
-  expect(outcomes).toEqual([{ kind: 'failed', reason: `POST ${url}: timeout of 50 ms exceeded` }]);
+  expect(outcomes).toEqual([{ kind: 'failed', reason: `POST ${url}: timeout of 50 ms exceeded`, cause: 'timeout' }]);
 });
 
 test.each(['not a url', 'ftp://x/', 'http://127.0.0.1:1/'])('%s is a failure', async (url) => {
@@ -121,7 +121,7 @@ test('tcp: the complete text arrives, and the connection is closed', async () =>
 test('tcp: a missing listener and a malformed address give errors', async () => {
   const outcome = async (address: string): Promise<string> => {
     const sent = await sendTcp({ address, text: 'x', timeoutMs: 2_000 });
-    return sent.ok ? '' : sent.error;
+    return sent.ok ? '' : sent.error.reason;
   };
   expect(await outcome('127.0.0.1:1')).toContain('ECONNREFUSED');
   for (const address of ['nowhere', '127.0.0.1:65536'])
@@ -159,14 +159,14 @@ test.each<[string, string, number | null, unknown]>([
     { ok: true, value: { failure: 'exit status 3', output: 'out\nbroken\n' } },
   ],
   ['is killed', 'kill -9 $$', null, { ok: true, value: { failure: 'signal: killed', output: '' } }],
-  ['takes too long', 'exec sleep 5', 50, { ok: false, error: 'took longer than 50 ms' }],
+  ['takes too long', 'exec sleep 5', 50, { ok: true, value: { failure: 'took longer than 50 ms', output: '' } }],
 ])('a program that %s', async (_name, script, limitMs, expected) => {
   expect(await runCommand({ program: '/bin/sh', args: ['-c', script], input: 'hello\n', limitMs })).toEqual(expected);
 });
 
 test('a missing program gives an error', async () => {
   const result = await runCommand({ program: '/no/such', args: [], input: '', limitMs: null });
-  expect(result.ok ? '' : result.error).toContain('ENOENT');
+  expect(result).toMatchObject({ error: { kind: 'sender-refused', reason: expect.stringContaining('ENOENT') } });
 });
 
 test.each([
@@ -175,7 +175,7 @@ test.each([
   ['a zero byte in an argument', '/bin/sh', ['a\0b'], 'null bytes'],
 ])('a program with %s gives an error and does not end the member', async (_name, program, args, expected) => {
   const result = await runCommand({ program, args, input: '', limitMs: null });
-  expect(result.ok ? '' : result.error).toContain(expected);
+  expect(result.ok ? '' : result.error.reason).toContain(expected);
 });
 
 test('drained() waits for open requests and their follow-up requests, but no longer than the limit', async () => {

@@ -1,6 +1,7 @@
 /** Sends messages for the `tcp` and `sensu` handlers. Each message uses a new TCP connection: connect, write, close. */
 import { connect } from 'node:net';
 import { err, ok, type Result } from '../../base/result.ts';
+import type { SendFailure } from '../../handlers/ports.ts';
 import { readAddress } from './address.ts';
 
 const keptAnswerBytes = 64 * 1024;
@@ -14,27 +15,36 @@ export interface TcpMessage {
 }
 
 /** Writes the text and waits for the connection to close. Resolves with the response or an error. */
-export function sendTcp({ address, text, timeoutMs, isAnswered = false }: TcpMessage): Promise<Result<string, string>> {
+export function sendTcp({
+  address,
+  text,
+  timeoutMs,
+  isAnswered = false,
+}: TcpMessage): Promise<Result<string, SendFailure>> {
   const target = readAddress(address);
-  if (!target.ok) return Promise.resolve(target);
+  if (!target.ok) return Promise.resolve(err({ kind: 'sender-refused', reason: target.error }));
   return new Promise((resolve) => {
     const socket = connect(target.value);
     let answer = '';
-    const finish = (result: Result<string, string>): void => {
+    const finish = (result: Result<string, SendFailure>): void => {
       clearTimeout(timer);
       socket.destroy();
       resolve(result);
     };
+    const fail = (reason: string, kind: SendFailure['kind'] = 'unavailable'): void => finish(err({ kind, reason }));
     // The timeout covers the whole exchange, because a server that never stops sending must not block the handler.
-    const timer = setTimeout(() => finish(err(`dial tcp ${address}: i/o timeout`)), timeoutMs);
+    const timer = setTimeout(
+      () => fail(`dial tcp ${address}: i/o timeout`, socket.connecting ? 'unavailable' : 'timeout'),
+      timeoutMs,
+    );
     socket.setEncoding('utf8');
-    socket.on('error', (error) => finish(err(`dial tcp ${address}: ${error.message}`)));
+    socket.on('error', (error) => fail(`dial tcp ${address}: ${error.message}`));
     socket.on('connect', () => (isAnswered ? socket.write(text) : socket.end(text)));
     socket.on('data', (piece: string) => {
       if (answer.length < keptAnswerBytes) answer += piece.slice(0, keptAnswerBytes - answer.length);
     });
     if (isAnswered) socket.on('end', () => finish(ok(answer)));
     else socket.on('finish', () => finish(ok('')));
-    socket.on('close', () => finish(err('connection closed before the text was sent')));
+    socket.on('close', () => fail('connection closed before the text was sent'));
   });
 }

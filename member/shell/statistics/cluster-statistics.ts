@@ -2,14 +2,26 @@
  * Statistics about alerts in the cluster. Kapacitor 1.5.4 has no equivalent. Counters start at 0 when the member
  * starts, and each member counts only its own actions.
  */
+import type { HandlerBacklog } from '../../alerts/handler-backlogs.ts';
 import type { Waiting } from '../../alerts/queries.ts';
 import type { MemberStatus, Observation } from '../../base/observation.ts';
 import type { Statistic } from '../http/routes/debug-vars.ts';
 
 export interface WatchedMember {
   clusterView(): { readonly members: readonly { readonly status: MemberStatus }[] };
-  readonly topics: { waiting(): Waiting };
+  readonly topics: { waiting(): Waiting; handlerBacklogs(): readonly HandlerBacklog[] };
   readonly observations: { watch(listener: (observation: Observation) => void): () => void };
+}
+
+const longestErrorLabel = 200;
+
+/** Only for `/metrics`. In InfluxDB, each new error text would add a series for good. */
+export function handlerErrors(backlogs: readonly HandlerBacklog[]): readonly Statistic[] {
+  return backlogs.flatMap(({ topic, handler, kind, lastError }) => {
+    if (lastError === null) return [];
+    const tags = { topic, handler, kind, error: lastError.message.slice(0, longestErrorLabel) };
+    return [{ name: 'handler_errors', tags, values: { at_ms: lastError.atWallMs } }];
+  });
 }
 
 export class ClusterStatistics {
@@ -39,6 +51,11 @@ export class ClusterStatistics {
         values: { ...counted, delay_ms: Math.round(delayMs), owned, unsent, queued, oldest_ms: Math.round(oldestMs) },
       },
       ...Array.from(this.#handlers, ([kind, values]) => ({ name: 'handlers', tags: { kind }, values: { ...values } })),
+      ...this.#member.topics.handlerBacklogs().map(({ topic, handler, kind, waiting, oldest, givenUp }) => ({
+        name: 'handler_backlogs',
+        tags: { topic, handler, kind },
+        values: { waiting, oldest_ms: Math.round(oldest?.ageMs ?? 0), given_up: givenUp.count },
+      })),
     ];
   }
 
@@ -60,6 +77,9 @@ export class ClusterStatistics {
         break;
       case 'publications-dropped':
         alerts.dropped += observation.count;
+        break;
+      case 'delivery-dropped':
+        if (observation.reason !== 'merged') alerts.dropped++;
         break;
       case 'handler-attempt': {
         const { handlerKind: kind, error } = observation;

@@ -20,7 +20,11 @@ export interface StoreFormat {
 
 export const storeFormat: StoreFormat = {
   version: ownVersionRanges.store.max,
-  migrations: {},
+  migrations: {
+    // Format 2 adds the handlers' queues and their progress. The rows of format 1 are valid as they are, and the alerts
+    // core moves those in `alert-retries` when their handlers start.
+    2: () => [],
+  },
 };
 
 const versionRow = { table: 'store', key: 'format' } as const;

@@ -108,8 +108,11 @@ function viewJson(view: ClusterView, warnings: readonly string[]): { readonly [k
   };
 }
 
-function topicsJson(topics: ClusterTopics): GoJson {
-  return { topics: topics.topics.map((topic) => ({ ...topic, owners: topic.owners.map((owner) => ({ ...owner })) })) };
+function topicsJson({ topics, backlogs = [] }: ClusterTopics): GoJson {
+  return {
+    topics: topics.map((topic) => ({ ...topic, owners: topic.owners.map((owner) => ({ ...owner })) })),
+    ...(backlogs.length === 0 ? {} : { backlogs }),
+  };
 }
 
 /**

@@ -1,7 +1,6 @@
 /** `/cluster/handler-tests`: sends a test alert through one handler (http-api.md#alert-topics). */
 import { handlerTestId } from '../../../api/handler-test.ts';
 import { emptyEvent, type AlertEvent, type HandlerSpec, type PrepareHandler } from '../../../alerts/event.ts';
-import type { AttemptResult, HandlerPort } from '../../../alerts/handler-port.ts';
 import { levels, type Level } from '../../../alerts/publication.ts';
 import { isWireObject } from '../../../base/wire-value.ts';
 import { basePath } from '../api-server.ts';
@@ -12,11 +11,10 @@ import type { Route } from '../router.ts';
 export interface HandlerTestApi {
   readonly handlers: { get(topic: string, id: string): HandlerSpec | undefined };
   readonly prepare: PrepareHandler;
-  readonly port: HandlerPort;
+  readonly testHandler: (spec: HandlerSpec, event: AlertEvent) => Promise<string | null>;
+  readonly nowMs: () => number;
   readonly wallNs: () => bigint;
 }
-
-const limitMs = 10_000;
 
 export function handlerTestRoutes(api: HandlerTestApi): readonly Route[] {
   return [{ method: 'POST', pattern: `${basePath}/cluster/handler-tests`, handle: (exchange) => run(exchange, api) }];
@@ -39,10 +37,9 @@ async function run(exchange: Exchange, api: HandlerTestApi): Promise<PlainReply>
       400,
       `a ${spec.kind} handler only passes events on to another topic; test the handlers of that topic`,
     );
-  const { error, durationMs } = await new Promise<AttemptResult>((resolve) =>
-    api.port.attempt(spec, testEvent(spec, level, api.wallNs()), limitMs, resolve),
-  );
-  return json({ error, 'duration-ms': durationMs });
+  const startedMs = api.nowMs();
+  const error = await api.testHandler(spec, testEvent(spec, level, api.wallNs()));
+  return json({ error, 'duration-ms': api.nowMs() - startedMs });
 }
 
 function testEvent({ topic, id: handler }: HandlerSpec, level: Level, timeNs: bigint): AlertEvent {

@@ -6,6 +6,8 @@ import type { Statistic } from './debug-vars.ts';
 export interface HealthApi {
   /** Reasons why this member should not currently receive requests. */
   problems(): readonly string[];
+  /** Problems that don't make the member unhealthy, such as a receiver that is down. */
+  warnings(): readonly string[];
   statistics(): readonly Statistic[];
 }
 
@@ -39,6 +41,10 @@ const metrics: readonly Metric[] = [
   gauge('alert_oldest_seconds', ['alerts', 'oldest_ms', 1_000], 'Age of the oldest event that this owner holds.'),
   counter('handler_attempts', ['handlers', 'attempts'], 'Attempts by handlers to send an event.'),
   counter('handler_failures', ['handlers', 'failures'], 'Handler attempts that failed.'),
+  gauge('handler_backlog', ['handler_backlogs', 'waiting'], "Events that a handler's receiver has not accepted yet."),
+  gauge('handler_oldest_seconds', ['handler_backlogs', 'oldest_ms', 1_000], "Age of a handler's oldest waiting event."),
+  counter('handler_given_up', ['handler_backlogs', 'given_up'], 'Events that a handler has given up on.'),
+  gauge('handler_last_error_timestamp_seconds', ['handler_errors', 'at_ms', 1_000], "When a handler's last error was."),
   counter('points_received', ['ingress', 'points_received'], 'Points received.'),
   counter('topic_events', ['topics', 'collected'], 'Events in a topic that this member has learned of.'),
   counter('node_errors', ['nodes', 'errors'], 'Errors in the nodes of running tasks.'),
@@ -68,7 +74,9 @@ export function healthRoutes(api: HealthApi): readonly Route[] {
       needsNoLogin: true,
       handle: () => {
         const reasons = api.problems();
-        return reasons.length === 0 ? json({ status: 'pass', reasons }) : json({ status: 'fail', reasons }, 503);
+        const warnings = api.warnings().filter((warning) => !reasons.includes(warning));
+        const body = { reasons, ...(warnings.length === 0 ? {} : { warnings }) };
+        return reasons.length === 0 ? json({ status: 'pass', ...body }) : json({ status: 'fail', ...body }, 503);
       },
     },
     {

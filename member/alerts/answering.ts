@@ -1,0 +1,74 @@
+/** Answers another owner's question about pending events (see `asking.ts`). */
+import { joinKey } from './event-key.ts';
+import type { AskAnswer, AskedState, AskRequest, OldestPending } from './messages.ts';
+import { laneOf } from './pending.ts';
+import { noClaim } from './progress.ts';
+import type { AlertsState, Pending } from './state.ts';
+import { leavesToOthers } from './stopping.ts';
+import { findRegister, toWireRegister } from './topics.ts';
+import { releaseIfStuck } from './turns.ts';
+import { toHandlerProgress } from './wire.ts';
+
+export function answerAsk(state: AlertsState, { keys, events }: AskRequest): AskAnswer {
+  const oldest = new Map<string, OldestPending>();
+  for (const { topic, event } of events) {
+    const [first] = laneOf(state, { topic, event });
+    if (first !== undefined)
+      oldest.set(joinKey([topic, event]), { topic, event, key: first.key, timeNs: String(first.publication.timeNs) });
+  }
+  return {
+    kind: 'states',
+    states: keys.map((key) => stateOf(state, key)),
+    registers: events.flatMap(({ topic, event, group }) => {
+      const register = findRegister(state, topic, event, group);
+      return register === undefined ? [] : [{ ...toWireRegister(topic, event, register), message: '', details: '' }];
+    }),
+    oldest: [...oldest.values()],
+  };
+}
+
+function stateOf(state: AlertsState, key: string): AskedState {
+  const pending = state.pending.get(key);
+  const completion = state.completed.get(key) ?? pending?.completion ?? undefined;
+  if (completion !== undefined) {
+    const { topic, event, group } = completion;
+    const register = findRegister(state, topic, event, group ?? null);
+    return {
+      key,
+      state: 'complete',
+      completion,
+      register: register === undefined ? null : toWireRegister(topic, event, register),
+    };
+  }
+  if (pending === undefined) {
+    // The member that asked may now send the event. So if a copy of the event arrives here a little later, this member
+    // must ask the other owners before it sends it.
+    state.disclaimed.set(key, state.nowMs);
+    return { key, state: 'unknown' };
+  }
+  releaseIfStuck(state, pending);
+  const isLeaving = leavesToOthers(state, pending);
+  const handlers = pending.deliveries
+    .map(toHandlerProgress)
+    .map((one) => (isLeaving ? { ...one, claim: noClaim } : one));
+  return {
+    key,
+    state: handlers.some((one) => one.state === 'trying') ? 'handling' : 'waiting',
+    rank: isLeaving ? noClaim : claimOf(pending),
+    handlers,
+  };
+}
+
+/** This member's claim to the event as a whole: the best of its claims for the handlers that still lack the event. */
+export function claimOf({ deliveries, rank }: Pending): number {
+  const claims = deliveries.filter(({ status }) => status !== 'finished').map(({ claim }) => claim);
+  return claims.length === 0 ? rank : Math.min(...claims);
+}
+
+/**
+ * `disclaimed` lists the events that other owners asked about before this member had received them. Entries expire
+ * after `delayPerMemberMs`, because a copy that arrives later than that is treated as stale anyway.
+ */
+export function pruneDisclaimed({ disclaimed, nowMs, view }: AlertsState): void {
+  for (const [key, atMs] of disclaimed) if (nowMs - atMs >= view.delayPerMemberMs) disclaimed.delete(key);
+}

@@ -1,0 +1,26 @@
+import type { Delivery, Verdict } from './delivery/delivery.ts';
+import type { Outgoing } from './outgoing.ts';
+import type { Publication } from './publication.ts';
+import type { AlertsState, Origin } from './state.ts';
+
+/** What the functions in this folder work with during one step. The callbacks keep the imports free of cycles. */
+export interface StepContext {
+  readonly state: AlertsState;
+  readonly out: Outgoing;
+  /** Publishes an event that the core itself has made, for example for a `publish` handler. */
+  readonly publish: (publication: Publication, origin: Origin | null) => void;
+  /** How handler queues treat the deliveries of this member's own events, and those of events that owners share. */
+  readonly sourceOf: (delivery: Delivery) => DeliverySource;
+}
+
+/** What a handler's queue needs from the place where an event is stored. */
+export interface DeliverySource {
+  /** Decides whether the handler gets the event. Changes nothing, so the queue may also ask about later events. */
+  judge(state: AlertsState, delivery: Delivery): Verdict;
+  /** The handler is about to get the event. */
+  starting(context: StepContext, delivery: Delivery): void;
+  /** An attempt has failed. The source may finish the delivery, or leave it to another owner. */
+  failed(context: StepContext, delivery: Delivery): void;
+  /** The delivery has left its queue, and `delivery.outcome` says why. */
+  finished(context: StepContext, delivery: Delivery): void;
+}

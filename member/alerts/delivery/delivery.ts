@@ -1,0 +1,181 @@
+/**
+ * A delivery is one event on its way to one handler's receiver. Each handler has a queue, and each queue has one line
+ * of deliveries per alert ID. Only the first delivery in a line is sent, so the events of one ID arrive in order, and
+ * an ID that waits for a retry holds up no other (rule D18 in resources/docs/cluster.md).
+ */
+import type { Millis } from '../../base/deadline.ts';
+import type { MemberId } from '../../base/ids.ts';
+import type { DropReason, EventRef } from '../../base/observation.ts';
+import type { HandlerSpec, PreparedHandler } from '../event.ts';
+import type { AttemptFailure } from '../handler-port.ts';
+import type { Sends } from '../messages.ts';
+import type { Level, Publication } from '../publication.ts';
+import { noSends } from '../sends.ts';
+import type { Pending } from '../state.ts';
+import { Timers } from '../timers.ts';
+import { Pace } from './pace.ts';
+
+export interface HandlerQueue {
+  /** A changed definition keeps the queue, so correcting a wrong URL also rescues the backlog. */
+  spec: HandlerSpec;
+  prepared: PreparedHandler;
+  readonly isInline: boolean;
+  /** A deleted handler makes one more attempt for each event that it still has, without retries. */
+  isDeleted: boolean;
+  readonly lines: Map<string, Line>;
+  /** The number of deliveries in all lines. */
+  size: number;
+  /** The lines whose first delivery waits for its first attempt, in the order of arrival. */
+  readonly fresh: Timers<Line, Line>;
+  /** The lines whose first delivery waits for a retry, by the time at which it is due. */
+  readonly retries: Timers<Line, Line>;
+  runningCount: number;
+  readonly pace: Pace;
+  lastFailure: { readonly message: string; readonly atWallMs: number } | null;
+  /** How many events the handler has given up on since the member started, and when it last did. */
+  readonly givenUp: { count: number; atMs: Millis };
+  /** Events that an `aggregate` handler has collected in the current interval. They are lost if the member stops. */
+  readonly gathered: Publication[];
+}
+
+export interface Line {
+  readonly queue: HandlerQueue;
+  readonly id: string;
+  /** Oldest first. */
+  readonly deliveries: Delivery[];
+  isRunning: boolean;
+}
+
+/** Why a handler needs no further attempt for an event. */
+export type Outcome =
+  | 'accepted'
+  /** The handler's `match` does not select the event. */
+  | 'unmatched'
+  | 'no-change'
+  | 'late'
+  | DropReason;
+
+/** Whether a delivery with this outcome has taken its place in the order of its line, so that no older one can follow. */
+export function holdsPlace(outcome: Outcome | null): boolean {
+  return outcome !== null && outcome !== 'late' && outcome !== 'merged' && outcome !== 'superseded';
+}
+
+/** Whether a handler gets an event, and if so, which level it is told the alert had before. */
+export type Verdict =
+  | { readonly kind: 'send'; readonly previousLevel: Level }
+  | { readonly kind: 'unmatched'; readonly error: string | null }
+  | { readonly kind: 'no-change' | 'late' };
+
+export interface Delivery {
+  readonly line: Line;
+  /** The order of arrival on this member. */
+  readonly sequence: number;
+  readonly publication: Publication;
+  readonly ref: EventRef;
+  readonly sinceWallMs: number;
+  /** The shared event, if this member is one of its owners. Null for an event that only this member has. */
+  readonly pending: Pending | null;
+  /** `standby` means that it is another owner's turn. */
+  status: 'standby' | 'queued' | 'running' | 'finished';
+  outcome: Outcome | null;
+  /** Null until the first attempt of a shared event, because an earlier event may still arrive. */
+  previousLevel: Level | null;
+  /** How many attempts this member has started. */
+  tries: number;
+  /** How many attempts have timed out, on all owners together. */
+  timeouts: number;
+  startedMs: Millis;
+  /** The earliest time for the next attempt. */
+  dueMs: Millis;
+  /** The failure of this member's last attempt, since it last took the turn. */
+  failure: AttemptFailure | null;
+  /** True once a retry has been brought forward because the receiver accepted another event. */
+  wasHurried: boolean;
+  /** True if the handler has already dealt with a newer event with the same ID. */
+  isOvertaken: boolean;
+  /** When this member last took the turn. */
+  turnSinceMs: Millis;
+  /** Of the owners that want the turn, the one with the lowest claim gets it. It starts as the owner's rank. */
+  claim: number;
+  /** The highest claim of any owner. An owner that gives up its turn takes the next one, and so goes last. */
+  highestClaim: number;
+  /** The owners whose attempt has failed with `sender-refused`. */
+  refusedBy: readonly MemberId[];
+  /** The sends of this event that may have arrived and, once it has ended, those of earlier events that came before. */
+  sends: Sends;
+  /** The sends of earlier events that were known to be over when this member's last attempt began. */
+  sendsBefore: Sends | null;
+  /** True if the stored row counts this member as a sender, because an attempt may be running. */
+  isStoredAsSent: boolean;
+}
+
+export function newQueue(spec: HandlerSpec, prepared: PreparedHandler, isInline: boolean): HandlerQueue {
+  return {
+    spec,
+    prepared,
+    isInline,
+    isDeleted: false,
+    lines: new Map(),
+    size: 0,
+    fresh: new Timers(),
+    retries: new Timers(),
+    runningCount: 0,
+    pace: new Pace(),
+    lastFailure: null,
+    givenUp: { count: 0, atMs: 0 },
+    gathered: [],
+  };
+}
+
+const nobody: readonly MemberId[] = [];
+
+/** Creates a delivery at the end of its line. Shared events are sorted by their time, so that all owners agree. */
+export function addDelivery(
+  queue: HandlerQueue,
+  facts: Pick<Delivery, 'sequence' | 'publication' | 'ref' | 'sinceWallMs' | 'pending' | 'previousLevel'>,
+): Delivery {
+  const { sequence, publication, ref, sinceWallMs, pending, previousLevel } = facts;
+  // A replay's events must not hold up or replace the live events with the same ID.
+  const id = publication.replay === null ? publication.event : `${publication.replay}\n${publication.event}`;
+  let line = queue.lines.get(id);
+  if (line === undefined) queue.lines.set(id, (line = { queue, id, deliveries: [], isRunning: false }));
+  const delivery: Delivery = {
+    line,
+    sequence,
+    publication,
+    ref,
+    sinceWallMs,
+    pending,
+    status: pending === null ? 'queued' : 'standby',
+    outcome: null,
+    previousLevel,
+    tries: 0,
+    timeouts: 0,
+    startedMs: 0,
+    dueMs: 0,
+    failure: null,
+    wasHurried: false,
+    isOvertaken: false,
+    turnSinceMs: 0,
+    claim: pending?.rank ?? 0,
+    highestClaim: pending?.union.size ?? 0,
+    refusedBy: nobody,
+    sends: noSends,
+    sendsBefore: null,
+    isStoredAsSent: false,
+  };
+  const { deliveries } = line;
+  if (pending === null) deliveries.push(delivery);
+  else {
+    const before = deliveries.findLastIndex(
+      (one) => one.pending === null || one.publication.timeNs <= publication.timeNs,
+    );
+    deliveries.splice(before + 1, 0, delivery);
+  }
+  queue.size++;
+  return delivery;
+}
+
+export function handlerName({ topic, id }: Pick<HandlerSpec, 'topic' | 'id'>): string {
+  return JSON.stringify([topic, id]);
+}

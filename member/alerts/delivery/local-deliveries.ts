@@ -1,0 +1,136 @@
+/**
+ * Deliveries of events that only this member has: those of a standalone member, of inline handlers and of replays. Each
+ * is stored in the same transaction as its alert's state, so a restart can't remember the level and forget the message.
+ */
+import { goQuote } from '../../base/go-quote.ts';
+import type { EventRef } from '../../base/observation.ts';
+import type { StoreRows } from '../../base/store.ts';
+import type { DeliverySource, StepContext } from '../context.ts';
+import { eventKey, eventRef } from '../event-key.ts';
+import { isStoredDelivery, isStoredRetry, type StoredDelivery } from '../message-reader.ts';
+import type { Publication } from '../publication.ts';
+import { sequenceRowKey } from '../publishing.ts';
+import { publicationBytes } from '../size.ts';
+import type { AlertsState, Origin } from '../state.ts';
+import { fromWirePublication, toWirePublication } from '../wire.ts';
+import { addDelivery, handlerName, newQueue, type Delivery, type HandlerQueue } from './delivery.ts';
+import { finish, noteAttempt, noteDrop } from './finishing.ts';
+import { passOn } from './forwarding.ts';
+import { judgeMatch } from './matching.ts';
+
+export const localSource: DeliverySource = {
+  // The `match` expression was applied when the event was queued.
+  judge: (_state, { previousLevel }) => ({ kind: 'send', previousLevel: previousLevel ?? 'OK' }),
+  starting: () => undefined,
+  failed(context, delivery) {
+    // This member is the only sender, so its refusal is final.
+    if (delivery.failure?.kind === 'sender-refused') finish(context, delivery, 'refused');
+  },
+  finished({ state, out }, { publication, sequence }) {
+    state.queuedBytes -= publicationBytes(publication);
+    out.write('alert-deliveries', sequenceRowKey(sequence), null);
+  },
+};
+
+/** Passes an event to each of its topic's handlers whose `match` accepts it. */
+export function dispatch(context: StepContext, publication: Publication, ref: EventRef, origin: Origin): void {
+  const { state } = context;
+  const { previousLevel } = origin;
+  for (const queue of state.handlers.get(publication.topic) ?? []) {
+    if (state.deaf.has(queue.spec)) continue;
+    const verdict = judgeMatch(queue, publication, previousLevel);
+    if (verdict.kind !== 'send') {
+      if (verdict.kind === 'unmatched' && verdict.error !== null)
+        noteAttempt(context, queue, ref, { durationMs: 0, error: verdict.error });
+    } else if (queue.prepared.effect.kind !== 'send') passOn(context, queue, publication, origin);
+    else if (isFull(state, queue, publication)) {
+      const error = `failed to deliver event ${goQuote(publication.event)} to handler`;
+      noteAttempt(context, queue, ref, { durationMs: 0, error });
+      noteDrop(context, queue, ref, 'queue-full');
+    } else {
+      const sequence = state.nextDelivery++;
+      persist(context, hold(state, queue, { sequence, publication, ref, previousLevel, sinceWallMs: state.wallMs }));
+    }
+  }
+}
+
+/**
+ * Each handler may queue `queueLimit` events, and more while all queues together fit in memory. If a failing handler
+ * already has an event with this ID, the new one replaces it (see `thinning.ts`).
+ */
+function isFull({ queuedBytes, options }: AlertsState, queue: HandlerQueue, { event }: Publication): boolean {
+  if (queue.size < options.queueLimit || queuedBytes < options.queueBytesLimit) return false;
+  return queue.pace.failing === null || !queue.lines.has(event);
+}
+
+type LocalFacts = Pick<Delivery, 'sequence' | 'publication' | 'ref' | 'sinceWallMs' | 'previousLevel'>;
+
+function hold(state: AlertsState, queue: HandlerQueue, facts: LocalFacts): Delivery {
+  const { sequence, publication, ref, sinceWallMs, previousLevel } = facts;
+  const delivery = addDelivery(queue, { sequence, publication, ref, sinceWallMs, previousLevel, pending: null });
+  state.queuedBytes += publicationBytes(publication);
+  state.changedLines.add(delivery.line);
+  return delivery;
+}
+
+/** The row includes the handler's definition, because an inline handler's task may not run after a restart. */
+function persist(
+  { out }: StepContext,
+  { sequence, publication, ref, previousLevel, sinceWallMs, line }: Delivery,
+): void {
+  const { spec, isInline } = line.queue;
+  const row: StoredDelivery = {
+    key: ref.key,
+    publication: toWirePublication(publication),
+    previousLevel: previousLevel ?? 'OK',
+    sinceWallMs,
+    handler: { id: spec.id, topic: spec.topic, kind: spec.kind, options: spec.options, match: spec.match },
+    isInline,
+  };
+  out.write('alert-deliveries', sequenceRowKey(sequence), row);
+}
+
+/** Queues the deliveries from before a restart. They are sent whether or not their handler comes back. */
+export function restoreDeliveries(context: StepContext, rows: StoreRows): void {
+  const { state, out } = context;
+  for (const [rowKey, row] of rows) {
+    const sequence = Number(rowKey);
+    if (!Number.isSafeInteger(sequence) || !isStoredDelivery(row)) continue;
+    state.nextDelivery = Math.max(state.nextDelivery, sequence + 1);
+    const { handler: spec, previousLevel, sinceWallMs } = row;
+    const publication = fromWirePublication(row.publication);
+    const ref = eventRef(row.key, publication);
+    let queue = state.drainingQueues.get(handlerName(spec));
+    if (queue === undefined) {
+      const prepared = state.options.prepareHandler(spec);
+      if (!prepared.ok) {
+        const about = { handler: spec.id, handlerKind: spec.kind, error: prepared.error };
+        out.observe({ kind: 'delivery-dropped', ...ref, ...about, reason: 'refused' });
+        out.write('alert-deliveries', rowKey, null);
+        continue;
+      }
+      state.drainingQueues.set(handlerName(spec), (queue = newQueue(spec, prepared.value, row.isInline)));
+    }
+    hold(state, queue, { sequence, publication, ref, previousLevel, sinceWallMs });
+  }
+}
+
+/**
+ * Moves a handler's rows from the `alert-retries` table of store format 1 into its queue. Those rows don't say whether
+ * a newer event was sent after them, so one is dropped if the alert has a different level by now.
+ */
+export function adoptOldRetries(context: StepContext, queue: HandlerQueue): void {
+  const { state, out } = context;
+  for (const [rowKey, row] of state.oldRetries) {
+    if (!isStoredRetry(row) || row.handler !== queue.spec.id || row.publication.topic !== queue.spec.topic) continue;
+    state.oldRetries.delete(rowKey);
+    out.write('alert-retries', rowKey, null);
+    const publication = fromWirePublication(row.publication);
+    const ref = eventRef(eventKey(publication, '0'), publication);
+    const level = state.topics.get(publication.topic)?.events.get(publication.event)?.level ?? publication.level;
+    const facts = { publication, ref, previousLevel: row.previousLevel, sinceWallMs: state.wallMs };
+    if (level !== publication.level || queue.prepared.effect.kind !== 'send')
+      noteDrop(context, queue, ref, 'superseded');
+    else persist(context, hold(state, queue, { ...facts, sequence: state.nextDelivery++ }));
+  }
+}

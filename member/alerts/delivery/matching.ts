@@ -1,0 +1,18 @@
+import { levelRank } from '../level.ts';
+import type { Level, Publication } from '../publication.ts';
+import type { HandlerQueue, Verdict } from './delivery.ts';
+
+/** Applies the handler's `match` expression. If the expression fails, the event does not match. */
+export function judgeMatch({ prepared }: HandlerQueue, publication: Publication, previousLevel: Level): Verdict {
+  const { level, name, task, durationNs, tags } = publication;
+  const result = prepared.matches?.({
+    level: levelRank(level),
+    changed: level !== previousLevel,
+    name,
+    taskName: task,
+    durationNs,
+    tags,
+  });
+  if (result?.ok === false) return { kind: 'unmatched', error: `failed to evaluate match expression: ${result.error}` };
+  return result?.value === false ? { kind: 'unmatched', error: null } : { kind: 'send', previousLevel };
+}

@@ -1,0 +1,85 @@
+/** How fast one handler sends: how many requests at once, and how long it waits after a failure (rule D18). */
+import type { Millis } from '../../base/deadline.ts';
+import type { SendLimits } from '../event.ts';
+import type { AttemptFailure } from '../handler-port.ts';
+
+const firstRetryMs = 1_000;
+const longestRetryMs = 30_000;
+/** The waits after an event's first, second and any further timeout. */
+const timeoutRetriesMs = [10_000, 60_000, 300_000] as const;
+/** A longer `Retry-After` is more likely a mistake than a plan. */
+const longestRetryAfterMs = 3_600_000;
+/** A failing receiver gets one retry in this time, however many events wait for it. */
+const retryGapMs = 1_000;
+/** A handler has a backlog if an event has waited this long, or if the queue would take `backlogWorkMs` to send. */
+const backlogWaitMs = 1_000;
+const backlogWorkMs = 5_000;
+
+/** How long an event waits for its next attempt. `tries` and `timeouts` include the attempt that has just failed. */
+export function retryDelayMs({ kind, retryAfterMs }: AttemptFailure, tries: number, timeouts: number): Millis {
+  if (retryAfterMs !== undefined) return Math.min(Math.max(retryAfterMs, firstRetryMs), longestRetryAfterMs);
+  return kind === 'timeout' ? timeoutDelayMs(timeouts) : Math.min(longestRetryMs, firstRetryMs * 2 ** (tries - 1));
+}
+
+export function timeoutDelayMs(timeouts: number): Millis {
+  return timeoutRetriesMs[timeouts - 1] ?? timeoutRetriesMs[2];
+}
+
+/** The events that are ready for their next attempt. */
+export interface Waiting {
+  readonly count: number;
+  readonly longestMs: Millis;
+}
+
+export class Pace {
+  /** How many attempts may run at once. */
+  window = 1;
+  /** No attempt starts before this time. */
+  pausedUntilMs: Millis = 0;
+  /** No retry starts before this time. */
+  retriesFromMs: Millis = 0;
+  /** Since when the handler has been trying without a final answer. Null if it isn't. */
+  tryingSinceMs: Millis | null = null;
+  /** The kind of the last attempt's failure. Null if the receiver has given a final answer since. */
+  failing: AttemptFailure['kind'] | null = null;
+  /** The largest window that the receiver has not failed under, during the current backlog. */
+  #ceiling = Infinity;
+
+  started(nowMs: Millis): void {
+    this.tryingSinceMs ??= nowMs;
+  }
+
+  /** The receiver has accepted an event or refused it for good. */
+  answered(nowMs: Millis, runningCount: number): void {
+    this.tryingSinceMs = runningCount > 0 ? nowMs : null;
+    this.failing = null;
+    this.retriesFromMs = 0;
+  }
+
+  /** Sets the window after an accepted attempt. */
+  adjust(durationMs: Millis, waiting: Waiting, { concurrency, timeoutMs }: SendLimits): void {
+    const hasBacklog =
+      this.window > 1 || waiting.longestMs >= backlogWaitMs || waiting.count * durationMs >= backlogWorkMs;
+    if (waiting.count === 0) this.#ceiling = Infinity;
+    // Even if the receiver serves one request at a time, the last one must be answered well within the timeout.
+    const safe = Math.floor(timeoutMs / 2 / Math.max(1, durationMs));
+    const wanted = hasBacklog && waiting.count > 0 ? this.window + 2 : 1;
+    this.window = Math.max(1, Math.min(wanted, safe, concurrency, this.#ceiling));
+  }
+
+  failed(nowMs: Millis, failure: AttemptFailure): void {
+    if (this.window > 1) this.#ceiling = Math.floor(this.window / 2);
+    this.window = 1;
+    this.failing = failure.kind;
+    this.retriesFromMs = nowMs + retryGapMs;
+    if (failure.kind === 'throttled' || failure.retryAfterMs !== undefined)
+      this.pausedUntilMs = Math.max(this.pausedUntilMs, nowMs + retryDelayMs(failure, 1, 0));
+  }
+
+  /** The handler's definition has changed, so its failures say nothing about the new receiver. */
+  reset(): void {
+    this.pausedUntilMs = 0;
+    this.retriesFromMs = 0;
+    this.#ceiling = Infinity;
+  }
+}

@@ -1,0 +1,54 @@
+/** Keeps the backlog of a failing receiver small, and never drops an ID's newest event before it expires (rule D18). */
+import { ageMs } from '../age.ts';
+import type { StepContext } from '../context.ts';
+import type { Delivery, Line } from './delivery.ts';
+import { finish } from './finishing.ts';
+
+/** After this time, only each ID's newest event is kept. */
+const keepAllForMs = 3_600_000;
+
+export function thinOut(context: StepContext, line: Line): void {
+  const { state } = context;
+  const [first] = line.deliveries;
+  if (first === undefined) return;
+  const isFailing = line.queue.pace.failing !== null;
+  const heldBytes = first.pending === null ? state.queuedBytes : state.pendingBytes;
+  const age = ageMs(state, first.sinceWallMs);
+  if (first.status === 'queued' && first.failure !== null && age >= state.options.handlerRetryForMs)
+    finish(context, first, 'expired');
+  // A dead receiver must not use up the memory that the other handlers need.
+  else if (isFailing && heldBytes >= state.options.queueBytesLimit) dropSuperseded(context, line, 0);
+  else if (age >= keepAllForMs) dropSuperseded(context, line, keepAllForMs);
+  if (isFailing) mergeRepeats(context, line);
+}
+
+/** Drops the deliveries of at least this age that come before the newest one that the handler would get. */
+function dropSuperseded(context: StepContext, { deliveries }: Line, minAgeMs: number): void {
+  const newest = deliveries.findLastIndex((delivery) => wouldSend(context, delivery));
+  for (const delivery of deliveries.slice(0, Math.max(0, newest))) {
+    if (delivery.status !== 'queued' || ageMs(context.state, delivery.sinceWallMs) < minAgeMs) return;
+    const { kind } = context.sourceOf(delivery).judge(context.state, delivery);
+    finish(context, delivery, kind === 'send' ? 'superseded' : kind);
+  }
+}
+
+/** Of the repeats at the end of a line, keeps the first, which is the change of level, and the newest. */
+function mergeRepeats(context: StepContext, { deliveries }: Line): void {
+  for (let at = deliveries.length - 2; at >= 1; at--) {
+    const [before, middle, after] = deliveries.slice(at - 1, at + 2);
+    if (before === undefined || middle === undefined || after === undefined) return;
+    if (!isRepeat(before, middle) || !isRepeat(middle, after)) return;
+    if (middle.status === 'queued' && (wouldSend(context, after) || !wouldSend(context, middle)))
+      finish(context, middle, 'merged');
+  }
+}
+
+function isRepeat({ publication: earlier }: Delivery, { publication: later }: Delivery): boolean {
+  // A `stateChangesOnly` node without an interval has no repeats. Its equal levels are several members' copies.
+  const mayRepeat = !later.stateChangesOnly || later.stateChangesIntervalNs > 0n;
+  return mayRepeat && earlier.level === later.level && earlier.group === later.group && earlier.name === later.name;
+}
+
+function wouldSend(context: StepContext, delivery: Delivery): boolean {
+  return context.sourceOf(delivery).judge(context.state, delivery).kind === 'send';
+}

@@ -1,0 +1,155 @@
+/**
+ * Judges a run where the person on call would: at the receiver (invariant 8 in resources/docs/cluster.md). Every change
+ * of level must have been accepted, in order, and the last one must be the true level.
+ */
+import type { StampedObservation } from '../base/observation.ts';
+import { parseRfc3339 } from '../base/rfc3339.ts';
+import type { Ledger, LedgerWatcher, StoredEvent } from './ledger.ts';
+import type { ChangingAlert, Episode, LevelChanges } from './level-changes.ts';
+import type { Delivery } from './sim-receiver.ts';
+import type { SimMember } from './sim-world.ts';
+import { handlersOf } from './workload.ts';
+
+/** A member that crashes this soon after a request may not have stored that it made the request. */
+const unsavedMs = 500;
+
+export class ReceiverJudge implements LedgerWatcher {
+  readonly #ledger: Ledger;
+  readonly #changes: LevelChanges;
+  /** The accepted requests, by handler and alert ID. */
+  readonly #accepted = new Map<string, Delivery[]>();
+  /** The episodes that each member holds or has seen completed. */
+  readonly #known = new Map<string, Set<Episode>>();
+  readonly #durable = new Map<string, Set<Episode>>();
+  /** Episodes that could no longer be sent in order, because an owner that lacked them went on to a later one. */
+  readonly #overtaken = new Set<Episode>();
+  /** The episodes that a handler has given up on, as `handler number`, and the alerts with a timed-out request. */
+  readonly #givenUp = new Set<string>();
+  readonly #timedOut = new Set<string>();
+
+  constructor(ledger: Ledger, changes: LevelChanges) {
+    this.#ledger = ledger;
+    this.#changes = changes;
+  }
+
+  onDelivery(delivery: Delivery): void {
+    const key = `${delivery.handler} ${delivery.event.id}`;
+    this.#accepted.set(key, [...(this.#accepted.get(key) ?? []), delivery]);
+  }
+
+  onAttempt({ member, event }: Delivery): void {
+    this.#goesOn(member, event.topic, event.id, this.#changes.episodeOf(event.topic, event.id, event.timeNs));
+  }
+
+  onStored(member: string, { topic, event, timeNs }: StoredEvent): void {
+    const episode = this.#changes.episodeOf(topic, event, timeNs);
+    if (episode === undefined) return;
+    episode.durableAt.add(member);
+    setOf(this.#durable, member).add(episode);
+  }
+
+  onObservation({ name }: SimMember, observation: StampedObservation): void {
+    if (observation.kind === 'cluster-state') this.#known.set(name, new Set(this.#durable.get(name)));
+    if (!('eventTime' in observation)) return;
+    const { topic, event } = observation;
+    const episode = this.#changes.episodeOf(topic, event, parseRfc3339(observation.eventTime) ?? 0n);
+    if (episode === undefined) return;
+    if (observation.kind === 'publication-received') setOf(this.#known, name).add(episode);
+    else if (observation.kind === 'duplicate-dropped' && observation.reason === 'no-change')
+      this.#goesOn(name, topic, event, episode);
+    else if (observation.kind === 'delivery-dropped')
+      this.#givenUp.add(`${topic}/${observation.handler} ${event} ${episode.number}`);
+    else if (observation.kind === 'handler-attempt' && observation.error === 'timeout')
+      this.#timedOut.add(`${topic}/${observation.handler} ${event}`);
+  }
+
+  #goesOn(member: string, topic: string, id: string, episode: Episode | undefined): void {
+    const alert = this.#changes.alerts.find((one) => one.topic === topic && one.id === id);
+    for (const earlier of alert?.episodes.slice(0, episode?.number ?? 0) ?? [])
+      if (!setOf(this.#known, member).has(earlier) && this.#ledger.wasDisturbed(earlier.fromMs))
+        this.#overtaken.add(earlier);
+  }
+
+  /** Call this when all faults have ended and the members have sent what they had. */
+  check(): void {
+    for (const alert of this.#changes.alerts)
+      for (const handler of handlersOf(alert.topic)) {
+        const accepted = this.#accepted.get(`${handler} ${alert.id}`) ?? [];
+        const problem =
+          this.#missing(alert, handler, accepted) ??
+          this.#disorder(alert, handler, accepted) ??
+          this.#wrongEnd(alert, handler, accepted);
+        if (problem !== null)
+          this.#ledger.violate(8, `${handler} ${alert.id}: ${problem}; it got ${storyOf(accepted)}`);
+      }
+  }
+
+  #missing({ id, episodes }: ChangingAlert, handler: string, accepted: readonly Delivery[]): string | null {
+    let told: string | null = 'OK';
+    for (const episode of episodes) {
+      const { number, level } = episode;
+      if (accepted.some((delivery) => numberOf(delivery) === number)) told = level;
+      else if (this.#givenUp.has(`${handler} ${id} ${number}`)) told = level;
+      else if (level !== told && this.#isOwed(episode) && !this.#overtaken.has(episode))
+        return `change ${number} to ${level} at ${Math.round(episode.fromMs)} was never accepted`;
+    }
+    return null;
+  }
+
+  /** An event is owed once it is on a disk, unless a member has been removed with its data since. */
+  #isOwed({ durableAt, fromMs }: Episode): boolean {
+    return durableAt.size > 0 && !this.#ledger.departures.some(({ atMs }) => atMs >= fromMs);
+  }
+
+  /** While the members and their links work, nothing is repeated or out of order, whatever the receiver does. */
+  #disorder({ id, episodes }: ChangingAlert, handler: string, accepted: readonly Delivery[]): string | null {
+    let newest = -1;
+    for (const delivery of accepted) {
+      const number = numberOf(delivery);
+      const isExcused =
+        this.#ledger.wasDisturbed(episodes[number]?.fromMs ?? 0, delivery.atMs) ||
+        (number === newest && this.#timedOut.has(`${handler} ${id}`));
+      if (number <= newest && !isExcused) return `change ${number} was accepted after change ${newest}`;
+      newest = Math.max(newest, number);
+    }
+    return null;
+  }
+
+  #wrongEnd({ id, episodes }: ChangingAlert, handler: string, accepted: readonly Delivery[]): string | null {
+    const owed = episodes.findLast(({ durableAt }) => durableAt.size > 0);
+    if (owed === undefined || !this.#isOwed(owed)) return null;
+    const possible = episodes.slice(owed.number);
+    const last = accepted.at(-1);
+    const isRight = possible.some(({ level }) => level === (last?.event.level ?? 'OK'));
+    const wasGivenUp = episodes.some(
+      ({ number }) =>
+        number > (last === undefined ? -1 : numberOf(last)) && this.#givenUp.has(`${handler} ${id} ${number}`),
+    );
+    if (isRight || wasGivenUp || (last !== undefined && this.#wasForgotten(last))) return null;
+    return `the true level is ${owed.level} (change ${owed.number})`;
+  }
+
+  #wasForgotten({ member, atMs }: Delivery): boolean {
+    return this.#ledger.faults.some(
+      (fault) =>
+        fault.kind === 'crash' && fault.member === member && fault.fromMs >= atMs && fault.fromMs < atMs + unsavedMs,
+    );
+  }
+}
+
+function setOf(sets: Map<string, Set<Episode>>, member: string): Set<Episode> {
+  const set = sets.get(member) ?? new Set();
+  sets.set(member, set);
+  return set;
+}
+
+function numberOf({ event }: Delivery): number {
+  return Number(event.message);
+}
+
+function storyOf(accepted: readonly Delivery[]): string {
+  const told = accepted.map(
+    ({ event, member, atMs }) => `${event.message} ${event.level} (${member}, ${Math.round(atMs)})`,
+  );
+  return told.length === 0 ? 'nothing' : told.slice(-12).join(', ');
+}

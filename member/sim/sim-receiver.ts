@@ -1,0 +1,91 @@
+/** The services that simulated handlers send to. They can be slow, and fail for all members or for one. */
+import type { AlertEvent, HandlerSpec, SendLimits } from '../alerts/event.ts';
+import type { AttemptFailure, HandlerPort } from '../alerts/handler-port.ts';
+import { randomFloat, type Random } from '../base/random.ts';
+import type { SimProcess } from './sim-process.ts';
+
+export const simSendLimits: SendLimits = { concurrency: 8, timeoutMs: 10_000 };
+
+/** How the receivers behave while they have no fault. */
+export interface HandlerBehaviour {
+  readonly minMs: number;
+  readonly jitterMs: number;
+  /** The share of requests that get status 500. */
+  readonly failureRate: number;
+}
+
+const failures = {
+  down: { kind: 'unavailable', message: 'connection refused' },
+  'status-503': { kind: 'unavailable', message: 'status 503' },
+  'status-429': { kind: 'throttled', message: 'status 429', retryAfterMs: 2_000 },
+  'status-403': { kind: 'sender-refused', message: 'status 403' },
+  hang: { kind: 'timeout', message: 'timeout' },
+} as const satisfies Record<string, AttemptFailure>;
+
+export interface ReceiverFault {
+  readonly mode: keyof typeof failures;
+  /** The name of the only member that has the problem. Null means all. */
+  readonly member: string | null;
+  /** The only handler that has the problem, as `topic/id`. Null means all. */
+  readonly handler: string | null;
+}
+
+/** A request from a handler. */
+export interface Delivery {
+  readonly atMs: number;
+  readonly member: string;
+  readonly handler: string;
+  readonly event: AlertEvent;
+}
+
+export interface ReceiverWitness {
+  /** Called when a member begins a request. */
+  onAttempt?(attempt: Delivery): void;
+  /** Called when a receiver accepts a request. It counts even if the member crashes right afterwards. */
+  onDelivery(delivery: Delivery): void;
+}
+
+export class SimReceiver {
+  behaviour: HandlerBehaviour = { minMs: 2, jitterMs: 20, failureRate: 0 };
+  readonly faults = new Set<ReceiverFault>();
+  readonly #random: Random;
+  readonly #nowMs: () => number;
+  readonly #witness: ReceiverWitness;
+
+  constructor(random: Random, nowMs: () => number, witness: ReceiverWitness) {
+    this.#random = random;
+    this.#nowMs = nowMs;
+    this.#witness = witness;
+  }
+
+  port(member: string, process: SimProcess): HandlerPort {
+    return {
+      attempt: (spec, event, done) => {
+        const request = (): Delivery => ({ atMs: this.#nowMs(), member, handler: nameOf(spec), event });
+        this.#witness.onAttempt?.(request());
+        const { minMs, jitterMs } = this.behaviour;
+        const answerMs = minMs + randomFloat(this.#random) * jitterMs;
+        const sentMs = answerMs * randomFloat(this.#random);
+        // The request leaves a little later. If the member freezes before that, it leaves when the member resumes.
+        process.later(sentMs, () => {
+          const failure = this.#failure(member, nameOf(spec));
+          const isTimeout = failure?.kind === 'timeout';
+          if (failure === null || (isTimeout && randomFloat(this.#random) < 0.5)) this.#witness.onDelivery(request());
+          const durationMs = isTimeout ? simSendLimits.timeoutMs : answerMs;
+          process.later(durationMs - sentMs, () => done({ failure, durationMs }));
+        });
+      },
+    };
+  }
+
+  #failure(member: string, handler: string): AttemptFailure | null {
+    for (const fault of this.faults)
+      if ((fault.member ?? member) === member && (fault.handler ?? handler) === handler) return failures[fault.mode];
+    const isFailing = randomFloat(this.#random) < this.behaviour.failureRate;
+    return isFailing ? { kind: 'unavailable', message: 'status 500' } : null;
+  }
+}
+
+function nameOf({ topic, id }: HandlerSpec): string {
+  return `${topic}/${id}`;
+}
