@@ -191,8 +191,14 @@ function progressOf({ options }: AlertsState, pending: Pending, peer: Peer): Eve
   const { key, publication, group, deliveries, union, receivedWallMs } = pending;
   if (union.has(peer.id)) return { key, handlers: deliveries.map(toHandlerProgress), seen: null };
   const register = registerOf(publication, {
-    ...{ member: options.self, key, previousLevel: 'OK', updatedWallMs: receivedWallMs, group },
-    ...{ confirmedMs: null, sends: noSends, ownSend: null },
+    member: options.self,
+    key,
+    previousLevel: 'OK',
+    updatedWallMs: receivedWallMs,
+    group,
+    confirmedMs: null,
+    sends: noSends,
+    ownSend: null,
   });
   return { key, handlers: [], seen: toWireRegister(publication.topic, publication.event, register) };
 }

@@ -77,9 +77,24 @@ function correct(
   const series = [{ name, tags, columns: ['time'], values: [[timeNs]] }];
   context.publish(
     {
-      ...{ topic, event, level, timeNs, durationNs, message, details },
-      ...{ series, name, group, tags, fields: {}, task, recoverable },
-      ...{ category: '', stateChangesOnly: true, stateChangesIntervalNs: 0n, replay: null },
+      topic,
+      event,
+      level,
+      timeNs,
+      durationNs,
+      message,
+      details,
+      series,
+      name,
+      group,
+      tags,
+      fields: {},
+      task,
+      recoverable,
+      category: '',
+      stateChangesOnly: true,
+      stateChangesIntervalNs: 0n,
+      replay: null,
     },
     { trail: { ordinal, via: [], cause: 'owner-failed', corrects: stale.level }, previousLevel: stale.level },
   );
