@@ -1,8 +1,8 @@
 // Runs the benchmark in `bench/` against the built member, and against a real kapacitord if one is given.
 //
 //   npm run bench -- [--anchor PATH-TO-KAPACITORD] [--workload W1,W2,W3,W4b] [--runs 3] [--points N] [--json FILE]
-//                    [--member BUILT-KAPACITORD.JS] [--node-flags FLAGS] [--doc resources/docs/performance.md]
-//   npm run bench -- --anchor PATH-TO-KAPACITORD --all --doc resources/docs/performance.md
+//                    [--member BUILT-KAPACITORD.JS] [--node-flags FLAGS] [--doc resources/docs/internals/performance.md]
+//   npm run bench -- --anchor PATH-TO-KAPACITORD --all --doc resources/docs/internals/performance.md
 //
 // With --anchor, the run ends with a table of all performance targets. --doc writes this table into a document, between
 // two markers. --all runs every workload five times. The two servers take turns on the same two cores, each

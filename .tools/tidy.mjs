@@ -47,7 +47,7 @@ const banned = [
 const bannedNames = /(^|\/)(utils?|helpers?|common|misc|manager)(\.|\/)/;
 
 /** The document that defines the cluster rules. Comments and tests may cite only the rule IDs that it shows in bold. */
-const contract = 'resources/docs/cluster.md';
+const contract = 'resources/docs/reference/cluster.md';
 const rules = new Set(readFileSync(join(root, contract), 'utf8').match(/(?<=\*\*)D\d+(?=\. )/g));
 
 /** All files except generated ones. Git is not asked, because `npm test` needs only Node. */

@@ -1,5 +1,5 @@
 /**
- * Every screen works with the network blocked, and nothing is sent to non-loopback addresses (M22 in acceptance.md).
+ * Every screen works with the network blocked, and nothing is sent to non-loopback addresses.
  */
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
@@ -8,7 +8,7 @@ import { root } from './fixtures/lab-process.ts';
 
 const silent = join(root, '.tools/silent.mjs');
 
-test('M22: opening every screen sends no packet beyond loopback', () => {
+test('opening every screen sends no packet beyond loopback', () => {
   const { status, stderr } = spawnSync(process.execPath, [silent, 'true'], { encoding: 'utf8' });
   test.skip(status !== 0, `this system gives no network to a test: ${stderr}`);
   test.setTimeout(400_000);

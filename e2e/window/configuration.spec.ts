@@ -1,5 +1,5 @@
 /**
- * Tests the kapacitor.conf editor, the member comparison, and the what-if feature (S10, S9 and D6 in acceptance.md).
+ * Tests the kapacitor.conf editor, the member comparison, and the what-if feature.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -35,9 +35,7 @@ test.afterEach(async ({ lab }) => {
   await labCommand(lab.home, 'config', 'kapacitor-2', 'alert.delay-per-member=2s', 'alert.handler-retry-for');
 });
 
-test("S10: a wrong value is refused with the member's own message, a right one applies and survives", async ({
-  lab,
-}) => {
+test("a wrong value is refused with the member's own message, a right one applies and survives", async ({ lab }) => {
   const { page, home } = lab;
   const file = join(folderOf(home, 'kapacitor-2'), 'kapacitor.conf');
   const before = readFileSync(file, 'utf8');
@@ -73,7 +71,7 @@ test("S10: a wrong value is refused with the member's own message, a right one a
   expect(readFileSync(file, 'utf8')).toBe(before.replace('"2s"', '"3s"'));
 });
 
-test('S10: a file with which the member does not start is taken back', async ({ lab }) => {
+test('a file with which the member does not start is taken back', async ({ lab }) => {
   const { page, home } = lab;
   const file = join(folderOf(home, 'kapacitor-2'), 'kapacitor.conf');
   const before = readFileSync(file, 'utf8');
@@ -86,7 +84,7 @@ test('S10: a file with which the member does not start is taken back', async ({ 
   await page.getByRole('button', { name: 'Discard' }).click();
 });
 
-test('S10: names the environment and the API as sources, and takes a change through the API back', async ({ lab }) => {
+test('names the environment and the API as sources, and takes a change through the API back', async ({ lab }) => {
   const { page, home } = lab;
   const environment = join(folderOf(home, 'kapacitor-2'), 'kapacitor.env');
   writeFileSync(environment, 'KAPACITOR_ALERT_REDUNDANCY=2\n');
@@ -104,7 +102,7 @@ test('S10: names the environment and the API as sources, and takes a change thro
   writeFileSync(environment, '');
 });
 
-test('S9: shows what one member has differently, and one click brings it in line', async ({ lab }) => {
+test('shows what one member has differently, and one click brings it in line', async ({ lab }) => {
   const { page, home } = lab;
   const { api } = await member(lab, 'kapacitor-3');
   const change = (id: string, json: unknown): Promise<Response> =>
@@ -135,7 +133,7 @@ test('S9: shows what one member has differently, and one click brings it in line
   expect(await labCommand(home, 'align', 'kapacitor-3', '--like', 'kapacitor-1')).toContain('already matches');
 });
 
-test('D6: predicts what other settings would do, and measures it on the lab within 20 %', async ({ lab }) => {
+test('predicts what other settings would do, and measures it on the lab within 20 %', async ({ lab }) => {
   const { page, home } = lab;
   await lab.goTo('Configuration');
   await page.getByRole('tab', { name: 'What if' }).click();

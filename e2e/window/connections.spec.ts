@@ -38,10 +38,7 @@ const test = base.extend<{
 
 const prodEu = (api: string | undefined) => ({ name: 'prod-eu', addresses: [api ?? ''], members: 3 });
 
-test('M18, M23: one address is enough to see a whole cluster, and a member that dies says why', async ({
-  fresh,
-  remote,
-}) => {
+test('one address is enough to see a whole cluster, and a member that dies says why', async ({ fresh, remote }) => {
   const { page } = await fresh();
   await connect(page, prodEu(remote.ready.members[1]?.api));
   const tab = page.getByRole('tab', { name: 'prod-eu, connection, read-only' });
@@ -69,7 +66,7 @@ test('M18, M23: one address is enough to see a whole cluster, and a member that 
 test.describe('with an SSH host', () => {
   test.skip(!hasSshd, 'needs /usr/sbin/sshd (Debian: openssh-server)');
 
-  test('S16: a cluster is reached through it, once its key is confirmed', async ({ fresh, remote, sshd }) => {
+  test('a cluster is reached through it, once its key is confirmed', async ({ fresh, remote, sshd }) => {
     const { page } = await fresh();
     await connect(page, { ...prodEu(remote.ready.members[1]?.api), tunnel: sshd.settings });
     const members = page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: /, alive$/ });

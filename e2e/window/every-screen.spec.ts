@@ -8,7 +8,7 @@ import { connect } from '../pages/connect-wizard.ts';
 import { FirstStart } from '../pages/first-start.ts';
 import { eachView } from '../pages/views.ts';
 
-test('M22: every screen of a lab and of a connection works', async ({ fresh }) => {
+test('every screen of a lab and of a connection works', async ({ fresh }) => {
   const { page, home } = await fresh();
   await new FirstStart(page).startLab();
 

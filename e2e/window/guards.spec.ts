@@ -49,7 +49,7 @@ function changingActions(page: Page): Locator {
   return page.getByRole('button', named).or(page.getByRole('link', named)).or(page.getByRole('option', named));
 }
 
-test('M19, M24: every screen of a read-only connection offers no change, and passes axe', async ({ lab, fresh }) => {
+test('every screen of a read-only connection offers no change, and passes axe', async ({ lab, fresh }) => {
   const { page, sidebar } = await connectTo(lab, await fresh());
   await sidebar
     .getByRole('link', { name: /, alive$/ })
@@ -71,10 +71,7 @@ test('M19, M24: every screen of a read-only connection offers no change, and pas
   await expect(changingActions(page)).toHaveCount(0);
 });
 
-test('M19, D13: production asks once before a task is redefined, and its tab returns after a restart', async ({
-  lab,
-  fresh,
-}) => {
+test('production asks once before a task is redefined, and its tab returns after a restart', async ({ lab, fresh }) => {
   const app = await fresh();
   const remote = await connectTo(lab, app);
   const { page, tasks } = remote;
@@ -114,7 +111,7 @@ test('M19, D13: production asks once before a task is redefined, and its tab ret
   await expect(remote.note(`${id} is defined on two members.`)).toBeVisible();
   await expectRunning('after');
 
-  // The command shown for changing an option must work in a terminal (S1 in acceptance.md), so it contains the member's
+  // The command shown for changing an option must work in a terminal, so it contains the member's
   // address and quotes the value.
   await remote.goTo('Configuration');
   await page.getByRole('button', { name: 'Change smtp.from' }).click();

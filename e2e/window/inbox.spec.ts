@@ -10,7 +10,7 @@ import { labCommand, runningMembers } from '../fixtures/running-lab.ts';
 
 const topic = 'sandbox';
 
-test('S13: the inbox shows what each handler would send, while programs and files on this computer get theirs', async ({
+test('the inbox shows what each handler would send, while programs and files on this computer get theirs', async ({
   lab,
 }) => {
   const { page } = lab;
@@ -63,7 +63,7 @@ test('S13: the inbox shows what each handler would send, while programs and file
   rmSync(folder, { recursive: true });
 });
 
-test('S13: one switch decides for all members, and the inbox can be emptied and restored', async ({ lab }) => {
+test('one switch decides for all members, and the inbox can be emptied and restored', async ({ lab }) => {
   const { page } = lab;
   await labCommand(lab.home, 'fault', 'alert', 'cpu-alerts', 'kapacitor-1');
   await lab.goTo('Alerts');

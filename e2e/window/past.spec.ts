@@ -108,8 +108,7 @@ test('the last hour is saved as one small film without secrets, which opens with
   expect(await past.beliefs()).toEqual(beliefs);
   await expect(past.returnToLive).toHaveCount(0);
 
-  // This history file was saved to share a specific moment. Opening it must restore the screen, time and selection (D12
-  // in acceptance.md).
+  // This history file was saved to share a specific moment. Opening it must restore the screen, time and selection.
   await elsewhere.page.getByRole('tab', { name: 'All labs and connections' }).click();
   await elsewhere.page.getByLabel('History file to open').setInputFiles(shared);
   await expect(elsewhere.page.getByRole('main', { name: 'Alerts, past' })).toBeVisible();

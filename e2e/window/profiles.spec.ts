@@ -15,7 +15,7 @@ const test = base.extend<{ readonly source: LabProcess }>({
   },
 });
 
-test('S11: a saved lab opens as the same lab, without secrets, and runs no programs', async ({ fresh, source }) => {
+test('a saved lab opens as the same lab, without secrets, and runs no programs', async ({ fresh, source }) => {
   const [first] = source.ready.members;
   const [file, trace] = [join(source.dir, 'workshop.kaplab'), join(source.dir, 'a-program-ran')];
   const script = `stream|from().measurement('door')|alert().crit(lambda: TRUE).exec('/usr/bin/touch', '${trace}')`;

@@ -1,6 +1,6 @@
 /**
  * Runs a session that uses a password, a token and a client key. None of them may leak into files, logs, exports, the
- * journal or the process list (M20 in acceptance.md).
+ * journal or the process list.
  */
 import { createHmac } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -37,7 +37,7 @@ async function guarded(member: SecuredMember): Promise<Server> {
   return server;
 }
 
-test('M20, S15: secrets of connections appear in no file, export, log, journal or process list', async ({ fresh }) => {
+test('secrets of connections appear in no file, export, log, journal or process list', async ({ fresh }) => {
   const member = await startSecured({ authority, ...login, sharedSecret });
   const server = await guarded(member);
   try {

@@ -39,7 +39,7 @@ function membersOfLab({ home }: LabWindow): ReturnType<typeof runningMembers> {
   return members;
 }
 
-test('M14: a handler that is created, edited, tested and deleted in the window is the same on every member', async ({
+test('a handler that is created, edited, tested and deleted in the window is the same on every member', async ({
   lab,
 }) => {
   const { page } = lab;
@@ -73,7 +73,7 @@ test('M14: a handler that is created, edited, tested and deleted in the window i
   await everywhere(lab, 'slack-ops', null);
 });
 
-test('S1: the commands that the window shows for a handler do the same in a terminal', async ({ lab }) => {
+test('the commands that the window shows for a handler do the same in a terminal', async ({ lab }) => {
   const { page } = lab;
   const [first] = await membersOfLab(lab);
   await lab.goTo('Topics and handlers');
@@ -107,7 +107,7 @@ test('S1: the commands that the window shows for a handler do the same in a term
   await lab.openDock('Timeline');
 });
 
-test('M14: a handler that is defined in a terminal appears by itself', async ({ lab }) => {
+test('a handler that is defined in a terminal appears by itself', async ({ lab }) => {
   await lab.goTo('Topics and handlers');
   const [, second] = await runningMembers(lab.home);
   const folder = mkdtempSync(join(tmpdir(), 'handler-'));
@@ -127,7 +127,7 @@ test('M14: a handler that is defined in a terminal appears by itself', async ({ 
   rmSync(folder, { recursive: true });
 });
 
-test('M14: while an owner is down, a change is refused with its ID, and one click starts it', async ({ lab }) => {
+test('while an owner is down, a change is refused with its ID, and one click starts it', async ({ lab }) => {
   const { page } = lab;
   const members = await runningMembers(lab.home);
   const { topics } = await clusterTopics(members[0]?.api ?? '');

@@ -6,7 +6,7 @@ import { connect } from '../pages/connect-wizard.ts';
 import { FirstStart } from '../pages/first-start.ts';
 import { LabWindow } from '../pages/lab-window.ts';
 
-test('S12: two labs and two connections have four colours; stopping one lab leaves the other untouched', async ({
+test('two labs and two connections have four colours; stopping one lab leaves the other untouched', async ({
   fresh,
 }) => {
   const { page, home } = await fresh();

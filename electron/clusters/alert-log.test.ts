@@ -53,7 +53,7 @@ const published = (observer: string, after: number) =>
   noticed({ kind: 'published', observer, after, task: 'cpu_high', ...facts, owners: ['b', 'c'] });
 
 describe('alert log', () => {
-  test('M8: one event from three publishers, handled by rank 0, is delivered once, and every copy is accounted for', () => {
+  test('one event from three publishers, handled by rank 0, is delivered once, and every copy is accounted for', () => {
     const alerts = log();
     alerts.observe(published('a', 12));
     alerts.observe(noticed({ kind: 'publication-received', observer: 'b', after: 14, from: 'a', rank: 0 }));

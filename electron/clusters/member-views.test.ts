@@ -40,7 +40,7 @@ const view = (status: 'alive' | 'suspect' | 'dead') => ({
 });
 
 describe("a member's views", () => {
-  test('S3: suspicion has a deadline, which confirmations shorten and a refutation removes', () => {
+  test('suspicion has a deadline, which confirmations shorten and a refutation removes', () => {
     let seen = withClusterView(member, view('alive'), nameOf, 5);
     expect(seen.views).toEqual([
       { member: 'kapacitor-2', status: 'alive', incarnation: 1, since: Date.UTC(2026, 0), deadAt: null },

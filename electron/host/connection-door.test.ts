@@ -75,7 +75,7 @@ const change = {
 };
 
 describe('a connection', () => {
-  it('M19: refuses every call that changes something while it is read-only, also one sent by hand', async () => {
+  it('refuses every call that changes something while it is read-only, also one sent by hand', async () => {
     const { ask } = await page({});
     const changing = Object.entries(requests).filter(([, { changes }]) => changes);
     expect(changing.length).toBeGreaterThan(20);
@@ -88,7 +88,7 @@ describe('a connection', () => {
     expect(member.asked.filter((request) => !request.startsWith('GET '))).toEqual([]);
   });
 
-  it('M19: changes production only if the name was typed, and records what was changed', async () => {
+  it('changes production only if the name was typed, and records what was changed', async () => {
     const { ask } = await page({ isReadOnly: false });
     expect(await ask('api.change', change)).toMatchObject({ ok: false, error: { code: 'refused' } });
     expect(await ask('api.change', { ...change, confirmed: 'prod-us' })).toMatchObject({ ok: false });

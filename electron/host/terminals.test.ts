@@ -37,7 +37,7 @@ function open(): { id: string; text: () => string; notices: TerminalNotice[] } {
 }
 
 describe.skipIf(process.platform === 'win32')('terminals', () => {
-  test('M3: a real shell with the prompt of its member, its address, and the programs of the lab', async () => {
+  test('a real shell with the prompt of its member, its address, and the programs of the lab', async () => {
     writeFileSync(join(dir, 'kapacitorctl'), '#!/bin/sh\necho "listing $KAPACITOR_URL"\n', { mode: 0o755 });
     const { id, text } = open();
     await until(() => text().includes('kapacitor-2$ '));

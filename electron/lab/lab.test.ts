@@ -67,7 +67,7 @@ const alertWith = (condition: (alert: Lab['store']['state']['alerts'][number]) =
   lab.store.until(({ alerts }) => alerts.some(condition), limitMs);
 
 describe('a lab with fake members', () => {
-  test('M1, M4, M5: starts, agrees, loses and regains a member, grows and shrinks, and stops without leaving anything behind', async () => {
+  test('starts, agrees, loses and regains a member, grows and shrinks, and stops without leaving anything behind', async () => {
     expect(await lab.start()).toEqual({ ok: true, value: undefined });
     const all = ['kapacitor-1 alive', 'kapacitor-2 alive', 'kapacitor-3 alive'];
     expect(views()).toEqual([
@@ -155,7 +155,7 @@ describe('a lab with fake members', () => {
     expect(lab.store.state.lab).toMatchObject({ status: 'running', error: null });
   });
 
-  test('M7, M8: a hot host causes one alert that is delivered once, by the second owner if the first is gone', async () => {
+  test('a hot host causes one alert that is delivered once, by the second owner if the first is gone', async () => {
     await lab.start();
     await lab.store.until(({ topics }) => topics.length > 0, 10_000);
     const owners = present(lab.store.state.topics[0], 'topic').owners.map(
@@ -207,7 +207,7 @@ describe('a lab with fake members', () => {
     expect(faults).toMatchObject([{ kind: 'crash', members: [owners[0]] }]);
   });
 
-  test('S4: link faults reach the member that sends, survive its restart, and are healed together', async () => {
+  test('link faults reach the member that sends, survive its restart, and are healed together', async () => {
     await lab.start();
     const lines: string[] = [];
     lab.followLog('kapacitor-1', ({ text }) => lines.push(text));
@@ -285,7 +285,7 @@ describe('a lab with fake members', () => {
   });
 
   test.skipIf(!hasInfluxd)(
-    'S8: marks the subscriptions of a real InfluxDB, and drops only those that are named',
+    'marks the subscriptions of a real InfluxDB, and drops only those that are named',
     async () => {
       lab = await openLab({ members: 2 });
       await lab.start();
@@ -424,7 +424,7 @@ describe('a lab with fake members', () => {
     await player.leave(true);
   });
 
-  test('M2: a port that is taken between plan and start is named, and the lab uses another one', async () => {
+  test('a port that is taken between plan and start is named, and the lab uses another one', async () => {
     const port = present(lab.plan.members[1], 'member').api;
     const thieves: Server[] = [];
     const undo = lab.store.watch(({ lab: { status } }) => {

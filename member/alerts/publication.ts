@@ -1,6 +1,6 @@
 /**
  * A publication is an event in its original form, as created by a task on one member, before an owner is chosen to
- * handle it (see resources/docs/glossary.md).
+ * handle it (see resources/docs/reference/glossary.md).
  */
 
 export type Level = 'OK' | 'INFO' | 'WARNING' | 'CRITICAL';

@@ -1,7 +1,7 @@
 /**
  * Gossip-based membership: who is in the cluster and who is alive. It uses the wire format and behaviour of
  * hashicorp/memberlist (SWIM with the Lifeguard refinements), so our members and real memberlist nodes can share one
- * cluster. `resources/docs/gossip.md` describes each file in this folder.
+ * cluster. `resources/docs/internals/gossip.md` describes each file in this folder.
  *
  * The protocol guarantees that every member learns of every change in bounded time, through gossip or, failing that, a
  * full sync. A member that responds to probes is never declared dead. No network input can make the core throw or use

@@ -1,5 +1,5 @@
 /**
- * Checks the invariants in resources/docs/cluster.md that apply to a whole run. Violations are reported with the
+ * Checks the invariants in cluster.md that apply to a whole run. Violations are reported with the
  * invariant's number.
  */
 import { deliveriesBy, type Ledger, type LoggedEvent, type MembershipOperation } from './ledger.ts';

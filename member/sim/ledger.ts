@@ -9,7 +9,7 @@ import { goodLink } from './sim-network.ts';
 import type { Delivery } from './sim-receiver.ts';
 import type { SimMember, SimWorld, Witness } from './sim-world.ts';
 
-/** A violation of an invariant from resources/docs/cluster.md. Invariant number 0 is used for all other failures. */
+/** A violation of an invariant from cluster.md. Invariant number 0 is used for all other failures. */
 export interface Violation {
   readonly invariant: 0 | 1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9;
   readonly atMs: number;

@@ -102,7 +102,7 @@ test('saves the last change when the page is closed at once', async () => {
   stop();
 });
 
-test('D13: opens the same tabs after a restart, with the same tab and screen in front', async () => {
+test('opens the same tabs after a restart, with the same tab and screen in front', async () => {
   vi.useFakeTimers();
   const host = new FakeHost({ state: aPlannedHost() });
   const before = tabsOf(host, 'closed', 'deleted', 'behind', 'front');

@@ -11,7 +11,7 @@ const both = (a: string, b: string) => [
 const slow = { ...healthyLink, delayMs: 200, jitterMs: 20 };
 
 describe('fault book', () => {
-  test('M9: cutting both directions at once is one fault, and one undo heals both', () => {
+  test('cutting both directions at once is one fault, and one undo heals both', () => {
     const book = new FaultBook();
     book.setLinks(both('a', 'b'), cut, 100);
     expect(book.active()).toEqual([{ id: 'cut:a:b', kind: 'cut', members: ['a', 'b'], since: 100 }]);
@@ -70,7 +70,7 @@ describe('fault book', () => {
     expect([book.active(), book.linkFaults()]).toEqual([[], []]);
   });
 
-  test('S1: each action has an equivalent command line', () => {
+  test('each action has an equivalent command line', () => {
     expect(
       [null, cut, slow, { ...cut, cut: false, loss: 0.2 }].map((fault) =>
         linkCommands([{ from: 'kapacitor-1', to: 'kapacitor-3' }], fault),

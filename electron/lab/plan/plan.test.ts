@@ -38,7 +38,7 @@ describe('plan', () => {
     });
   });
 
-  test('M2: names a port in use, its holder, and the port used instead', () => {
+  test('names a port in use, its holder, and the port used instead', () => {
     const made = plan({}, null, [[19_091, 'kafka (pid 2114)']]);
     expect([made.members[0], made.portNotes]).toEqual([
       { name: 'kapacitor-1', gossip: 19_090, rpc: 19_092, api: 19_093 },
@@ -46,7 +46,7 @@ describe('plan', () => {
     ]);
   });
 
-  test('M2: a saved plan keeps its ports, and replaces only those that are in use now', () => {
+  test('a saved plan keeps its ports, and replaces only those that are in use now', () => {
     const saved = plan();
     expect(plan({}, saved)).toEqual(saved);
     const again = plan({}, saved, [[19_094, 'unknown process']]);

@@ -86,7 +86,7 @@ describe('supervisor', () => {
     expect(readFileSync(spec.logFile, 'utf8')).toContain('clean stop');
   });
 
-  test('M5: crash and freeze act on the real process, and a deliberate crash is told apart from an unexpected one', async () => {
+  test('crash and freeze act on the real process, and a deliberate crash is told apart from an unexpected one', async () => {
     await supervisor.start(await memberSpec());
     const pid = present(supervisor.info('kapacitor-1')?.pid, 'pid');
     supervisor.freeze('kapacitor-1');
@@ -153,7 +153,7 @@ function catchesHangup(pid: number): boolean {
 }
 
 describe('guard', () => {
-  test('M21: 2 s after the supervisor is killed nothing is left, including frozen children', async () => {
+  test('2 s after the supervisor is killed nothing is left, including frozen children', async () => {
     const holder = spawn(process.execPath, [holderFile, guardFile], { stdio: ['ignore', 'pipe', 'inherit'] });
     let output = '';
     holder.stdout.setEncoding('utf8').on('data', (chunk: string) => (output += chunk));
@@ -184,7 +184,7 @@ describe('guard', () => {
 });
 
 describe('ports', () => {
-  test.skipIf(process.platform !== 'linux')('M2: detects a busy port and names its holder', async () => {
+  test.skipIf(process.platform !== 'linux')('detects a busy port and names its holder', async () => {
     const [port = 0] = await freePorts(1);
     const server = createServer().listen(port, '127.0.0.1');
     await until(() => server.listening);

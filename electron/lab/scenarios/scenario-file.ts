@@ -1,6 +1,6 @@
 /**
  * A guided scenario in a YAML file. Each step has a title, body text, and a list of things to do, wait for and expect.
- * This module has no side effects. `resources/docs/scenarios.md` explains the format for scenario authors.
+ * This module has no side effects. `resources/docs/guides/scenarios.md` explains the format for scenario authors.
  */
 import { parse, parseDocument } from 'yaml';
 import { z } from 'zod';

@@ -88,7 +88,7 @@ async function connectThrough(tunnel: TunnelSettings, tunnelPassword: string | n
   return { cluster, store, reached: () => cluster.reached(() => undefined).reached.length };
 }
 
-describe.skipIf(!hasSshd)('S16: a connection through a real sshd', () => {
+describe.skipIf(!hasSshd)('a connection through a real sshd', () => {
   it('says that the tunnel has dropped, and reconnects', async () => {
     const { settings, tunnels } = await knownSshd();
     const { cluster, store, reached } = await connectThrough(settings);

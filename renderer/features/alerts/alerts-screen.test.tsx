@@ -124,7 +124,7 @@ test('an empty list offers a way to raise an alert', async () => {
   expect(options()).toEqual(['CRITICAL cpu_high:web-03']);
 });
 
-test('M17: the moment of an alert shows that alert, not the time before it', async () => {
+test('the moment of an alert shows that alert, not the time before it', async () => {
   const { user, pass } = await renderLab('empty', { screen: 'alerts' });
   await user.click(screen.getByRole('button', { name: 'Make web-03 run hot' }));
   await pass(2_000);

@@ -1,4 +1,4 @@
-/** Works out a pipeline node's resource usage, and warns if it is too high (feature S20 in acceptance.md). */
+/** Works out a pipeline node's resource usage, and warns if it is too high. */
 import { parseDuration } from '../../../member/tick/text/duration.ts';
 import type { ScriptNode } from '../../shared/tickscript/script-nodes.ts';
 import { figure } from '../../state/selectors/words.ts';

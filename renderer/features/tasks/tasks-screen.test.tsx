@@ -68,7 +68,7 @@ test('Reload, and Undo after Disable, leave the task disabled where it was disab
   );
 });
 
-test('M19: production asks once for all commands of a reload, and asks again for the next reload', async () => {
+test('production asks once for all commands of a reload, and asks again for the next reload', async () => {
   const lab = await tasks('remote-well');
   const sent = (): number => lab.asked().filter((name) => name === 'api.change').length;
   await act(lab, 'cpu_high', 'Reload');

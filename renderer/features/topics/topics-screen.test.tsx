@@ -120,7 +120,7 @@ test('given a read-only connection, then handlers can be read, and nothing offer
     expect(screen.queryByRole('button', { name })).toBeNull();
 });
 
-test('S1: the commands that delete and define a handler name the member', async () => {
+test('the commands that delete and define a handler name the member', async () => {
   const { host, pass } = await openTopics('topics');
   fireEvent.click(screen.getByLabelText(/^Delete /));
   await pass(100);

@@ -9,7 +9,7 @@ import { useNow } from '../../ui/use-now.ts';
 import { Section } from '../../shared/inspector-parts.tsx';
 
 /**
- * Shows each member's view of the other members (feature S2), with a row per observer and a column per member.
+ * Shows each member's view of the other members, with a row per observer and a column per member.
  * Disagreements are highlighted, along with how long they have lasted.
  */
 export function BeliefSection(): ReactElement | null {

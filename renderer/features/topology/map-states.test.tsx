@@ -147,7 +147,7 @@ test('the inspector of a link calls the measured time a round trip', async () =>
   expect(inspector().textContent).toMatch(/200\sms set, 40\d\sms round trip/);
 });
 
-test('M19: a connection with a single, silent member offers neither to add nor to start one', async () => {
+test('a connection with a single, silent member offers neither to add nor to start one', async () => {
   const { host, pass } = await renderLab('remote');
   for (const name of ['kapacitor-1', 'kapacitor-2']) host.cluster.set({ part: 'member-gone', name });
   await pass(200);

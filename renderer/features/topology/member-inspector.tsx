@@ -93,7 +93,7 @@ function ProcessNote({ member }: { readonly member: LabMember }): ReactElement |
 }
 
 /**
- * Explains why a member is suspected (feature S3 in acceptance.md). Lists the failed probes (with their times and
+ * Explains why a member is suspected. Lists the failed probes (with their times and
  * the members that relayed them), the members that confirmed the suspicion, and the verdict.
  */
 function WhySection({ facts }: { readonly facts: MemberFacts }): ReactElement | null {

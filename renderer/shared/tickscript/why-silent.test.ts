@@ -1,5 +1,5 @@
 /**
- * Tests the explanation of why a task produces no output (feature D9 in acceptance.md). It must name the right node and
+ * Tests the explanation of why a task produces no output. It must name the right node and
  * reason.
  */
 import { expect, test } from 'vitest';

@@ -1,5 +1,5 @@
 /**
- * Explains why a task produces no output (feature D9). It runs the script on recent data to find the first node that
+ * Explains why a task produces no output. It runs the script on recent data to find the first node that
  * emits nothing. The likely cause is inferred from that node's input, its error and its position in the script.
  */
 import type { RecentWrite } from '../../../electron/contract/requests.ts';

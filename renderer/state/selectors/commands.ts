@@ -1,5 +1,5 @@
 /**
- * The equivalent command line for each button (feature S1 in acceptance.md). Menus and the command palette show it, and
+ * The equivalent command line for each button. Menus and the command palette show it, and
  * it can be copied.
  */
 import { commandLine, curl } from '../../../electron/contract/shell-word.ts';
