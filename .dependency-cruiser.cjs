@@ -82,6 +82,13 @@ module.exports = {
       '^member/(?!daemon|cli|sim)',
       'the shell knows the cores, not the compositions',
     ),
+    {
+      name: 'routes-call-services',
+      comment: 'member/shell/http is the API: its routes call the services of the shell, never the other way round',
+      severity: 'error',
+      from: { path: '^member/shell/(?!http/)' },
+      to: { path: '^member/shell/http/' },
+    },
     only('member-daemon-imports', '^member/daemon/', '^member/(?!cli|sim)', 'the daemon composes cores and shell'),
     {
       name: 'compose-is-pure',

@@ -1,6 +1,6 @@
 /** Which addresses a member listens on, and which it advertises to others (rule D2). */
 import type { MemberConfig } from '../config/config.ts';
-import { formatHostPort, isLoopback, parseListenAddress, type ListenAddress } from '../shell/http/listen-address.ts';
+import { formatHostPort, isLoopback, parseListenAddress, type ListenAddress } from '../shell/network/listen-address.ts';
 import { err, ok, type Result } from '../base/result.ts';
 
 export interface ServiceAddress {

@@ -200,7 +200,7 @@ function apiOptions(
     isAccessLogged: http['log-enabled'],
     isPprofEnabled: http['pprof-enabled'],
     ...(http['owner-secret'] === '' ? {} : { ownerGate: new OwnerGate(http['owner-secret']) }),
-    guard: {
+    origins: {
       allowedOrigins: http['allowed-origins'],
       hosts: [config.hostname, ...Object.values(addresses).map(({ advertise }) => advertise.host)],
     },

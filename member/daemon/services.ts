@@ -11,12 +11,19 @@ import { isSectionName, type MemberConfig } from '../config/config.ts';
 import { alertServices } from '../handlers/registry.ts';
 import type { ServerInfo } from '../pipeline/environment.ts';
 import type { GossipSockets } from '../shell/gossip/gossip-sockets.ts';
-import { basePath } from '../shell/http/api-server.ts';
+import { basePath } from '../api/paths.ts';
 import { failure, noContent } from '../shell/http/exchange.ts';
 import { createRouter, type Route, type Router } from '../shell/http/router.ts';
 import { clusterRoutes } from '../shell/http/routes/cluster.ts';
 import { configRoutes } from '../shell/http/routes/config.ts';
-import { debugVarsRoutes, type MemberFigures, type Statistic } from '../shell/http/routes/debug-vars.ts';
+import { debugVarsRoutes } from '../shell/http/routes/debug-vars.ts';
+import {
+  type MemberFigures,
+  type Statistic,
+  memberStatistics,
+  startStatsWriter,
+  statisticsOf,
+} from '../shell/statistics/statistics.ts';
 import { handlerTestRoutes } from '../shell/http/routes/handler-tests.ts';
 import { healthRoutes, type HealthApi } from '../shell/http/routes/health.ts';
 import { logRoutes } from '../shell/http/routes/logs.ts';
@@ -73,12 +80,11 @@ import { startRecordings, type Recordings } from './recordings.ts';
 import { savedChanges } from './saved-changes.ts';
 import { healthProblems, publicWarnings, warningsOf } from './warnings.ts';
 import type { RpcService } from '../shell/rpc/rpc-service.ts';
-import { MemoryGuard } from '../shell/memory/memory-guard.ts';
+import { MemoryLimiter } from '../shell/memory/memory-limiter.ts';
 import { listSetAside } from '../shell/store/set-aside.ts';
 import { createScalingClusters, type ScalingClusters } from '../shell/autoscale/scaling-clusters.ts';
-import { createServiceTests } from '../shell/http/service-tests.ts';
+import { createServiceTests } from '../shell/service-tests/service-tests.ts';
 import { ClusterStatistics, handlerErrors } from '../shell/statistics/cluster-statistics.ts';
-import { memberStatistics, startStatsWriter, statisticsOf } from '../shell/statistics/statistics.ts';
 import { systemClock } from '../shell/time/system-clock.ts';
 import { TaskService } from '../shell/tasks/task-service.ts';
 import { createWakeTimer, type WakeTimer } from '../shell/tasks/wake-timer.ts';
@@ -148,7 +154,7 @@ interface Running {
   readonly sideloads: SideloadSources;
   readonly timer: WakeTimer;
   readonly load: LoadService | null;
-  readonly memory: MemoryGuard;
+  readonly memory: MemoryLimiter;
   readonly statistics: () => readonly Statistic[];
 }
 
@@ -315,7 +321,7 @@ function startTasks(base: Base): Running {
   });
   const load = createLoad(base, tasks);
   const statistics = createStatistics(base, { runner, tasks, intake, load });
-  return { tasks, intake, notices, recordings, sideloads, timer, load, memory: new MemoryGuard(tasks), statistics };
+  return { tasks, intake, notices, recordings, sideloads, timer, load, memory: new MemoryLimiter(tasks), statistics };
 }
 
 function createStatistics(

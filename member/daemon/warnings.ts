@@ -1,18 +1,18 @@
 /** A member's warnings and health problems, for operators and monitoring tools. */
 import type { MemberConfig } from '../config/config.ts';
 import type { GossipSockets } from '../shell/gossip/gossip-sockets.ts';
-import { isLoopback, parseListenAddress } from '../shell/http/listen-address.ts';
+import { isLoopback, parseListenAddress } from '../shell/network/listen-address.ts';
 import type { LiveConfig } from '../shell/config/live-config.ts';
 import type { InfluxKeepers } from '../shell/influx/influx-keepers.ts';
 import type { LoadService } from '../shell/load/load-service.ts';
-import type { MemoryGuard } from '../shell/memory/memory-guard.ts';
+import type { MemoryLimiter } from '../shell/memory/memory-limiter.ts';
 import type { EnduringStore } from '../shell/store/enduring-store.ts';
 import type { Member } from './compose/member.ts';
 
 interface WarningParts {
   readonly options: SetUp;
   readonly enduring: EnduringStore;
-  readonly memory: MemoryGuard;
+  readonly memory: MemoryLimiter;
   readonly member: Member;
   readonly live: LiveConfig;
   readonly keepers: InfluxKeepers;

@@ -1,7 +1,7 @@
 /** Scales Docker Swarm services through the Engine API, with the same API version as 1.5.4. */
 import { err, ok, type Result } from '../../base/result.ts';
 import { isObject } from '../../base/shape.ts';
-import { jsonObject } from '../http/json-object.ts';
+import { jsonObject } from '../json/json-object.ts';
 import type { OutgoingOutcome } from '../outgoing/http-sender.ts';
 import { askInTurn, below, textBelow, type ScalingClient, type ServersOptions } from './scaling-client.ts';
 

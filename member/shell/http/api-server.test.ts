@@ -48,7 +48,7 @@ async function start(changes: Partial<ApiServerOptions> = {}): Promise<number> {
       now: () => Date.now(),
       isAccessLogged: true,
       isPprofEnabled: false,
-      guard: { allowedOrigins: [], hosts: ['kapacitor-1'] },
+      origins: { allowedOrigins: [], hosts: ['kapacitor-1'] },
       ready: Promise.resolve(),
       ...changes,
     },
@@ -137,7 +137,7 @@ test('unclean paths are redirected before any other check', async () => {
 });
 
 test('OPTIONS gives an empty 200, with CORS headers if there is an origin', async () => {
-  const port = await start({ guard: { allowedOrigins: ['*'], hosts: [] } });
+  const port = await start({ origins: { allowedOrigins: ['*'], hosts: [] } });
   const { status, headers, body } = await ask(port, 'OPTIONS', '/anything', { Origin: 'http://ui.example' });
   expect([status, headers['access-control-allow-origin'], headers['content-type'], body.length]).toEqual([
     200,
@@ -156,7 +156,7 @@ test.each<[string, Record<string, string>, number]>([
   ['an image of another page', { 'Sec-Fetch-Site': 'cross-site' }, 403],
 ])('a request with %s gets the status of rule D26, which blocks web pages', async (_name, headers, expected) => {
   const port = await start({
-    guard: { allowedOrigins: ['http://ui.example'], hosts: ['kapacitor-1'] },
+    origins: { allowedOrigins: ['http://ui.example'], hosts: ['kapacitor-1'] },
   });
   expect((await ask(port, 'GET', '/kapacitor/v1/none', headers)).status).toBe(expected);
 });
@@ -259,7 +259,7 @@ test('a port in use gives an error with the address', async () => {
       now: () => 0,
       isAccessLogged: false,
       isPprofEnabled: false,
-      guard: { allowedOrigins: [], hosts: [] },
+      origins: { allowedOrigins: [], hosts: [] },
       ready: Promise.resolve(),
     },
   );

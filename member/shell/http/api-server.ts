@@ -14,24 +14,22 @@ import { errorText } from '../../base/error-text.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import { localTime } from '../log/log-text.ts';
 import type { Logger } from '../log/log.ts';
-import { cleanPath, decodePath } from './clean-path.ts';
+import { cleanPath, decodePath } from '../network/clean-path.ts';
 import { ClientLimits, endUnread } from './client-limits.ts';
-import { nameForLog } from './credentials.ts';
+import { nameForLog } from '../users/credentials.ts';
 import { compact, failure, type Exchange, type PlainReply } from './exchange.ts';
-import { compactJson, prettyJson } from './go-json.ts';
-import { refusal, type GuardSettings } from './guard.ts';
-import { listenFailure, type ListenAddress } from './listen-address.ts';
+import { compactJson, prettyJson } from '../json/go-json.ts';
+import { refusal, type OriginSettings } from './origin-check.ts';
+import { listenFailure, type ListenAddress } from '../network/listen-address.ts';
 import { splitConnections, type LaneSplitter } from './lane-splitter.ts';
 import { ownerChallenge, ownerRefusal, type OwnerGate } from './owner-gate.ts';
-import { parseQuery, withoutPassword } from './query.ts';
+import { parseQuery, withoutPassword } from '../network/query.ts';
 import { BodyError, readBody } from './read-body.ts';
 import type { Router } from './router.ts';
 import type { FastWrite } from './write-lane.ts';
 import type { Admission } from '../users/admission.ts';
 import type { Refusal } from '../users/permissions.ts';
-
-export const basePath = '/kapacitor/v1';
-export const previewPath = '/kapacitor/v1preview';
+import { basePath, previewPath } from '../../api/paths.ts';
 
 export interface ApiServerOptions {
   /**
@@ -54,7 +52,7 @@ export interface ApiServerOptions {
   readonly isPprofEnabled: boolean;
   /** Returns undefined while the member is starting. If this option is omitted, the fast path is disabled. */
   readonly fastWrite?: () => FastWrite | undefined;
-  readonly guard: GuardSettings;
+  readonly origins: OriginSettings;
   /**
    * If set, only the OS user who runs the member can use the whole API. Other users can call only the public routes.
    */
@@ -252,7 +250,7 @@ async function serve(request: IncomingMessage, response: ServerResponse, serving
   if (options.isAccessLogged) logWhenDone(request, response, call, options);
 
   const { host, origin, 'sec-fetch-site': site } = request.headers;
-  const refused = refusal(options.guard, { path, host, origin, site: typeof site === 'string' ? site : undefined });
+  const refused = refusal(options.origins, { path, host, origin, site: typeof site === 'string' ? site : undefined });
   if (refused !== undefined) {
     request.resume();
     return send(response, [...headers, 'X-Kapacitor-Version', options.version], failure(403, refused));

@@ -115,7 +115,7 @@ async function start({ onStreamEnd, onWrite, patienceMs = 50, lastWord }: Scene 
       now: () => Date.now(),
       isAccessLogged: false,
       isPprofEnabled: false,
-      guard: { allowedOrigins: ['*'], hosts: [] },
+      origins: { allowedOrigins: ['*'], hosts: [] },
       patienceMs,
     },
   );

@@ -1,8 +1,9 @@
 /** A request as a route handler sees it, and the handler's response. Only streaming handlers use the socket. */
 import type { ServerResponse } from 'node:http';
 import type { Result } from '../../base/result.ts';
-import type { GoJson } from './go-json.ts';
-import type { Query } from './query.ts';
+import type { GoJson } from '../json/go-json.ts';
+import type { Query } from '../network/query.ts';
+import type { OperationError } from '../../api/operation-error.ts';
 
 export interface Exchange {
   readonly method: string;
@@ -53,12 +54,6 @@ export function compact(value: GoJson, status = 200): PlainReply {
 
 export function failure(status: number, error: string): PlainReply {
   return { kind: 'json', status, value: { error }, style: 'pretty' };
-}
-
-/** Why an operation failed: the HTTP status and the message for the response. */
-export interface OperationError {
-  readonly status: number;
-  readonly message: string;
 }
 
 /** On failure, responds with the error. On success, responds with `show(value)` (default: 204 No Content). */

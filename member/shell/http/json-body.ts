@@ -3,7 +3,7 @@ import { sizeLimits } from '../../base/size-limits.ts';
 import { decodeText } from '../../base/text-decoding.ts';
 import type { WireValue } from '../../base/wire-value.ts';
 import type { Exchange } from './exchange.ts';
-import { parseLenientJson } from './lenient-json.ts';
+import { parseLenientJson } from '../json/lenient-json.ts';
 
 export async function readText(exchange: Exchange): Promise<string> {
   return decodeText(await exchange.body(sizeLimits.documentBytes)).text;

@@ -42,7 +42,7 @@ beforeEach(async () => {
       now: () => Date.now(),
       isAccessLogged: false,
       isPprofEnabled: false,
-      guard: { allowedOrigins: [], hosts: [] },
+      origins: { allowedOrigins: [], hosts: [] },
       ownerGate: new WatchedGate(secret),
       ready: new Promise((resolve) => (begin = resolve)),
     },

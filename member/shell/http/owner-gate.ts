@@ -9,7 +9,7 @@ import { readFile } from 'node:fs/promises';
 import type { IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
 import { isOwnCaller } from '../../base/caller.ts';
-import { basicAuthorization } from './credentials.ts';
+import { basicAuthorization } from '../network/basic-auth.ts';
 
 export const ownerRefusal =
   "only the user who runs this member may call this, and the system can't confirm that you are that user;  " +

@@ -5,7 +5,7 @@ import { createLog } from '../log/log.ts';
 import { until } from '../testing/until.ts';
 import { openApiServer, type ApiServer } from './api-server.ts';
 import { json } from './exchange.ts';
-import type { GuardSettings } from './guard.ts';
+import type { OriginSettings } from './origin-check.ts';
 import { createRouter } from './router.ts';
 import type { LaneOutcome } from './write-lane.ts';
 
@@ -24,7 +24,10 @@ interface Scene {
   readonly server: ApiServer;
 }
 
-async function scene(outcome: (body: string) => LaneOutcome = () => undefined, guard?: GuardSettings): Promise<Scene> {
+async function scene(
+  outcome: (body: string) => LaneOutcome = () => undefined,
+  origins?: OriginSettings,
+): Promise<Scene> {
   const writes: string[] = [];
   const router = createRouter([
     { method: 'GET', pattern: '/hello', handle: () => json({ hello: true }) },
@@ -52,7 +55,7 @@ async function scene(outcome: (body: string) => LaneOutcome = () => undefined, g
       now: () => Date.now(),
       isAccessLogged: false,
       isPprofEnabled: false,
-      guard: guard ?? { allowedOrigins: ['*'], hosts: [] },
+      origins: origins ?? { allowedOrigins: ['*'], hosts: [] },
     },
   );
   if (!opened.ok) throw new Error(opened.error);

@@ -6,7 +6,7 @@
 import type { Socket } from 'node:net';
 import { endUnread, type ClientLimits } from './client-limits.ts';
 import { LaneHeadReader, type LaneHead } from './lane-head.ts';
-import type { Query } from './query.ts';
+import type { Query } from '../network/query.ts';
 import { largestBody } from './read-body.ts';
 
 /**

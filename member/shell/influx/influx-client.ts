@@ -4,8 +4,8 @@ import { streamAnswer } from './answer-stream.ts';
 import { isObject } from '../../base/shape.ts';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { TlsOptions } from '../../handlers/ports.ts';
-import { basicAuthorization } from '../http/credentials.ts';
-import { jsonObject } from '../http/json-object.ts';
+import { basicAuthorization } from '../network/basic-auth.ts';
+import { jsonObject } from '../json/json-object.ts';
 import type { ClientTls, HttpSender, OutgoingOutcome, OutgoingRequest } from '../outgoing/http-sender.ts';
 import { readTls } from '../outgoing/read-tls.ts';
 

@@ -5,8 +5,8 @@
 import type { Result } from '../../base/result.ts';
 import type { MemberConfig } from '../../config/config.ts';
 import type { InfluxClusters } from '../outgoing/outgoing-ports.ts';
-import { formatHostPort, isLoopback } from '../http/listen-address.ts';
-import { subscriber } from '../http/credentials.ts';
+import { formatHostPort, isLoopback } from '../network/listen-address.ts';
+import { subscriber } from '../users/credentials.ts';
 import { startSubscriptionKeeper, type SubscriptionKeeper } from './subscription-keeper.ts';
 import { placeKey, type Wanted } from './subscription-plan.ts';
 import type { Logger } from '../log/log.ts';

@@ -4,7 +4,7 @@ import { decodeText } from '../../base/text-decoding.ts';
 import type { MemberConfig } from '../../config/config.ts';
 import { createGraphiteReader, type GraphiteReader } from '../../influx/graphite.ts';
 import { formatLine } from '../../influx/line-protocol/write.ts';
-import { parseListenAddress } from '../http/listen-address.ts';
+import { parseListenAddress } from '../network/listen-address.ts';
 import type { Logger } from '../log/log.ts';
 import { openTcpListener } from '../tcp/tcp-listener.ts';
 import { openUdpListener, takeLines, type PointListener, type UdpListenerOptions } from '../udp/udp-listener.ts';

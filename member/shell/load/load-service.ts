@@ -37,8 +37,8 @@ import {
 } from '../../tasks/load/loaded-file.ts';
 import { itemKey, itemOfRow, loadTable, rowOfItem, type LoadedItem } from '../../tasks/load/loaded-items.ts';
 import { plainJson, type WireObject } from '../../base/wire-value.ts';
-import type { TaskApi } from '../http/routes/tasks.ts';
-import { createTopicHandler, replaceTopicHandler, type TopicApi } from '../http/routes/topics.ts';
+import type { TaskApi } from '../tasks/task-api.ts';
+import { createTopicHandler, replaceTopicHandler, type TopicHandlers } from '../handlers/topic-handlers.ts';
 import type { Logger } from '../log/log.ts';
 import type { DurableStore } from '../store/lmdb-store.ts';
 import { laterDocuments } from '../yaml/go-yaml.ts';
@@ -48,7 +48,7 @@ export interface LoadOptions {
   /** An absolute path. */
   readonly dir: string;
   readonly tasks: Omit<TaskApi, 'view'>;
-  readonly topics: Pick<TopicApi, 'handlers' | 'prepareHandler'>;
+  readonly topics: TopicHandlers;
   readonly store: Pick<DurableStore, 'rows' | 'commit'>;
   readonly logger: Logger;
   readonly retryMs?: number;

@@ -1,7 +1,7 @@
 /** Reads a YAML or JSON file in the `[load]` folder. 64-bit integers keep their full precision. */
 import { err, ok, type Result } from '../../base/result.ts';
 import type { WireValue } from '../../base/wire-value.ts';
-import { parseLenientJson } from '../http/lenient-json.ts';
+import { parseLenientJson } from '../json/lenient-json.ts';
 import { firstDocument } from '../yaml/go-yaml.ts';
 
 export function readDocument(format: 'yaml' | 'json', text: string): Result<WireValue, string> {

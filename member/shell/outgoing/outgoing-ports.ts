@@ -8,7 +8,7 @@ import { err, ok, type Result } from '../../base/result.ts';
 import type { MemberConfig } from '../../config/config.ts';
 import type { Inbox } from '../../handlers/environment.ts';
 import type { HttpPort, InfluxFailure, InfluxPort } from '../../pipeline/environment.ts';
-import { basicAuthorization } from '../http/credentials.ts';
+import { basicAuthorization } from '../network/basic-auth.ts';
 import { createInfluxClient, type InfluxClient, type InfluxSettings } from '../influx/influx-client.ts';
 import type { HttpSender } from './http-sender.ts';
 import { sslOptions } from './read-tls.ts';

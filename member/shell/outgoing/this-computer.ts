@@ -1,5 +1,5 @@
 import { hostname, networkInterfaces } from 'node:os';
-import { isLoopback } from '../http/listen-address.ts';
+import { isLoopback } from '../network/listen-address.ts';
 
 /**
  * Whether a host name refers to this computer. Names are not resolved, so an alias in the hosts file counts as another

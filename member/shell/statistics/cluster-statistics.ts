@@ -5,7 +5,7 @@
 import type { HandlerBacklog } from '../../alerts/handler-backlogs.ts';
 import type { Waiting } from '../../alerts/queries.ts';
 import type { MemberStatus, Observation } from '../../base/observation.ts';
-import type { Statistic } from '../http/routes/debug-vars.ts';
+import type { Statistic } from './statistics.ts';
 
 export interface WatchedMember {
   clusterView(): { readonly members: readonly { readonly status: MemberStatus }[] };

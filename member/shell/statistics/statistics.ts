@@ -1,10 +1,31 @@
 /** The member's statistics. `debug/vars` shows them, and `[stats]` writes them as points that tasks can read. */
 import type { LineProtocolParser } from '../../influx/line-protocol/parse.ts';
-import type { MemberFigures, Statistic } from '../http/routes/debug-vars.ts';
 import type { EdgeStats, RunStats } from '../../pipeline/run.ts';
 import type { TaskRunner } from '../../tasks/task-runner.ts';
 import type { Task } from '../../tasks/task.ts';
 import type { Intake, IntakeWay } from '../intake/intake.ts';
+
+/** One statistic. The `[stats]` service writes the same values as points. */
+export interface Statistic {
+  readonly name: string;
+  readonly tags: Readonly<Record<string, string>>;
+  readonly values: Readonly<Record<string, number>>;
+}
+
+/** The member's current metrics. */
+export interface MemberFigures {
+  readonly enabledTasks: number;
+  readonly tasks: number;
+  readonly subscriptions: number;
+  readonly uptimeSeconds: number;
+  /** Memory usage in bytes. */
+  readonly memory: {
+    readonly rss: number;
+    readonly heapUsed: number;
+    readonly heapTotal: number;
+    readonly external: number;
+  };
+}
 
 export interface StatisticsSource {
   readonly runner: Pick<TaskRunner, 'ingress' | 'executingIds' | 'stats'>;

@@ -7,7 +7,7 @@ import type { TimeZone } from '../../base/time-zone.ts';
 import { definePipeline } from '../../pipeline/define.ts';
 import type { DeadmanSettings } from '../../pipeline/definition.ts';
 import type { UdfInfo } from '../../pipeline/nodes/udf/messages.ts';
-import type { ScriptPrinter } from '../http/routes/task-view.ts';
+import type { ScriptPrinter } from './task-api.ts';
 import type { TaskLanguage } from '../../tasks/catalog.ts';
 import { varCompiler } from '../../tasks/json-vars.ts';
 import { formatExpression, formatProgram } from '../../tick/syntax/printer.ts';

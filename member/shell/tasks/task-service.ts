@@ -10,8 +10,7 @@ import type { JsonValue } from '../../base/store.ts';
 import type { PipelineEnvironment } from '../../pipeline/environment.ts';
 import type { DurableStore } from '../store/lmdb-store.ts';
 import type { Logger } from '../log/log.ts';
-import type { TaskApi } from '../http/routes/tasks.ts';
-import type { ViewContext } from '../http/routes/task-view.ts';
+import type { TaskApi, ViewContext } from './task-api.ts';
 import { serverError, type ApiError } from '../../tasks/api-error.ts';
 import {
   applyChange,

@@ -1,7 +1,7 @@
 /** Reads lines over TCP. If tasks can't keep up, the connection applies backpressure to the sender. */
 import { createServer, type AddressInfo, type Socket } from 'node:net';
 import { err, ok, type Result } from '../../base/result.ts';
-import { listenFailure, type ListenAddress } from '../http/listen-address.ts';
+import { listenFailure, type ListenAddress } from '../network/listen-address.ts';
 import type { PointListener } from '../udp/udp-listener.ts';
 
 /** Maximum line length. No valid line is longer. */

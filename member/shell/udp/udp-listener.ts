@@ -6,7 +6,7 @@ import { createSocket } from 'node:dgram';
 import { err, ok, type Result } from '../../base/result.ts';
 import type { WriteBody } from '../../influx/block.ts';
 import type { LineProtocolParser } from '../../influx/line-protocol/parse.ts';
-import { listenFailure, type ListenAddress } from '../http/listen-address.ts';
+import { listenFailure, type ListenAddress } from '../network/listen-address.ts';
 import type { Logger } from '../log/log.ts';
 
 export interface UdpListenerOptions {

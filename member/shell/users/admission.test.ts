@@ -1,7 +1,7 @@
 import { createHmac } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { err, ok, type Result } from '../../base/result.ts';
-import { parseQuery } from '../http/query.ts';
+import { parseQuery } from '../network/query.ts';
 import { createLog } from '../log/log.ts';
 import { createAdmission, type AdmissionOptions, type Entry } from './admission.ts';
 import { everything, type Refusal, type User } from './permissions.ts';

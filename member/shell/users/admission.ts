@@ -4,9 +4,9 @@
  */
 import { createHmac, randomBytes } from 'node:crypto';
 import { err, ok, type Result } from '../../base/result.ts';
-import { readCredentials, subscriber, type Credentials } from '../http/credentials.ts';
-import { verifyToken } from '../http/jwt.ts';
-import type { Query } from '../http/query.ts';
+import { readCredentials, subscriber, type Credentials } from './credentials.ts';
+import { verifyToken } from './jwt.ts';
+import type { Query } from '../network/query.ts';
 import type { Logger } from '../log/log.ts';
 import { costOf, isPassword } from './bcrypt.ts';
 import { everything, refusalOf, type Refusal, type User } from './permissions.ts';

@@ -4,7 +4,7 @@
  */
 import { err, ok, type Result } from '../../base/result.ts';
 import type { TlsOptions } from '../../handlers/ports.ts';
-import { basicAuthorization } from '../http/credentials.ts';
+import { basicAuthorization } from '../network/basic-auth.ts';
 import type { HttpSender } from '../outgoing/http-sender.ts';
 import { readTls } from '../outgoing/read-tls.ts';
 import { joined, readUsers, rolePermissions, type UserSource } from './user-source.ts';

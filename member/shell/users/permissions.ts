@@ -2,7 +2,7 @@
  * What a user may do (rule D27). These are the InfluxDB Enterprise permissions that are relevant to Kapacitor. They
  * apply to all databases (scope "") or to a single one; the distinction matters only for writing points.
  */
-import { basePath } from '../http/api-server.ts';
+import { basePath } from '../../api/paths.ts';
 
 export const knownPermissions = ['KapacitorAPI', 'KapacitorConfigAPI', 'WriteData'] as const;
 

@@ -4,9 +4,10 @@ import type { ClusterTopics, ClusterTraffic, ClusterView } from '../../../api/cl
 import type { StampedObservation } from '../../../base/observation.ts';
 import type { Result } from '../../../base/result.ts';
 import { isWireObject } from '../../../base/wire-value.ts';
-import { basePath } from '../api-server.ts';
-import { failure, json, noContent, replyOf, type Exchange, type OperationError, type PlainReply } from '../exchange.ts';
-import type { GoJson } from '../go-json.ts';
+import { basePath } from '../../../api/paths.ts';
+import { failure, json, noContent, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
+import type { OperationError } from '../../../api/operation-error.ts';
+import type { GoJson } from '../../json/go-json.ts';
 import { readJson } from '../json-body.ts';
 import { lineBatcher } from './line-batcher.ts';
 import type { Route } from '../router.ts';

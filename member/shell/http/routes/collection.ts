@@ -4,7 +4,7 @@ import type { WireValue } from '../../../base/wire-value.ts';
 import type { ApiError } from '../../../tasks/api-error.ts';
 import { readListQuery, selectPage } from '../../../tasks/list-query.ts';
 import { failure, json, noContent, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
-import type { GoJson } from '../go-json.ts';
+import type { GoJson } from '../../json/go-json.ts';
 import { readJson } from '../json-body.ts';
 import type { Route } from '../router.ts';
 

@@ -1,9 +1,9 @@
 /** `/config`: changes sections of the configuration at run time (http-api.md#configuration-overrides). */
 import { overridableSections } from '../../../config/overrides/config-overrides.ts';
 import type { ConfigElement, ConfigPath, LiveConfig } from '../../config/live-config.ts';
-import { basePath } from '../api-server.ts';
+import { basePath } from '../../../api/paths.ts';
 import { compact, failure, replyOf, type Exchange, type Handler, type PlainReply } from '../exchange.ts';
-import type { GoJson } from '../go-json.ts';
+import type { GoJson } from '../../json/go-json.ts';
 import { readJson } from '../json-body.ts';
 import type { Route } from '../router.ts';
 import { selfLink } from './task-view.ts';
@@ -11,14 +11,14 @@ import { selfLink } from './task-view.ts';
 const configPath = `${basePath}/config`;
 
 export function configRoutes(config: LiveConfig): readonly Route[] {
-  const guarded =
+  const ifEnabled =
     (handle: Handler): Handler =>
     (exchange) =>
       config.isEnabled ? handle(exchange) : failure(403, 'config override service is not enabled');
   return [
-    { method: 'GET', pattern: configPath, handle: guarded(() => allSections(config)) },
-    { method: 'GET', pattern: `${configPath}/`, handle: guarded((exchange) => get(exchange, config)) },
-    { method: 'POST', pattern: `${configPath}/`, handle: guarded((exchange) => post(exchange, config)) },
+    { method: 'GET', pattern: configPath, handle: ifEnabled(() => allSections(config)) },
+    { method: 'GET', pattern: `${configPath}/`, handle: ifEnabled((exchange) => get(exchange, config)) },
+    { method: 'POST', pattern: `${configPath}/`, handle: ifEnabled((exchange) => post(exchange, config)) },
   ];
 }
 

@@ -1,30 +1,9 @@
 /** `GET /debug/vars`: this member's identity, its workload, and statistics for its tasks and topics. */
 import { formatGoDuration } from '../../../base/duration.ts';
-import { basePath } from '../api-server.ts';
-import { compactJson, type GoJson } from '../go-json.ts';
+import { basePath } from '../../../api/paths.ts';
+import { compactJson, type GoJson } from '../../json/go-json.ts';
 import type { Route } from '../router.ts';
-
-/** One statistic. The `[stats]` service writes the same values as points. */
-export interface Statistic {
-  readonly name: string;
-  readonly tags: Readonly<Record<string, string>>;
-  readonly values: Readonly<Record<string, number>>;
-}
-
-/** The member's current metrics. */
-export interface MemberFigures {
-  readonly enabledTasks: number;
-  readonly tasks: number;
-  readonly subscriptions: number;
-  readonly uptimeSeconds: number;
-  /** Memory usage in bytes. */
-  readonly memory: {
-    readonly rss: number;
-    readonly heapUsed: number;
-    readonly heapTotal: number;
-    readonly external: number;
-  };
-}
+import type { MemberFigures, Statistic } from '../../statistics/statistics.ts';
 
 export interface DebugVarsApi {
   readonly version: string;

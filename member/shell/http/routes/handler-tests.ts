@@ -3,7 +3,7 @@ import { handlerTestId } from '../../../api/handler-test.ts';
 import { emptyEvent, type AlertEvent, type HandlerSpec, type PrepareHandler } from '../../../alerts/event.ts';
 import { levels, type Level } from '../../../alerts/publication.ts';
 import { isWireObject } from '../../../base/wire-value.ts';
-import { basePath } from '../api-server.ts';
+import { basePath } from '../../../api/paths.ts';
 import { failure, json, type Exchange, type PlainReply } from '../exchange.ts';
 import { readJson } from '../json-body.ts';
 import type { Route } from '../router.ts';

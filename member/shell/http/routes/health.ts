@@ -1,7 +1,7 @@
 /** Routes for monitoring tools: `/health` for load balancers, `/metrics` for Prometheus. */
 import { json } from '../exchange.ts';
 import type { Route } from '../router.ts';
-import type { Statistic } from './debug-vars.ts';
+import type { Statistic } from '../../statistics/statistics.ts';
 
 export interface HealthApi {
   /** Reasons why this member should not currently receive requests. */

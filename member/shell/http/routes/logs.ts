@@ -2,8 +2,8 @@
 import type { ServerResponse } from 'node:http';
 import type { Log } from '../../log/log.ts';
 import { openLogSession, type LogSession } from '../../log/log-session.ts';
-import { previewPath } from '../api-server.ts';
-import { prettyJson } from '../go-json.ts';
+import { previewPath } from '../../../api/paths.ts';
+import { prettyJson } from '../../json/go-json.ts';
 import type { Route } from '../router.ts';
 
 export interface LogsApi {

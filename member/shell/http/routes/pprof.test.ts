@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { encodePprof } from '../../profiling/pprof.ts';
-import { basePath } from '../api-server.ts';
+import { basePath } from '../../../api/paths.ts';
 import type { Exchange } from '../exchange.ts';
-import { parseQuery } from '../query.ts';
+import { parseQuery } from '../../network/query.ts';
 import { createRouter } from '../router.ts';
 import { pprofRoutes } from './pprof.ts';
 

@@ -2,7 +2,7 @@
 import { gzipSync } from 'node:zlib';
 import { encodePprof, type Profile } from '../../profiling/pprof.ts';
 import { cpuProfile, momentProfiles, recordCpu } from '../../profiling/runtime-profiles.ts';
-import { basePath } from '../api-server.ts';
+import { basePath } from '../../../api/paths.ts';
 import type { Exchange, PlainReply } from '../exchange.ts';
 import type { Route } from '../router.ts';
 

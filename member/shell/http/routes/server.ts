@@ -1,7 +1,7 @@
 /** Routes for the server itself: ping, the list of routes, log level, profiles (http-api.md#server). */
 import { parseLogLevel, type LogLevel } from '../../log/log-event.ts';
 import { isWireObject } from '../../../base/wire-value.ts';
-import { basePath, previewPath } from '../api-server.ts';
+import { basePath, previewPath } from '../../../api/paths.ts';
 import { failure, json, noContent } from '../exchange.ts';
 import { readJson } from '../json-body.ts';
 import { methods, type Route } from '../router.ts';

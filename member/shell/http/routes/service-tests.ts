@@ -1,23 +1,17 @@
 /** `/service-tests`: tests a configured service (http-api.md#storage-and-service-tests). */
-import type { MemberConfig } from '../../../config/config.ts';
 import { ownOf } from '../../../base/own-members.ts';
 import { compileGlob } from '../../../base/glob.ts';
 import { alertServices } from '../../../handlers/registry.ts';
 import { isWireObject } from '../../../base/wire-value.ts';
-import { basePath } from '../api-server.ts';
+import { basePath } from '../../../api/paths.ts';
 import { compact, failure, type Exchange, type PlainReply } from '../exchange.ts';
-import type { GoJson } from '../go-json.ts';
+import type { GoJson } from '../../json/go-json.ts';
 import { readText } from '../json-body.ts';
-import { parseLenientJson } from '../lenient-json.ts';
+import { parseLenientJson } from '../../json/lenient-json.ts';
 import type { Route } from '../router.ts';
-import { serviceTestOptions, wrongTestOption, type TestDefaults } from './service-test-options.ts';
+import { serviceTestOptions, wrongTestOption, type TestDefaults } from '../../service-tests/service-test-options.ts';
 import { selfLink } from './task-view.ts';
-
-export interface ServiceTestApi {
-  config(): MemberConfig;
-  /** Tests a known service with validated options. Returns null on success, otherwise the error message. */
-  run(service: string, options: TestDefaults): Promise<string | null>;
-}
+import type { ServiceTestApi } from '../../service-tests/service-tests.ts';
 
 const testsPath = `${basePath}/service-tests`;
 

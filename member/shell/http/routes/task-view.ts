@@ -1,34 +1,16 @@
 /** Formats tasks and templates for the API. */
 import { byteOrder } from '../../../base/byte-order.ts';
 import { formatRfc3339 } from '../../../base/rfc3339.ts';
-import type { Result } from '../../../base/result.ts';
 import type { DotView, RunStats } from '../../../pipeline/run.ts';
 import { mapValues } from '../../../alerts/wire.ts';
 import { defineTask } from '../../../tasks/change-task.ts';
 import { defineTemplate } from '../../../tasks/change-template.ts';
-import type { TaskLanguage } from '../../../tasks/catalog.ts';
 import type { Task, Template } from '../../../tasks/task.ts';
-import type { TaskRunner } from '../../../tasks/task-runner.ts';
 import { wireVars } from '../../../tasks/task-vars.ts';
 import type { ScriptValue } from '../../../tick/evaluate/value.ts';
 import type { Var } from '../../../tick/evaluate/vars.ts';
-import type { LambdaNode } from '../../../tick/syntax/node.ts';
-import type { GoJson } from '../go-json.ts';
-
-export interface ScriptPrinter {
-  /**
-   * Formats a script. If that fails, the API shows the script unformatted, so a task is still listed even if its script
-   * no longer parses.
-   */
-  format(script: string): Result<string, unknown>;
-  lambdaText(lambda: LambdaNode): string;
-}
-
-export interface ViewContext {
-  readonly language: TaskLanguage & ScriptPrinter;
-  readonly runner: TaskRunner;
-  readonly nowNs: () => bigint;
-}
+import type { GoJson } from '../../json/go-json.ts';
+import type { ScriptPrinter, ViewContext } from '../../tasks/task-api.ts';
 
 export interface ViewOptions {
   readonly scriptFormat: 'formatted' | 'raw';

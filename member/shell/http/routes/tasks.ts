@@ -2,15 +2,13 @@
 import { err, ok, type Result } from '../../../base/result.ts';
 import { queryResultJson } from '../../../influx/result-json.ts';
 import type { DotView } from '../../../pipeline/run.ts';
-import type { ApiError } from '../../../tasks/api-error.ts';
-import { inOrder, type Catalog } from '../../../tasks/catalog.ts';
+import { inOrder } from '../../../tasks/catalog.ts';
 import type { Template } from '../../../tasks/task.ts';
 import type { TaskRunner } from '../../../tasks/task-runner.ts';
-import type { WireValue } from '../../../base/wire-value.ts';
-import { basePath } from '../api-server.ts';
+import { basePath } from '../../../api/paths.ts';
 import { failure, json, type Exchange, type PlainReply } from '../exchange.ts';
-import type { GoJson } from '../go-json.ts';
-import type { Query } from '../query.ts';
+import type { GoJson } from '../../json/go-json.ts';
+import type { Query } from '../../network/query.ts';
 import type { Route } from '../router.ts';
 import { collectionRoutes, listPage, workOn, type Work } from './collection.ts';
 import {
@@ -21,24 +19,9 @@ import {
   templateFields,
   templateView,
   usualTemplateFields,
-  type ViewContext,
   type ViewOptions,
 } from './task-view.ts';
-
-/**
- * The daemon operations that the routes use. Each resolves once the change has been stored and the affected tasks have
- * been started or stopped.
- */
-export interface TaskApi {
-  catalog(): Catalog;
-  createTask(body: WireValue): Promise<Result<string, ApiError>>;
-  patchTask(id: string, body: WireValue): Promise<Result<string, ApiError>>;
-  deleteTask(id: string): Promise<Result<void, ApiError>>;
-  createTemplate(body: WireValue): Promise<Result<string, ApiError>>;
-  patchTemplate(id: string, body: WireValue): Promise<Result<string, ApiError>>;
-  deleteTemplate(id: string): Promise<Result<void, ApiError>>;
-  readonly view: ViewContext;
-}
+import type { TaskApi } from '../../tasks/task-api.ts';
 
 const defaults: ViewOptions = { scriptFormat: 'formatted', dotView: 'attributes' };
 

@@ -1,22 +1,22 @@
 /** `/alerts/topics`: topics, their events, and their standalone handlers (http-api.md#alert-topics). */
 import type { EventState } from '../../../alerts/alerts-io.ts';
-import type { HandlerSpec, PrepareHandler } from '../../../alerts/event.ts';
+import type { HandlerSpec } from '../../../alerts/event.ts';
 import { levels, type Level } from '../../../alerts/publication.ts';
 import { byteOrder } from '../../../base/byte-order.ts';
 import { formatRfc3339 } from '../../../base/rfc3339.ts';
 import { formatGoDuration } from '../../../base/duration.ts';
 import { err, ok, type Result } from '../../../base/result.ts';
 import type { JsonValue } from '../../../base/store.ts';
-import { checkHandlerSpec } from '../../../handlers/handlers.ts';
 import { compileGlob } from '../../../base/glob.ts';
-import { isWireObject, plainObject, type WireValue } from '../../../base/wire-value.ts';
-import { basePath } from '../api-server.ts';
-import { failure, json, noContent, replyOf, type Exchange, type OperationError, type PlainReply } from '../exchange.ts';
-import type { GoJson } from '../go-json.ts';
+import { isWireObject } from '../../../base/wire-value.ts';
+import { basePath } from '../../../api/paths.ts';
+import { failure, json, noContent, replyOf, type Exchange, type PlainReply } from '../exchange.ts';
+import type { GoJson } from '../../json/go-json.ts';
 import { readJson } from '../json-body.ts';
-import { applyJsonPatch } from '../json-patch.ts';
+import { applyJsonPatch } from '../../json/json-patch.ts';
 import type { Route } from '../router.ts';
 import { selfLink } from './task-view.ts';
+import { createTopicHandler, replaceTopicHandler, type TopicHandlers } from '../../handlers/topic-handlers.ts';
 
 interface TopicSummary {
   readonly id: string;
@@ -25,7 +25,7 @@ interface TopicSummary {
 }
 
 /** The member operations that these routes use. Each error string is the complete message for the response. */
-export interface TopicApi {
+export interface TopicApi extends TopicHandlers {
   readonly topics: {
     list(filter: { readonly pattern: string; readonly minLevel: Level }): Result<readonly TopicSummary[], string>;
     get(topic: string): TopicSummary | undefined;
@@ -33,14 +33,6 @@ export interface TopicApi {
     event(topic: string, event: string): EventState | undefined;
     delete(topic: string): void;
   };
-  readonly handlers: {
-    list(topic: string): readonly HandlerSpec[];
-    get(topic: string, id: string): HandlerSpec | undefined;
-    create(spec: HandlerSpec): Promise<Result<HandlerSpec, OperationError>>;
-    replace(topic: string, id: string, spec: HandlerSpec): Promise<Result<HandlerSpec, OperationError>>;
-    delete(topic: string, id: string): Promise<Result<void, OperationError>>;
-  };
-  readonly prepareHandler: PrepareHandler;
 }
 
 const topicsPath = `${basePath}/alerts/topics`;
@@ -133,21 +125,6 @@ async function createHandler(exchange: Exchange, topic: string, api: TopicApi): 
   return replyOf(await createTopicHandler(topic, body.value, api), showHandler);
 }
 
-type HandlerChanges = Pick<TopicApi, 'handlers' | 'prepareHandler'>;
-
-/** Creates a handler from the definition in a request's body. */
-export async function createTopicHandler(
-  topic: string,
-  body: WireValue,
-  api: HandlerChanges,
-): Promise<Result<HandlerSpec, OperationError>> {
-  const spec = readSpec(topic, body);
-  if (!spec.ok) return err({ status: 400, message: spec.error });
-  const prepared = api.prepareHandler(spec.value);
-  if (!prepared.ok) return err({ status: 500, message: `failed to create handler: ${prepared.error}` });
-  return api.handlers.create(spec.value);
-}
-
 async function putHandler(exchange: Exchange, path: TopicPath, api: TopicApi): Promise<PlainReply> {
   if (api.handlers.get(path.topic, path.id) === undefined) return unknownHandler(path.id);
   const body = await readJson(exchange);
@@ -170,18 +147,6 @@ async function patchHandler(exchange: Exchange, path: TopicPath, api: TopicApi):
   return replyOf(await replaceTopicHandler(path, patched.value, api), showHandler);
 }
 
-export async function replaceTopicHandler(
-  { topic, id }: { readonly topic: string; readonly id: string },
-  body: WireValue,
-  api: HandlerChanges,
-): Promise<Result<HandlerSpec, OperationError>> {
-  const spec = readSpec(topic, body);
-  if (!spec.ok) return err({ status: 400, message: spec.error });
-  const prepared = api.prepareHandler(spec.value);
-  if (!prepared.ok) return err({ status: 500, message: `failed to update handler: ${prepared.error}` });
-  return api.handlers.replace(topic, id, spec.value);
-}
-
 async function remove({ topic, part, id }: TopicPath, api: TopicApi): Promise<PlainReply> {
   if (part === 'handler') return replyOf(await api.handlers.delete(topic, id));
   api.topics.delete(topic);
@@ -190,25 +155,6 @@ async function remove({ topic, part, id }: TopicPath, api: TopicApi): Promise<Pl
 
 function showHandler(spec: HandlerSpec): PlainReply {
   return json(handlerJson(spec));
-}
-
-/**
- * Parses a handler's definition from the request body. Its kind and options are validated later, when the handler is
- * created.
- */
-function readSpec(topic: string, body: WireValue): Result<HandlerSpec, string> {
-  if (!isWireObject(body)) return err('invalid handler json: expected an object');
-  const id = body['id'] ?? '';
-  const kind = body['kind'] ?? '';
-  const match = body['match'] ?? '';
-  const options = body['options'] ?? null;
-  if (typeof id !== 'string' || typeof kind !== 'string' || typeof match !== 'string') {
-    return err('invalid handler json: id, kind and match must be strings');
-  }
-  if (options !== null && !isWireObject(options)) return err('invalid handler json: options must be an object');
-  const spec: HandlerSpec = { id, topic, kind, options: options === null ? null : plainObject(options), match };
-  const form = checkHandlerSpec(spec);
-  return form.ok ? ok(spec) : err(`invalid handler spec: ${form.error}`);
 }
 
 /** Accepts prefixes of the level names in upper or lower case, as 1.5.4 does. Empty means OK. */

@@ -5,7 +5,7 @@
 import type { LineProtocolParser } from '../../../influx/line-protocol/parse.ts';
 import { precisionOf } from '../../../influx/line-protocol/scan-time.ts';
 import type { WriteBody } from '../../../influx/block.ts';
-import { basePath } from '../api-server.ts';
+import { basePath } from '../../../api/paths.ts';
 import { noContent, type Exchange, type PlainReply } from '../exchange.ts';
 import { BodyError } from '../read-body.ts';
 import type { Route } from '../router.ts';

@@ -5,12 +5,17 @@
 import type { MemberConfig } from '../../config/config.ts';
 import { alertServices } from '../../handlers/registry.ts';
 import type { ScalingSystem } from '../../pipeline/node-ports.ts';
-import type { TestDefaults } from './routes/service-test-options.ts';
-import type { ServiceTestApi } from './routes/service-tests.ts';
+import type { TestDefaults } from './service-test-options.ts';
 import { plainObject } from '../../base/wire-value.ts';
 import type { AlertHandlers } from '../handlers/alert-handlers.ts';
 import type { InfluxClusters } from '../outgoing/outgoing-ports.ts';
 import type { ScalingClusters } from '../autoscale/scaling-clusters.ts';
+
+export interface ServiceTestApi {
+  config(): MemberConfig;
+  /** Tests a known service with validated options. Returns null on success, otherwise the error message. */
+  run(service: string, options: TestDefaults): Promise<string | null>;
+}
 
 const timeoutMs = 10_000;
 

@@ -2,9 +2,9 @@
  * The service tests' options and their defaults, in the order the API prints them
  * (http-api.md#storage-and-service-tests).
  */
-import type { MemberConfig } from '../../../config/config.ts';
-import { alertServices } from '../../../handlers/registry.ts';
-import type { WireObject, WireValue } from '../../../base/wire-value.ts';
+import type { MemberConfig } from '../../config/config.ts';
+import { alertServices } from '../../handlers/registry.ts';
+import type { WireObject, WireValue } from '../../base/wire-value.ts';
 
 export type TestDefaults = WireObject;
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { refusal, type Arrival } from './guard.ts';
+import { refusal, type Arrival } from './origin-check.ts';
 
 const settings = {
   allowedOrigins: ['https://ui.example:8443', 'proxy.example'],

@@ -1,6 +1,6 @@
 /**
  * Keeps the member running when its memory is nearly full, by stopping the task that keeps state for the most groups.
- * For example, a task may group by a tag that has a new value for each request. Without this guard, such a task would
+ * For example, a task may group by a tag that has a new value for each request. Without this limit, such a task would
  * crash the member, and crash it again after each restart.
  */
 import { stoppedForMemory } from '../../base/work.ts';
@@ -9,7 +9,7 @@ import { watchHeap } from './heap.ts';
 
 const advice = 'Group by tags with fewer values, or give Node more memory with NODE_OPTIONS=--max-old-space-size';
 
-export class MemoryGuard {
+export class MemoryLimiter {
   private readonly tasks: TaskService;
   private readonly heap = watchHeap((isFull) => this.check(isFull));
   private isFull = false;

@@ -4,7 +4,7 @@
  */
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import { err, ok, type Result } from '../../base/result.ts';
-import { jsonObject } from './json-object.ts';
+import { jsonObject } from '../json/json-object.ts';
 
 const hashes: ReadonlyMap<string, string> = new Map([
   ['HS256', 'sha256'],

@@ -3,7 +3,7 @@
  * member rejects requests from pages not listed in `[http] allowed-origins`. Members also reject unknown host names,
  * because an attacker can make their own host name resolve to this member's address (DNS rebinding).
  */
-export interface GuardSettings {
+export interface OriginSettings {
   /** Allowed origins or plain host names. `*` disables the check, which matches the behaviour of Kapacitor 1.5.4. */
   readonly allowedOrigins: readonly string[];
   /**
@@ -27,7 +27,7 @@ const forAnyHost = /^(\/kapacitor\/v1(preview)?)?\/(write|ping)$|^\/(health|metr
 const address = /^(\d{1,3}(\.\d{1,3}){3}|\[[\da-f:.]+(%[^\]]*)?\])$/;
 
 /** Returns the reason for rejecting the request, or undefined if it is allowed. */
-export function refusal({ allowedOrigins, hosts }: GuardSettings, arrival: Arrival): string | undefined {
+export function refusal({ allowedOrigins, hosts }: OriginSettings, arrival: Arrival): string | undefined {
   if (allowedOrigins.includes('*')) return undefined;
   const { path, host, origin, site } = arrival;
   if (host !== undefined && !forAnyHost.test(path) && !isKnownHost(host, hosts, allowedOrigins))

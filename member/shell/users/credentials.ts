@@ -1,6 +1,7 @@
-/** Reads a request's credentials (http-api.md#who-may-call). They are verified in `users/admission.ts`. */
+/** Reads a request's credentials (http-api.md#who-may-call). They are verified in `admission.ts`. */
 import { err, ok, type Result } from '../../base/result.ts';
-import type { Query } from './query.ts';
+import type { Query } from '../network/query.ts';
+import { readBasic } from '../network/basic-auth.ts';
 
 /** The user name that InfluxDB's subscriptions send with their token. */
 export const subscriber = '~subscriber';
@@ -25,20 +26,6 @@ export function readCredentials(authorization: string | undefined, query: Query)
   const [name, password] = [query.get('u'), query.get('p')];
   if (name !== '' && password !== '') return ok({ kind: 'password', name, password });
   return err('unable to parse authentication credentials');
-}
-
-/** The value of an `Authorization` header for basic authentication. */
-export function basicAuthorization(name: string, password: string): string {
-  return `Basic ${Buffer.from(`${name}:${password}`).toString('base64')}`;
-}
-
-/** Undefined if the header does not use basic authentication. */
-function readBasic(authorization: string): { readonly name: string; readonly password: string } | undefined {
-  const match = /^basic (.+)$/i.exec(authorization);
-  if (match === null) return undefined;
-  const text = Buffer.from(match[1] ?? '', 'base64').toString('utf8');
-  const colon = text.indexOf(':');
-  return colon < 0 ? undefined : { name: text.slice(0, colon), password: text.slice(colon + 1) };
 }
 
 /** The user name for the access log, or `-` if there are no credentials. Credentials are not verified here. */
